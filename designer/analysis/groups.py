@@ -267,12 +267,12 @@ def _kept_apart(first: ResourceGroup, second: ResourceGroup) -> bool:
 
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 RULES: tuple[Rule, ...] = (
-    Rule("CL08", _E, msg("Storage not tied to the group"), storage_not_switched, ("S1",)),
-    Rule("CL10", _W, msg("No possible owner at the other site"), no_peer_owner, ("S8",)),
-    Rule("CL11", _W, msg("Remote owner before local ones"), remote_before_local, ("S8",)),
-    Rule("CL12", _W, msg("Automatic failback on"), failback_on, ("S21",)),
-    Rule("CL13", _W, msg("Failover threshold out of place"), failover_threshold_out_of_place, ("S6",)),
-    Rule("CL14", _W, msg("Time-outs of resources"), time_outs_out_of_place, ("S5",), Standing.JUDGEMENT),
-    Rule("CL15", _I, msg("Useless restarts of storage"), useless_restarts, ("S5",)),
+    Rule("CL08", _E, msg("Storage not tied to the group"), storage_not_switched, ("S1",), by_make=True),
+    Rule("CL10", _W, msg("No possible owner at the other site"), no_peer_owner, ("S8",), by_make=True),
+    Rule("CL11", _W, msg("Remote owner before local ones"), remote_before_local, ("S8",), by_make=True),
+    Rule("CL12", _W, msg("Automatic failback on"), failback_on, ("S21",), by_make=True),
+    Rule("CL13", _W, msg("Failover threshold out of place"), failover_threshold_out_of_place, ("S6",), by_make=True),
+    Rule("CL14", _W, msg("Time-outs of resources"), time_outs_out_of_place, ("S5",), Standing.JUDGEMENT, by_make=True),
+    Rule("CL15", _I, msg("Useless restarts of storage"), useless_restarts, ("S5",), by_make=True),
     Rule("CL18", _I, msg("VMs of one service side by side"), neighbours_of_one_service, ("S6",)),
 )

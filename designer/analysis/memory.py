@@ -1,10 +1,11 @@
 """Rules about memory and processors (domain 8.4, 5, 6). What fits: :mod:`designer.resilience.admission`."""
 
 from collections.abc import Iterator
+from operator import attrgetter
 
 from designer.analysis.finding import Severity
 from designer.analysis.memory_figures import memory_figures
-from designer.analysis.places import ids, oldest_era, owners
+from designer.analysis.places import ids, oldest_era, owners, specimens_of
 from designer.analysis.rule import MEMORY, PROCESSORS, VOTES, Observation, Rule, eras_before
 from designer.analysis.survivors import Placement, after_drains, after_losses, settled
 from designer.base.texts import Decimal, Message, msg, msg_in
@@ -188,7 +189,7 @@ def move_refused(design: Design) -> Iterator[Observation]:
     if not any(vm.memory.is_dynamic for vm in design.vms):
         return  # Static memory moves as it starts.
     for drained, failed in zip(after_drains(design), after_losses(design), strict=True):
-        refused = [vm for vm in drained.left_out if vm not in failed.left_out]
+        refused = drained.left_out
         if refused and not failed.left_out and drained.lost is not None:
             yield Observation(
                 (*ids(drained.survivors), *ids(refused)),
@@ -208,11 +209,12 @@ def move_refused(design: Design) -> Iterator[Observation]:
 
 def larger_than_numa_node(design: Design) -> Iterator[Observation]:
     """ME08: a VM that fills more than a NUMA node spans two and slows down; memory by sockets, 90 % of it counted."""
+    makes = specimens_of(design)
+    numa = {vm.id: min(node.memory_mib // node.sockets for node in _hosts(design, vm)) for vm in makes.design.vms}
     wrong: dict[str, int] = {}
     for vm in design.vms:
-        needs = max(vm.memory.startup_mib, target_mib(vm.memory))
-        smallest = min(node.memory_mib // node.sockets for node in _hosts(design, vm))
-        if needs > smallest * limits.NUMA_SHARE.value:
+        smallest = numa[makes.of[vm.id]]
+        if target_mib(vm.memory) > smallest * limits.NUMA_SHARE.value:
             wrong[vm.id] = smallest
     if wrong:
         yield Observation(
@@ -228,12 +230,9 @@ def larger_than_numa_node(design: Design) -> Iterator[Observation]:
 
 def host_limits_exceeded(design: Design) -> Iterator[Observation]:
     """ME09: limits of the Windows version for processors and memory of hosts and VMs."""
-    carried: dict[str, int] = {}
-    for placement in (settled(design), *after_losses(design)):
-        for node, load in placement.loads:
-            carried[node.id] = max(carried.get(node.id, 0), sum(vm.vcpus for vm in load))
+    carried = _most_vcpus(design)
     for node in design.nodes:
-        yield from _host_excess(node, carried.get(node.id, 0))
+        yield from _host_excess(node, carried[node.id])
     oldest = oldest_era(design)
     if oldest is None:
         return
@@ -258,7 +257,7 @@ def crowded_processors(design: Design) -> Iterator[Observation]:
     worst: dict[str, float] = {}
     for placement in (settled(design), *after_losses(design)):
         for node, load in placement.loads:
-            ratio = sum(vm.vcpus for vm in load) / node.logical_processors
+            ratio = _vcpus(load) / node.logical_processors
             if ratio > max(limits.VCPUS_PER_LOGICAL_PROCESSOR.value, worst.get(node.id, 0.0)):
                 worst[node.id] = ratio
     if worst:
@@ -272,6 +271,19 @@ def crowded_processors(design: Design) -> Iterator[Observation]:
             ),
             msg("Add processors, or give VMs fewer virtual ones."),
         )
+
+
+def _most_vcpus(design: Design) -> dict[str, int]:
+    """The most virtual processors that each node runs, before or after a planned loss."""
+    carried = dict.fromkeys(design.node_ids, 0)
+    for placement in (settled(design), *after_losses(design)):
+        for node, load in placement.loads:
+            carried[node.id] = max(carried[node.id], _vcpus(load))
+    return carried
+
+
+def _vcpus(load: tuple[VirtualMachine, ...]) -> int:
+    return sum(map(attrgetter("vcpus"), load))
 
 
 def _event(design: Design, lost: str | None) -> Message:

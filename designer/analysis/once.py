@@ -1,9 +1,9 @@
 """Figures that several rules share, worked out once for a design that has not changed in what they rest on."""
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable
 from functools import wraps
 from itertools import compress
-from operator import is_not
+from operator import is_, is_not
 from typing import TypeVar
 
 from designer.base.frozen import Frozen
@@ -30,6 +30,8 @@ def is_same_to_rules(first: Design, second: Design, ignoring: frozenset[str] = f
 def _same(first: tuple[Frozen, ...], second: tuple[Frozen, ...], ignoring: frozenset[str]) -> bool:
     if len(first) != len(second):
         return False
+    if all(map(is_, first, second)):
+        return True
     replaced = compress(zip(first, second, strict=True), map(is_not, first, second))
     return all(bool(ignoring) and _alike(one, other, ignoring) for one, other in replaced)
 
@@ -50,19 +52,7 @@ def once_ignoring(*names: str) -> Callable[[Callable[[Design], _Result]], Callab
     return lambda compute: _remembering(compute, frozenset(names))
 
 
-def once_while(
-    holds: Callable[[Design, _Result], bool], *, watching: Collection[str], ignoring: Collection[str]
-) -> Callable[[Callable[[Design], _Result]], Callable[[Design], _Result]]:
-    """As :func:`once_ignoring`; where a field of ``watching`` differs too, ``holds`` says whether the answer stands."""
-    return lambda compute: _remembering(compute, frozenset(ignoring), frozenset(watching), holds)
-
-
-def _remembering(
-    compute: Callable[[Design], _Result],
-    ignoring: frozenset[str],
-    watching: frozenset[str] = frozenset(),
-    holds: Callable[[Design, _Result], bool] = lambda _design, _result: False,
-) -> Callable[[Design], _Result]:
+def _remembering(compute: Callable[[Design], _Result], ignoring: frozenset[str]) -> Callable[[Design], _Result]:
     kept: tuple[tuple[Design, _Result], ...] = ()
 
     @wraps(compute)
@@ -70,8 +60,6 @@ def _remembering(
         nonlocal kept
         for known, result in kept:
             if is_same_to_rules(known, design, ignoring):
-                return result
-            if watching and is_same_to_rules(known, design, ignoring | watching) and holds(design, result):
                 return result
         result = compute(design)
         kept = ((design, result), *kept)[:_KEPT]

@@ -216,7 +216,8 @@ def long_group_names(design: Design) -> Iterator[Observation]:
     mirrored = {
         lun.consistency_group
         for lun in pairs(design)
-        if any(array.family in MIRRORVIEW_FAMILIES for array in copy_arrays(design, lun))
+        if lun.consistency_group is not None
+        and any(array.family in MIRRORVIEW_FAMILIES for array in copy_arrays(design, lun))
     }
     for group in design.consistency_groups:
         if group.id in mirrored and len(group.name) > limits.GROUP_NAME_LENGTH.value:
@@ -342,16 +343,16 @@ _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 _VERIFY = Standing.TO_VERIFY
 RULES: tuple[Rule, ...] = (
     Rule("ST04", _E, msg("Copies of unequal size"), unequal_copies, ("S37",)),
-    Rule("ST05", _E, msg("No copy of the data at the other site"), data_at_one_site, ("S1",)),
+    Rule("ST05", _E, msg("No copy of the data at the other site"), data_at_one_site, ("S1",), by_make=True),
     Rule("ST06", _E, msg("One LUN in several groups"), shared_luns, ("S1",)),
-    Rule("ST09", _E, msg("Dynamic disks in the cluster"), dynamic_disks, ("S60",), _VERIFY),
+    Rule("ST09", _E, msg("Dynamic disks in the cluster"), dynamic_disks, ("S60",), _VERIFY, by_make=True),
     Rule("ST10", _E, msg("Consistency group and cluster group differ"), split_consistency, ("S35",)),
-    Rule("ST11", _W, msg("Several LUNs without a consistency group"), loose_luns, ("S31", "S35")),
-    Rule("ST12", _E, msg("Data loss above the promise"), loss_above_promise, ("S32",), _VERIFY),
-    Rule("ST19", _W, msg("Domino on"), domino_on, ("S35", "S59")),
+    Rule("ST11", _W, msg("Several LUNs without a consistency group"), loose_luns, ("S31", "S35"), by_make=True),
+    Rule("ST12", _E, msg("Data loss above the promise"), loss_above_promise, ("S32",), _VERIFY, by_make=True),
+    Rule("ST19", _W, msg("Domino on"), domino_on, ("S35", "S59"), by_make=True),
     Rule("ST21", _E, msg("Consistency group name too long"), long_group_names, ("S33",), judges_names=True),
     Rule("ST22", _W, msg("Device in two mirrors"), device_in_two_mirrors, ("S33",)),
-    Rule("ST23", _E, msg("Both copies visible to a host"), both_copies_visible, ("S37",)),
-    Rule("ST28", _I, msg("Pairs not synchronized at the start"), pair_not_steady, ("S21", "S23")),
-    Rule("ST35", _E, msg("VMs away from their storage"), vms_away_from_storage, ("S1",)),
+    Rule("ST23", _E, msg("Both copies visible to a host"), both_copies_visible, ("S37",), by_make=True),
+    Rule("ST28", _I, msg("Pairs not synchronized at the start"), pair_not_steady, ("S21", "S23"), by_make=True),
+    Rule("ST35", _E, msg("VMs away from their storage"), vms_away_from_storage, ("S1",), by_make=True),
 )

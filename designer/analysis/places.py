@@ -10,6 +10,7 @@ from designer.model.era import Era
 from designer.model.link import NetworkLink, NetworkRole, ReplicationLink
 from designer.model.node import Node
 from designer.model.site import Site, SiteRole
+from designer.model.specimens import Specimens, specimens
 from designer.model.workload import ResourceGroup, VirtualMachine
 
 
@@ -61,6 +62,13 @@ def groups_with_vm(design: Design) -> tuple[tuple[ResourceGroup, VirtualMachine]
     return tuple((group, design.vm(group.vm)) for group in design.groups)
 
 
+@once
+def specimens_of(design: Design) -> Specimens:
+    """One VM of each make, for all who ask about this design."""
+    return specimens(design)
+
+
+@once
 def pairs(design: Design) -> tuple[LunPair, ...]:
     """The LUNs that have a replica."""
     return tuple(lun for lun in design.luns if lun.r2 is not None)
@@ -76,7 +84,7 @@ def pairs_by_arrays(design: Design) -> dict[tuple[str, str], list[LunPair]]:
     """The replicated LUNs by the two arrays that hold them, whichever is R1; in the order of first use."""
     found: dict[tuple[str, str], list[LunPair]] = {}
     for lun in pairs(design):
-        first, second = sorted(copy.array for copy in lun.copies)
+        first, second = sorted(lun.arrays)
         found.setdefault((first, second), []).append(lun)
     return found
 

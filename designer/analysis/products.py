@@ -1,5 +1,6 @@
 """Rules about products that must fit each other: arrays, what mirrors them, what switches them (domain 8.1)."""
 
+from collections import Counter
 from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
@@ -184,10 +185,10 @@ def array_limits_exceeded(design: Design) -> Iterator[Observation]:
         most = limits.ARRAY_LIMITS.get(array.model)
         if most is None:
             continue
-        luns = [lun for lun in design.luns if array.id in {copy.array for copy in lun.copies}]
+        luns = design.luns_on(array.id)
         mirrors = [lun for lun in luns if lun.r2 is not None]
-        groups = {lun.consistency_group for lun in mirrors if lun.consistency_group is not None}
-        largest = max((sum(lun.consistency_group == group for lun in mirrors) for group in groups), default=0)
+        groups = Counter(lun.consistency_group for lun in mirrors if lun.consistency_group is not None)
+        largest = max(groups.values(), default=0)
         hosts = len({san.node for san in design.san_links if san.array == array.id})
         counts: tuple[tuple[int, int, Message], ...] = (
             (len(luns), most.luns, msg_in("after a number", "LUNs")),
@@ -353,15 +354,24 @@ def _technology(family: ArrayFamily) -> frozenset[ArrayFamily] | None:
 _E, _W = Severity.ERROR, Severity.WARNING
 _EJ, _VERIFY = Standing.JUDGEMENT, Standing.TO_VERIFY
 RULES: tuple[Rule, ...] = (
-    Rule("ST01", _E, msg("SRDF/CE on MirrorView arrays"), srdf_on_mirrorview_arrays, ("S33", "S37", "S38")),
-    Rule("ST02", _E, msg("MirrorView/CE on SRDF arrays"), mirrorview_on_srdf_arrays, ("S37", "S38")),
-    Rule("ST03", _E, msg("Arrays that cannot replicate with each other"), unlike_arrays, ("S33",), _EJ),
+    Rule(
+        "ST01", _E, msg("SRDF/CE on MirrorView arrays"), srdf_on_mirrorview_arrays, ("S33", "S37", "S38"), by_make=True
+    ),
+    Rule("ST02", _E, msg("MirrorView/CE on SRDF arrays"), mirrorview_on_srdf_arrays, ("S37", "S38"), by_make=True),
+    Rule("ST03", _E, msg("Arrays that cannot replicate with each other"), unlike_arrays, ("S33",), _EJ, by_make=True),
     Rule("ST07", _E, msg("Cluster Shared Volumes not supported"), shared_volumes_unsupported, ("S1",)),
     Rule("ST08", _W, msg("Cluster Shared Volumes restricted"), shared_volumes_restricted, (), _VERIFY),
-    Rule("ST20", _E, msg("Replication prerequisite missing"), replication_prerequisites, ("S33",)),
+    Rule("ST20", _E, msg("Replication prerequisite missing"), replication_prerequisites, ("S33",), by_make=True),
     Rule("ST26", _W, msg("Array limit exceeded"), array_limits_exceeded, (), _VERIFY),
-    Rule("ST29", _W, msg("Active on both sides without a witness"), metro_without_witness, ("S28", "S36", "S41")),
+    Rule(
+        "ST29",
+        _W,
+        msg("Active on both sides without a witness"),
+        metro_without_witness,
+        ("S28", "S36", "S41"),
+        by_make=True,
+    ),
     Rule("ST30", _E, msg("Two products control one LUN"), two_masters_of_one_lun, (), _EJ),
-    Rule("ST33", _E, msg("Active on both sides, but asynchronous"), metro_asynchronous, ("S28", "S41")),
+    Rule("ST33", _E, msg("Active on both sides, but asynchronous"), metro_asynchronous, ("S28", "S41"), by_make=True),
     Rule("ST34", _W, msg("Copies that a person has to open"), copies_opened_by_hand, ("S70",), _VERIFY),
 )

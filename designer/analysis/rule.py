@@ -52,6 +52,7 @@ class Rule:
     ``eras`` are the Windows versions the rule has something to say about; without a node of them it is not asked.
     ``heeds`` names all of :data:`FIGURES` that ``check`` reads: edits of the others leave its answer as it is.
     ``judges_names`` says that a name can break the rule; others read names only to speak of what they found.
+    ``by_make`` says that a design breaks it only if its specimens do: it neither counts VMs nor reads their sizes.
     """
 
     id: str
@@ -63,6 +64,7 @@ class Rule:
     eras: frozenset[Era] = EVERY_ERA
     heeds: frozenset[str] = frozenset()
     judges_names: bool = False
+    by_make: bool = False
 
     def findings(self, design: Design) -> Iterator[Finding]:
         """What the rule has to say about ``design``, nothing waived yet."""

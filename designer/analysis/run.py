@@ -19,6 +19,7 @@ from designer.analysis import (
 )
 from designer.analysis.finding import Finding
 from designer.analysis.once import is_same_to_rules, once, once_ignoring
+from designer.analysis.places import specimens_of
 from designer.analysis.rule import FIGURES, Rule
 from designer.base.record import record
 from designer.model.design import Design
@@ -73,7 +74,10 @@ def _asking(heeds: frozenset[str]) -> Callable[[Design], tuple[Finding, ...]]:
 
     @once_ignoring(*ignored, "name")
     def answers(design: Design) -> _Answers:
-        return _Answers(design, tuple((rule, tuple(rule.findings(design))) for rule in rules))
+        kept = _kept_by(specimens_of(design).design)
+        return _Answers(
+            design, tuple((rule, () if rule.id in kept else tuple(rule.findings(design))) for rule in rules)
+        )
 
     @once_ignoring(*ignored)
     def findings(design: Design) -> tuple[Finding, ...]:
@@ -84,6 +88,12 @@ def _asking(heeds: frozenset[str]) -> Callable[[Design], tuple[Finding, ...]]:
         return tuple(finding for rule in asked for finding in rule.findings(design))
 
     return findings
+
+
+@once_ignoring(*FIGURES, "name")
+def _kept_by(specimens: Design) -> frozenset[str]:
+    """The ids of the rules that the specimens of a design keep, and so all the VMs that they stand for."""
+    return frozenset(rule.id for rule in RULES if rule.by_make and next(rule.findings(specimens), None) is None)
 
 
 _QUESTIONS = tuple(_asking(heeds) for heeds in dict.fromkeys(rule.heeds for rule in RULES))

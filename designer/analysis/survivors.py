@@ -4,21 +4,25 @@ Where VMs go is asked of :mod:`designer.resilience`, the evaluator of the failur
 started by a person, because the machines must fit in any case.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
 
-from designer.analysis.once import once, once_ignoring, once_while
-from designer.analysis.places import cluster_sites
+from designer.analysis.once import once, once_ignoring
+from designer.analysis.places import cluster_sites, ids, specimens_of
+from designer.analysis.rule import MEMORY
 from designer.base.record import record
+from designer.base.sameness import kept_for_same
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
-from designer.resilience.admission import Loads, Told, held_at_least_mib, in_start_order, is_told_alike, share_out
-from designer.resilience.condition import Case, at_start
+from designer.resilience.admission import Loads, held_at_least_mib, held_mib, in_start_order, needed_mib
+from designer.resilience.condition import Case, at_start, case_of_loss
 from designer.resilience.effort import Option
 from designer.resilience.options import best_apart, options
-from designer.resilience.targets import Instant, Loss, LossKind, newly_down
-from designer.resilience.verdict import evaluate_vms
-from designer.resilience.votes import count_votes
+from designer.resilience.starts import Prospect, going_on, placed
+from designer.resilience.targets import Instant, Loss, LossKind
+from designer.resilience.verdict import prospects, struck
+from designer.resilience.votes import Quorum
 from designer.topology.down import Down
 
 
@@ -51,10 +55,22 @@ def losses(design: Design) -> Iterator[tuple[str, tuple[Node, ...], Instant]]:
 @once
 def settled(design: Design) -> Placement:
     """The cluster as it starts: VMs where the design puts them, left out where they do not even fit there."""
-    room = _Room(design.nodes)
-    left_out = tuple(vm for vm in design.vms if not room.take(vm, vm.node, vm.memory.startup_mib))
-    loads = tuple((design.node(node), tuple(design.vm(vm) for vm in vms)) for node, vms in room.ids.items())
-    return Placement(None, loads, left_out)
+    loads = tuple((node, _fitting(node, design.vms_on(node.id))) for node in design.nodes)
+    if sum(len(load) for _, load in loads) == len(design.vms):
+        return Placement(None, loads, ())
+    running = {vm.id for _, load in loads for vm in load}
+    return Placement(None, loads, tuple(vm for vm in design.vms if vm.id not in running))
+
+
+@kept_for_same
+def _fitting(node: Node, vms: Sequence[VirtualMachine]) -> tuple[VirtualMachine, ...]:
+    """Those of the VMs that fit beside the earlier ones at their floor (formulas A and A')."""
+    left, fitting = node.available_mib, []
+    for vm in vms:
+        if needed_mib(vm) <= left:
+            fitting.append(vm)
+            left -= held_at_least_mib((vm,), node.os)
+    return tuple(fitting)
 
 
 @once
@@ -64,6 +80,12 @@ def after_losses(design: Design) -> tuple[Placement, ...]:
     VMs that an event leaves without storage are in no list: memory is not what keeps them off.
     """
     return _placements(design, _after_losses(design))
+
+
+def after_site_loss(design: Design, site_id: str) -> Placement:
+    """The placement after the loss of a site, however many nodes it has, as the failure matrix has it."""
+    rest = tuple(node for node in design.nodes if node.site != site_id)
+    return _placements(design, (_found(design, site_id, rest, (Loss(LossKind.SITE, site_id),)),))[0]
 
 
 @once
@@ -128,130 +150,102 @@ class _Found:
 
 
 def _placements(design: Design, found: tuple[_Found, ...]) -> tuple[Placement, ...]:
-    loads = {vms: tuple(design.vm(vm) for vm in vms) for vms in {vms for one in found for _, vms in one.loads}}
+    loads = {vms: design.vms_by_id(vms) for vms in {vms for one in found for _, vms in one.loads}}
+    nodes = {node.id: node for node in design.nodes}
     return tuple(
         Placement(
             one.lost,
-            tuple((design.node(node), loads[vms]) for node, vms in one.loads),
-            tuple(design.vm(vm) for vm in one.left_out),
+            tuple((nodes[node], loads[vms]) for node, vms in one.loads),
+            design.vms_by_id(one.left_out),
         )
         for one in found
     )
 
 
-_ADMISSION = ("memory", "memory_mib", "reserve_mib", "votes")
-"""Fields that decide only through a few answers: who wins the quorum, and who fits where."""
-
-
-@record
-class _Answers:
-    """What a placement rests on besides the fields that were compared: another design that gives the same keeps it."""
-
-    places: tuple[tuple[str, str | None], ...]
-    all_fit: bool
-    winners: tuple[tuple[Instant, tuple[str, ...], tuple[Told, ...]], ...]
-
-
+@once_ignoring(*DESCRIPTIVE)
 def _after_losses(design: Design) -> tuple[_Found, ...]:
-    return _answered(design)[0]
-
-
-def _gives_the_same_answers(design: Design, known: tuple[tuple[_Found, ...], _Answers]) -> bool:
-    answers, start = known[1], at_start(design)
-    if answers.places != start.vms or answers.all_fit is not _all_fit(design):
-        return False
-    return all(
-        count_votes(design, start.votes, newly_down(design, start.down, instant)).living == living
-        and is_told_alike(design, told)
-        for instant, living, told in answers.winners
-    )
-
-
-@once_while(_gives_the_same_answers, watching=_ADMISSION, ignoring=DESCRIPTIVE)
-def _answered(design: Design) -> tuple[tuple[_Found, ...], _Answers]:
-    start = at_start(design)
-    order = in_start_order(design, design.vms)
-    all_fit = _all_fit(design)
-    found, answers = [], []
+    start = {node.id: ids(load) for node, load in settled(design).loads}
+    found = []
     for lost, rest, instant in losses(design):
-        placed: dict[str, list[str]] = {node.id: [] for node in rest}
-        if all_fit and all(vm.node in placed for vm in design.vms):
-            # Nobody has to move; whether the cluster keeps its quorum is no question of memory.
-            for vm in design.vms:
-                placed[vm.node].append(vm.id)
-            found.append(_Found(lost, _frozen(placed), ()))
-            continue
-        loads = Loads(design)
-        quorum, verdicts = evaluate_vms(design, instant, start, loads)
-        answers.append((instant, quorum.living, tuple(loads.told)))
-        for one in verdicts:
-            if one.started and one.node in placed:
-                placed[one.node].append(one.vm)
-        off = {one.vm for one in verdicts if one.has_no_room}
-        clustered = tuple(vm.id for vm in order if vm.id in off and design.group_of(vm.id) is not None)
-        found.append(_Found(lost, _frozen(placed), clustered))
-    return tuple(found), _Answers(start.vms, all_fit, tuple(answers))
+        loads = tuple((node.id, start[node.id]) for node in rest)
+        # Where nobody has to move, whether the cluster keeps its quorum is no question of memory.
+        all_stay = sum(len(load) for _, load in loads) == len(design.vms)
+        found.append(_Found(lost, loads, ()) if all_stay else _found(design, lost, rest, instant))
+    return tuple(found)
 
 
-def _all_fit(design: Design) -> bool:
-    return not settled(design).left_out
+def _found(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) -> _Found:
+    known = _known(design)
+    if lost not in known:
+        makes = specimens_of(design)
+        ahead = _outlook(makes.design).after(instant, makes.counts)
+        running, off = placed(design, map(ahead.__getitem__, makes.of.values()))
+        rank = _ranks(design).__getitem__
+        loads = tuple((node.id, tuple(sorted(running.get(node.id, ()), key=rank))) for node in rest)
+        known[lost] = _Found(lost, loads, off)
+    return known[lost]
+
+
+@once_ignoring(*DESCRIPTIVE)
+def _known(_design: Design) -> dict[str, _Found]:
+    """Filled as losses are asked about."""
+    return {}
+
+
+@once
+def _ranks(design: Design) -> dict[str, int]:
+    return {vm.id: rank for rank, vm in enumerate(design.vms)}
+
+
+class _Outlook:
+    """Where the specimens of a design could go whatever memory there is, and however many each stands for."""
+
+    def __init__(self, design: Design) -> None:
+        self._design = design
+        self._start = at_start(design)
+        self._struck: dict[Instant, tuple[Case, Quorum]] = {}
+        self._prospects: dict[tuple[Instant, tuple[str, ...]], dict[str, Prospect]] = {}
+
+    def after(self, instant: Instant, counts: Mapping[str, int]) -> Mapping[str, Prospect]:
+        """The prospect of each after a loss, by its id."""
+        if instant not in self._struck:
+            self._struck[instant] = struck(self._design, self._start, instant)
+        case, quorum = self._struck[instant]
+        nodes = going_on(case, quorum, counts)
+        if (instant, nodes) not in self._prospects:
+            self._prospects[instant, nodes] = prospects(case, quorum, nodes)
+        return self._prospects[instant, nodes]
+
+    @cached_property
+    def unharmed(self) -> Mapping[str, tuple[Option, ...]]:
+        """Where each could go while nothing is lost, in order."""
+        case = case_of_loss(self._design, self._start, Down())
+        return {vm.id: options(case, vm, ids(self._design.nodes)) for vm in self._design.vms}
+
+
+@once_ignoring(*DESCRIPTIVE, *MEMORY)
+def _outlook(specimens: Design) -> _Outlook:
+    return _Outlook(specimens)
 
 
 @once_ignoring(*DESCRIPTIVE)
 def _after_drains(design: Design) -> tuple[_Found, ...]:
-    held = {share.vm: share.assigned_mib for node in design.nodes for share in share_out(node, design.vms_on(node.id))}
-    ways, found = _ways(design), []
-    for lost, rest, _ in losses(design):
-        room, left_out, displaced = _Room(rest), list[str](), []
-        for vm in design.vms:
-            if not room.has(vm.node):
-                displaced.append(vm)
-            elif not room.take(vm, vm.node, vm.memory.startup_mib):
+    makes, start, held = specimens_of(design), settled(design), held_mib(design)
+    ways, running = _outlook(makes.design).unharmed, {node.id: ids(load) for node, load in start.loads}
+    order = in_start_order(design, (vm for vm in design.vms if design.group_of(vm.id) is not None))
+    homes = [(vm.node, vm) for vm in order]
+
+    def drained(lost: str, rest: tuple[str, ...]) -> _Found:
+        loads, emptied = Loads(design, running.items()), design.node_ids.difference(rest)
+        left_out = [vm.id for vm in start.left_out if vm.node not in emptied]
+        away = {vm_id: [one for one in found if one.node not in emptied] for vm_id, found in ways.items()}
+        for vm in [vm for home, vm in homes if home in emptied]:
+            brought = max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib
+            way = best_apart(design, vm, loads.with_room(away[makes.of[vm.id]], brought), loads.vms)
+            if way is None:
                 left_out.append(vm.id)
-        for vm in in_start_order(design, displaced):
-            needed = max(vm.memory.startup_mib, held[vm.id])
-            fits = (one for one in ways[vm.id] if room.has(one.node) and room.takes(vm, one.node, needed))
-            way = best_apart(design, vm, fits, room.ids)
-            if way is not None:
-                room.take(vm, way.node, needed)
-            elif design.group_of(vm.id) is not None:
-                left_out.append(vm.id)
-        found.append(_Found(lost, _frozen(room.ids), tuple(left_out)))
-    return tuple(found)
+            else:
+                loads.add(vm, way.node)
+        return _Found(lost, tuple((node_id, tuple(loads.vms[node_id])) for node_id in rest), tuple(left_out))
 
-
-@once_ignoring(*DESCRIPTIVE, *_ADMISSION)
-def _ways(design: Design) -> dict[str, tuple[Option, ...]]:
-    """Where each VM could go while nothing is lost, in order."""
-    case, nodes = Case(design, at_start(design), Down()), tuple(node.id for node in design.nodes)
-    return {vm.id: options(case, vm, nodes) for vm in design.vms}
-
-
-def _frozen(placed: Mapping[str, list[str]]) -> tuple[tuple[str, tuple[str, ...]], ...]:
-    return tuple((node, tuple(vms)) for node, vms in placed.items())
-
-
-class _Room:
-    """What nodes carry while VMs are being placed. Keeps the sums, so that placing a thousand VMs stays linear."""
-
-    def __init__(self, nodes: tuple[Node, ...]) -> None:
-        self._nodes = {node.id: node for node in nodes}
-        self._held = dict.fromkeys(self._nodes, 0)
-        self.ids: dict[str, list[str]] = {node.id: [] for node in nodes}
-
-    def has(self, node_id: str) -> bool:
-        """Whether the node is one of these."""
-        return node_id in self._nodes
-
-    def takes(self, vm: VirtualMachine, node_id: str, needed_mib: int) -> bool:
-        """Whether the VM fits beside the others at their floor (formulas A and A')."""
-        needed = self._held[node_id] + needed_mib + vm.memory.overhead_mib
-        return needed <= self._nodes[node_id].available_mib
-
-    def take(self, vm: VirtualMachine, node_id: str, needed_mib: int) -> bool:
-        """Whether the VM fits; it is taken when it does."""
-        if not self.takes(vm, node_id, needed_mib):
-            return False
-        self.ids[node_id].append(vm.id)
-        self._held[node_id] += held_at_least_mib((vm,), self._nodes[node_id].os)
-        return True
+    return tuple(drained(lost, ids(rest)) for lost, rest, _ in losses(design))

@@ -1,6 +1,7 @@
 """IP addresses as a design names them: what a field takes, what it means, and who has which."""
 
 from collections.abc import Iterator
+from functools import lru_cache
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_interface, ip_network
 from typing import Annotated
 
@@ -53,6 +54,7 @@ def readable_part(text: str) -> str:
     return shown
 
 
+@lru_cache(maxsize=8192)  # rules read every address at every edit
 def addresses_in(text: str) -> tuple[Address, ...]:
     """The addresses that a field names; DHCP is none."""
     return tuple(ip_interface(word).ip for word in _words(text) if word != _BY_SERVER)

@@ -1,6 +1,8 @@
 """Storage arrays, LUNs and the pairs that replicate them."""
 
 from enum import StrEnum
+from functools import cached_property
+from sys import intern
 
 from pydantic import Field
 
@@ -129,10 +131,21 @@ class LunPair(Frozen):
     peak_write_mib_s: float | None = Field(default=None, ge=0, le=1_000_000)
     consistency_group: IdText | None = None
 
-    @property
+    @cached_property
+    def make(self) -> str:
+        """Equal for pairs that differ only in names, size, load and consistency group."""
+        own = {"id", "name", "r1", "r2", "write_mib_s", "peak_write_mib_s", "consistency_group"}
+        return intern(" ".join((self.model_dump_json(exclude=own), *(copy.array for copy in self.copies))))
+
+    @cached_property
     def copies(self) -> tuple[LunCopy, ...]:
         """R1, then R2 where there is one."""
         return (self.r1,) if self.r2 is None else (self.r1, self.r2)
+
+    @cached_property
+    def arrays(self) -> frozenset[str]:
+        """The ids of the arrays that hold a copy."""
+        return frozenset(copy.array for copy in self.copies)
 
     @property
     def writable_array(self) -> str:

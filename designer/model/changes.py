@@ -69,7 +69,7 @@ def diff_designs(before: Design, after: Design) -> DesignChanges:
         design_id=after.id,
         added=tuple(key for key in new if key not in old),
         removed=tuple(key for key in old if key not in new),
-        altered=tuple(key for key in new if key in old and old[key] != new[key]),
+        altered=tuple(key for key in new if key in old and old[key] is not new[key] and old[key] != new[key]),
         moved=tuple(dict.fromkeys(key for key in moved if key in new)),
         settings=any(
             getattr(before, name) != getattr(after, name) for name in ("label", "description", "cluster", "waivers")

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
+from itertools import chain
 from typing import Self, TypeVar
 
 from pydantic import Field, model_validator
@@ -113,6 +114,25 @@ class Design(Frozen):
         return {group.vm: group for group in self.groups}
 
     @cached_property
+    def _vm_by_id(self) -> dict[str, VirtualMachine]:
+        return {vm.id: vm for vm in self.vms}
+
+    @cached_property
+    def _vms_by_node(self) -> dict[str, list[VirtualMachine]]:
+        found: dict[str, list[VirtualMachine]] = {node.id: [] for node in self.nodes}
+        for vm in self.vms:
+            found[vm.node].append(vm)
+        return found
+
+    @cached_property
+    def _luns_by_array(self) -> dict[str, list[LunPair]]:
+        found: dict[str, list[LunPair]] = {array.id: [] for array in self.arrays}
+        for lun in self.luns:
+            for copy in lun.copies:
+                found[copy.array].append(lun)
+        return found
+
+    @cached_property
     def _san_links_by_node(self) -> dict[str, list[SanLink]]:
         found: dict[str, list[SanLink]] = {}
         for link in self.san_links:
@@ -121,10 +141,8 @@ class Design(Frozen):
 
     def elements(self) -> Iterator[Element]:
         """Every element, collection by collection in the order of :data:`COLLECTIONS`, the witness last."""
-        for name in COLLECTIONS:
-            yield from getattr(self, name)
-        if self.witness is not None:
-            yield self.witness
+        witness = () if self.witness is None else (self.witness,)
+        return chain(*(getattr(self, name) for name in COLLECTIONS), witness)
 
     def links(self) -> tuple[Link, ...]:
         """All lines, replication first, then IP, SAN and witness paths."""
@@ -154,6 +172,10 @@ class Design(Frozen):
         """The VM with this id; raises :class:`UnknownElement`."""
         return self._typed(vm_id, VirtualMachine)
 
+    def vms_by_id(self, vm_ids: Iterable[str]) -> tuple[VirtualMachine, ...]:
+        """The VMs with these ids, in this order; raises ``KeyError``."""
+        return tuple(map(self._vm_by_id.__getitem__, vm_ids))
+
     def network(self, network_id: str) -> Network:
         """The cluster network with this id; raises :class:`UnknownElement`."""
         return self._typed(network_id, Network)
@@ -180,7 +202,11 @@ class Design(Frozen):
 
     def vms_on(self, node_id: str) -> tuple[VirtualMachine, ...]:
         """The VMs that run on a node at the start, in order."""
-        return tuple(vm for vm in self.vms if vm.node == node_id)
+        return tuple(self._vms_by_node.get(node_id, ()))
+
+    def luns_on(self, array_id: str) -> tuple[LunPair, ...]:
+        """The LUNs that have a copy on an array, in order."""
+        return tuple(self._luns_by_array.get(array_id, ()))
 
     def name_of(self, element_id: str) -> str:
         """The name people know the element by; the id itself where there is none."""
@@ -219,12 +245,10 @@ def check_integrity(design: Design) -> None:
 
 
 def _check_unique(design: Design) -> None:
-    counts = Counter(element.id for element in design.elements())
-    for element_id, count in counts.items():
-        if count > 1:
-            raise _broken(
-                "id-twice", msg("The id “{id}” stands {n} times in the design.", id=element_id, n=count), element_id
-            )
+    if len(design.by_id) < sum(len(getattr(design, name)) for name in COLLECTIONS) + (design.witness is not None):
+        counts = Counter(element.id for element in design.elements())
+        twice, count = next(entry for entry in counts.items() if entry[1] > 1)
+        raise _broken("id-twice", msg("The id “{id}” stands {n} times in the design.", id=twice, n=count), twice)
     repeating = (owner for owner, listed in _lists_without_repeats(design) if len(set(listed)) != len(listed))
     for owner in (*repeating, *(group.id for group in design.groups if group.lists_twice)):
         raise _broken("listed-twice", msg("{owner}: an entry is listed twice.", owner=owner), owner)
@@ -232,8 +256,9 @@ def _check_unique(design: Design) -> None:
 
 def _lists_without_repeats(design: Design) -> Iterator[tuple[str, tuple[str, ...]]]:
     for vm in design.vms:
-        yield vm.id, vm.luns
-        yield vm.id, vm.migration_networks
+        if len(vm.luns) > 1 or vm.migration_networks:
+            yield vm.id, vm.luns
+            yield vm.id, vm.migration_networks
     for link in design.network_links:
         yield link.id, link.networks
     for node in design.nodes:
@@ -262,7 +287,10 @@ _Reference = tuple[str, Message, str, tuple[type[Frozen], ...]]
 
 
 def _references(design: Design) -> Iterator[_Reference]:
-    """Every reference of the design: owner id, what it is, target id, kinds the target may have."""
+    """The references to be checked: owner id, what it is, target id, kinds the target may have.
+
+    Of LUNs, VMs and groups, which come in hundreds, those that plainly hold are left out.
+    """
     yield from _place_references(design)
     yield from _storage_references(design)
     yield from _workload_references(design)
@@ -280,24 +308,25 @@ def _place_references(design: Design) -> Iterator[_Reference]:
 
 
 def _storage_references(design: Design) -> Iterator[_Reference]:
+    arrays = {array.id for array in design.arrays}
     for lun in design.luns:
-        for copy in lun.copies:
-            yield lun.id, _ITS_ARRAY, copy.array, (Array,)
+        if not lun.arrays <= arrays:
+            yield from ((lun.id, _ITS_ARRAY, copy.array, (Array,)) for copy in lun.copies)
         if lun.consistency_group is not None:
             yield lun.id, _ITS_CONSISTENCY_GROUP, lun.consistency_group, (ConsistencyGroup,)
 
 
 def _workload_references(design: Design) -> Iterator[_Reference]:
+    nodes, luns, vms = design.node_ids, {lun.id for lun in design.luns}, {vm.id for vm in design.vms}
     for vm in design.vms:
-        yield vm.id, _ITS_NODE, vm.node, (Node,)
-        for lun_id in vm.luns:
-            yield vm.id, _ITS_LUN, lun_id, (LunPair,)
+        if vm.node not in nodes or not luns.issuperset(vm.luns):
+            yield vm.id, _ITS_NODE, vm.node, (Node,)
+            yield from ((vm.id, _ITS_LUN, lun_id, (LunPair,)) for lun_id in vm.luns)
         for network in vm.migration_networks:
             yield vm.id, _ITS_NETWORK, network, (Network,)
-    nodes = {node.id for node in design.nodes}
     for group in design.groups:
-        yield group.id, _ITS_VM, group.vm, (VirtualMachine,)
-        if not group.named_owners <= nodes:
+        if group.vm not in vms or not group.named_owners <= nodes:
+            yield group.id, _ITS_VM, group.vm, (VirtualMachine,)
             yield from ((group.id, _ITS_OWNER, owner, (Node,)) for owner in sorted(group.named_owners))
 
 
@@ -349,9 +378,9 @@ def _check_ends(design: Design) -> None:
         if link.a == link.b:
             raise _broken("link-to-itself", msg("{link} has the same element at both ends.", link=link.name), link.id)
     for lun in design.luns:
-        if lun.r2 is not None and lun.r2.array == lun.r1.array:
+        if len(lun.arrays) < len(lun.copies):
             raise _broken("pair-on-one-array", msg("{lun} has both copies on one array.", lun=lun.name), lun.id)
-        if lun.writable is not None and lun.writable not in {copy.array for copy in lun.copies}:
+        if lun.writable is not None and lun.writable not in lun.arrays:
             raise _broken(
                 "writable-elsewhere", msg("{lun} is writable on an array that has no copy of it.", lun=lun.name), lun.id
             )

@@ -1,6 +1,7 @@
 """Cluster nodes: Hyper-V hosts with their compute, adapters and vote."""
 
 from enum import StrEnum
+from functools import cached_property
 
 from pydantic import Field
 
@@ -96,7 +97,7 @@ class Node(Frozen):
         """MiB that the parent partition keeps: the typed reserve, else the rule of thumb."""
         return root_reserve_mib(self.memory_mib) if self.reserve_mib is None else self.reserve_mib
 
-    @property
+    @cached_property
     def available_mib(self) -> int:
         """MiB that VMs can use: installed memory less the parent's reserve, never below 0."""
         return max(0, self.memory_mib - self.kept_by_parent_mib)

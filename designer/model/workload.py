@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 from enum import StrEnum
 from functools import cached_property
 from itertools import pairwise
+from sys import intern
 
 from pydantic import Field
 
@@ -36,17 +37,17 @@ class VmMemory(Frozen):
     buffer_percent: int = Field(default=20, ge=0, le=10_000)
     weight: int = Field(default=5000, ge=0, le=100_000)
 
-    @property
+    @cached_property
     def is_dynamic(self) -> bool:
         """Whether Dynamic Memory is on."""
         return self.kind is MemoryKind.DYNAMIC
 
-    @property
+    @cached_property
     def largest_mib(self) -> int:
         """The most the VM can hold: maximum for Dynamic Memory (startup when unset), else the static size."""
         return (self.maximum_mib or self.startup_mib) if self.is_dynamic else self.startup_mib
 
-    @property
+    @cached_property
     def overhead_mib(self) -> int:
         """What the host spends on the VM beside its memory: 32 MiB + 8 MiB for each GiB after the first (S52)."""
         return 32 + 8 * max(0, -(-self.largest_mib // 1024) - 1)
@@ -95,6 +96,13 @@ class VirtualMachine(Frozen):
     service: str = Field(default="", max_length=80)
     service_role: ServiceRole = ServiceRole.OTHER
     time_sensitive: bool = False
+
+    @cached_property
+    def make(self) -> str:
+        """Equal for VMs that differ only in names, LUNs, size, load and what runs in the guest."""
+        load = {"vcpus", "memory", "dirty_mib_s", "hot_set_mib"}
+        guest = {"guest_os", "address", "service", "service_role", "time_sensitive"}
+        return intern(self.model_dump_json(exclude={"id", "name", "luns", *load, *guest}))
 
 
 class RestartAction(StrEnum):
@@ -216,6 +224,11 @@ class ResourceGroup(Frozen):
         """The settings of each resource by what expressions and targets call it, dependents of the chain first."""
         own = (self.vm_resource, self.configuration_resource, self.disk_resource, self.enabler_resource)
         return dict(zip(OWN_CHAIN, own, strict=True)) | {one.id: one.settings for one in self.further_resources}
+
+    @cached_property
+    def make(self) -> str:
+        """Equal for groups that differ only in names, in their VM, and in whom they keep apart from."""
+        return intern(self.model_dump_json(exclude={"id", "name", "vm", "anti_affinity"}))
 
     # The design asks for these three at every edit; each group answers once.
 

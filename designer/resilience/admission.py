@@ -1,7 +1,7 @@
 """Memory: which VMs fit a node, what each of them gets, and how hard it is pressed (domain 5.2). All in MiB."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from designer.base.record import record
 from designer.base.sameness import kept_for_same
@@ -9,6 +9,7 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.workload import StartPriority, VirtualMachine, VmMemory
+from designer.resilience.effort import Option
 
 
 @record
@@ -63,65 +64,64 @@ def held_at_least_mib(vms: Sequence[VirtualMachine], era: Era) -> int:
 
 
 def can_start(node: Node, running: Sequence[VirtualMachine], vm: VirtualMachine) -> bool:
-    """Whether ``vm`` can be started beside the running ones (formula A up to 2008 R2 SP1, A' from 2012 on)."""
-    return has_room(node, held_at_least_mib(running, node.os), vm, running=len(running))
-
-
-def has_room(node: Node, held_mib: int, vm: VirtualMachine, *, running: int = 0) -> bool:
-    """Whether ``vm`` can be started where ``running`` VMs hold ``held_mib`` at least.
+    """Whether ``vm`` can be started beside the running ones (formula A up to 2008 R2 SP1, A' from 2012 on).
 
     A host runs no more VMs than its version of Windows supports (S55).
     """
-    fits = held_mib + needed_mib(vm) <= node.available_mib
-    return fits and running < facts(node.os).max_vms_per_host
+    return can_receive(node, running, vm, vm.memory.startup_mib)
+
+
+class _Room:
+    """What a node has left for further VMs while those that run are squeezed as far as they go."""
+
+    def __init__(self, node: Node, running: Sequence[VirtualMachine]) -> None:
+        self._era = node.os
+        self.mib = node.available_mib - held_at_least_mib(running, node.os)
+        self.vms = facts(node.os).max_vms_per_host - len(running)
+
+    def give_to(self, vm: VirtualMachine) -> None:
+        """Take off what one more VM holds at least."""
+        self.mib -= floor_mib(vm.memory, self._era) + vm.memory.overhead_mib
+        self.vms -= 1
 
 
 class Loads:
-    """The VMs on each node while others are being placed. What they hold is summed up only where somebody asks."""
+    """The VMs on each node while others are being placed. What they hold is summed up only where somebody asks.
 
-    def __init__(self, design: Design) -> None:
+    ``running`` has the ids of those that are there from the beginning, by node.
+    """
+
+    def __init__(self, design: Design, running: Iterable[tuple[str, Iterable[str]]] = ()) -> None:
         self._design = design
-        self._held_mib: dict[str, int] = {}
+        self._rooms: dict[str, _Room] = {}
         self.vms: defaultdict[str, list[str]] = defaultdict(list)
         """The ids of the VMs by node, in the order in which they were added."""
-        self.told: list[Told] = []
-        """Everything that was added and asked so far, with the answers."""
+        for node_id, vm_ids in running:
+            self.vms[node_id] += vm_ids
 
     def add(self, vm: VirtualMachine, node_id: str) -> None:
         """Let the VM run on the node, whether it fits or not."""
-        self.add_all((vm.id,), node_id)
-
-    def add_all(self, vm_ids: tuple[str, ...], node_id: str) -> None:
-        """Let all of these VMs run on the node, whether they fit or not."""
-        self.told.append((vm_ids, node_id, None))
-        self.vms[node_id] += vm_ids
-        if node_id in self._held_mib:
-            vms = [self._design.vm(vm_id) for vm_id in vm_ids]
-            self._held_mib[node_id] += held_at_least_mib(vms, self._design.node(node_id).os)
+        self.vms[node_id].append(vm.id)
+        if node_id in self._rooms:
+            self._rooms[node_id].give_to(vm)
 
     def has_room(self, node_id: str, vm: VirtualMachine) -> bool:
         """Whether the VM can be started on the node beside those that run there."""
-        node, running = self._design.node(node_id), self.vms[node_id]
-        if node_id not in self._held_mib:
-            self._held_mib[node_id] = held_at_least_mib([self._design.vm(one) for one in running], node.os)
-        fits = has_room(node, self._held_mib[node_id], vm, running=len(running))
-        self.told.append(((vm.id,), node_id, fits))
-        return fits
+        room = self._room(node_id)
+        return needed_mib(vm) <= room.mib and room.vms > 0
 
+    def with_room(self, options: Iterable[Option], mib: int) -> Iterator[Option]:
+        """Those of the options whose node has room for one more VM that takes so much, in order."""
+        known = self._rooms
+        for option in options:
+            room = known.get(option.node) or self._room(option.node)
+            if mib <= room.mib and room.vms > 0:
+                yield option
 
-Told = tuple[tuple[str, ...], str, bool | None]
-"""VMs and a node: whether the one had room there, or None where they were added."""
-
-
-def is_told_alike(design: Design, told: Iterable[Told]) -> bool:
-    """Whether the memory of ``design`` gives every answer that was given before: who is placed by them stays there."""
-    loads = Loads(design)
-    for vm_ids, node_id, fitted in told:
-        if fitted is None:
-            loads.add_all(vm_ids, node_id)
-        elif loads.has_room(node_id, design.vm(vm_ids[0])) is not fitted:
-            return False
-    return True
+    def _room(self, node_id: str) -> _Room:
+        if node_id not in self._rooms:
+            self._rooms[node_id] = _Room(self._design.node(node_id), self._design.vms_by_id(self.vms[node_id]))
+        return self._rooms[node_id]
 
 
 def needed_mib(vm: VirtualMachine) -> int:
@@ -142,31 +142,35 @@ def share_out(node: Node, vms: Sequence[VirtualMachine]) -> tuple[Share, ...]:
     Everybody starts at the floor of the era; what is left goes out in proportion to weight until each has reached
     its target. Whole MiB; the remainder of a division stays with the node.
     """
-    assigned = {vm.id: floor_mib(vm.memory, node.os) for vm in vms}
-    left = node.available_mib - sum(assigned.values()) - sum(vm.memory.overhead_mib for vm in vms)
-    hungry = [vm for vm in vms if target_mib(vm.memory) > assigned[vm.id]]
-    while hungry and left > 0:
-        left, hungry = _pour(hungry, assigned, left)
+    memories = [vm.memory for vm in vms]
+    assigned = [floor_mib(memory, node.os) for memory in memories]
+    targets = [target_mib(memory) for memory in memories]
+    lacks = {place: target - assigned[place] for place, target in enumerate(targets) if target > assigned[place]}
+    left = node.available_mib - sum(assigned) - sum(memory.overhead_mib for memory in memories)
+    for place, mib in _poured(lacks, {place: max(memories[place].weight, 1) for place in lacks}, left):
+        assigned[place] += mib
     return tuple(
-        Share(vm.id, assigned[vm.id], target_mib(vm.memory), _pressure(demand_mib(vm.memory), assigned[vm.id]))
-        for vm in vms
+        Share(vm.id, mib, target, _pressure(demand_mib(vm.memory), mib))
+        for vm, mib, target in zip(vms, assigned, targets, strict=True)
     )
 
 
-def _pour(hungry: list[VirtualMachine], assigned: dict[str, int], left: int) -> tuple[int, list[VirtualMachine]]:
-    """One round of the weighted share-out; who is full leaves the table, otherwise the rest is dealt and it ends."""
-    weights = sum(max(vm.memory.weight, 1) for vm in hungry)
-    full = [
-        vm for vm in hungry if (target_mib(vm.memory) - assigned[vm.id]) * weights <= left * max(vm.memory.weight, 1)
-    ]
-    if full:
-        for vm in full:
-            left -= target_mib(vm.memory) - assigned[vm.id]
-            assigned[vm.id] = target_mib(vm.memory)
-        return left, [vm for vm in hungry if vm not in full]
-    for vm in hungry:
-        assigned[vm.id] += left * max(vm.memory.weight, 1) // weights
-    return 0, []
+def held_mib(design: Design) -> dict[str, int]:
+    """What each VM holds on the node where it is drawn, by its id."""
+    return {share.vm: share.assigned_mib for node in design.nodes for share in share_out(node, design.vms_on(node.id))}
+
+
+def _poured(lacks: dict[int, int], weights: dict[int, int], left: int) -> Iterator[tuple[int, int]]:
+    """What each gets of what is left: in every round who is full leaves the table; where nobody is, all is dealt."""
+    while lacks and left > 0:
+        total = sum(weights[place] for place in lacks)
+        full = {place: lack for place, lack in lacks.items() if lack * total <= left * weights[place]}
+        if not full:
+            yield from ((place, left * weights[place] // total) for place in lacks)
+            return
+        yield from full.items()
+        left -= sum(full.values())
+        lacks = {place: lack for place, lack in lacks.items() if place not in full}
 
 
 def _pressure(demand: int, assigned: int) -> int:

@@ -68,10 +68,8 @@ class Ground:
         """Where each VM could start, by the nodes that live outside the partition that goes on."""
         return {}
 
-    @cached_property
-    def tenants(self) -> "list[Tenants]":
-        """The VMs that nobody has to start while their nodes go on."""
-        return []
+    tenants: "tuple[Tenants, ...] | None" = None
+    """The VMs that nobody has to start while their nodes go on."""
 
     settled: tuple[frozenset[str], tuple[PairCondition, ...]] | None = None
     """The VMs that were off after the last case in which no role changed, and what all pairs became."""

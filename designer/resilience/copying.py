@@ -1,5 +1,6 @@
 """What pairs have to send, and how fast their lines take it: whole KiB, KiB/s and microseconds (domain 7.3)."""
 
+from collections import Counter
 from collections.abc import Collection, Iterable
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_MS, US_PER_S, mib_per_second
@@ -56,25 +57,33 @@ def unsent_kib(lun: LunPair, rate_kib_s: int, age_us: int) -> int:
     return rate_kib_s * max(2 * lun.cycle_s * US_PER_S - age_us, 0) // US_PER_S
 
 
-def drained_us(design: Design, vm: VirtualMachine) -> int:
+def drained_us(design: Design) -> dict[str, int]:
     """Microseconds of the blackout of a planned move in which asynchronous pairs send what is on its way (row D12).
 
-    Everything else runs and writes. The time begins when the VM's resources are offline.
+    By VM, for those that have such a pair. Everything else runs and writes. The time begins when the VM's resources
+    are offline.
     """
-    disks = (design.lun(lun_id) for lun_id in vm.luns)
-    own = [lun for lun in disks if lun.mode is ReplicationMode.ASYNC and lun.r2 is not None]
-    if not own:
-        return 0
-    timings = design.cluster.timings
+    lagging = {lun.id for lun in design.luns if lun.r2 is not None and lun.mode is ReplicationMode.ASYNC}
+    if not lagging:
+        return {}
+    timings, users, everybody = design.cluster.timings, _vms_by_lun(design), {vm.id for vm in design.vms}
     age_us = (timings.final_state_ms + timings.disk_off_ms) * US_PER_MS
-    others = frozenset(one.id for one in design.vms) - {vm.id}
-    mine, beside = write_rates(design, {vm.id}), write_rates(design, others)
-    total = 0
-    for lun in own:
-        live = sum(beside[one.id] for one in design.luns if ends_of(one) == ends_of(lun))
-        lines = lines_between(design, Down(), ends_of(lun))
-        total += copy_us(unsent_kib(lun, mine[lun.id], age_us), left_kib_s(lines, live))
-    return total
+    rates, live = write_rates(design, everybody), Counter[frozenset[str]]()
+    for lun in design.luns:
+        live[lun.arrays] += rates[lun.id]
+
+    def spared(lun: LunPair, vm: VirtualMachine) -> int:
+        """KiB/s that are written less while the VM stands."""
+        return rates[lun.id] - write_rate_kib_s(lun, users[lun.id], {one.id for one in users[lun.id]} - {vm.id})
+
+    def sent_us(lun: LunPair, vm: VirtualMachine) -> int:
+        ends = lun.arrays
+        beside = live[ends] - sum(spared(one, vm) for one in map(design.lun, vm.luns) if one.arrays == ends)
+        unsent = unsent_kib(lun, write_rate_kib_s(lun, users[lun.id], {vm.id}), age_us)
+        return copy_us(unsent, left_kib_s(lines_between(design, Down(), ends), beside))
+
+    own = ((vm, lagging.intersection(vm.luns)) for vm in design.vms)
+    return {vm.id: sum(sent_us(design.lun(lun_id), vm) for lun_id in lun_ids) for vm, lun_ids in own if lun_ids}
 
 
 def saving_us(design: Design, vm: VirtualMachine, memory_mib: int) -> int:
@@ -87,21 +96,21 @@ def saving_us(design: Design, vm: VirtualMachine, memory_mib: int) -> int:
     lun = design.lun(vm.luns[0]) if vm.luns else None
     if lun is not None and lun.r2 is not None and lun.mode is ReplicationMode.SYNC:
         beside = write_rates(design, frozenset(one.id for one in design.vms) - {vm.id})
-        live = sum(beside[one.id] for one in design.luns if ends_of(one) == ends_of(lun))
-        lines = lines_between(design, Down(), ends_of(lun))
+        live = sum(beside[one.id] for one in design.luns if one.arrays == lun.arrays)
+        lines = lines_between(design, Down(), lun.arrays)
         rate = min(rate, left_kib_s(lines, live)) if lines else rate
     return copy_us(memory_mib * KIB_PER_MIB, rate)
 
 
 def write_rates(design: Design, running: Collection[str]) -> dict[str, int]:
     """KiB/s that the running VMs write to each LUN."""
+    on_lun = _vms_by_lun(design)
+    return {lun.id: write_rate_kib_s(lun, on_lun[lun.id], running) for lun in design.luns}
+
+
+def _vms_by_lun(design: Design) -> dict[str, list[VirtualMachine]]:
     on_lun: dict[str, list[VirtualMachine]] = {lun.id: [] for lun in design.luns}
     for vm in design.vms:
         for lun_id in vm.luns:
             on_lun[lun_id].append(vm)
-    return {lun.id: write_rate_kib_s(lun, on_lun[lun.id], running) for lun in design.luns}
-
-
-def ends_of(lun: LunPair) -> frozenset[str]:
-    """The arrays between which a LUN is replicated."""
-    return frozenset(copy.array for copy in lun.copies)
+    return on_lun

@@ -177,10 +177,9 @@ def best_apart(
     ``neighbours`` names the VMs on each node.
     """
     group = design.group_of(vm.id)
-    classes = set() if group is None else set(group.anti_affinity)
-    if not classes:
+    if group is None or not group.anti_affinity:
         return next(iter(fits), None)
-    listed = tuple(fits)
+    classes, listed = set(group.anti_affinity), tuple(fits)
     alone = (
         one
         for one in listed

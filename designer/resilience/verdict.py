@@ -5,9 +5,8 @@ state before the event. Nothing is typed in; the engine must come to the same en
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import chain, tee
 
 from designer.base.record import record
 from designer.base.texts import Message
@@ -46,12 +45,9 @@ from designer.resilience.durations import (
 from designer.resilience.effort import Effort, Option
 from designer.resilience.isolation import held_us
 from designer.resilience.options import (
-    best_apart,
-    by_person,
     is_halted,
     keeps_enabler,
     keeps_storage,
-    may_pass,
     options,
     owners_of,
 )
@@ -59,10 +55,10 @@ from designer.resilience.outcome import AUTOMATIC, MANUAL, RANK, Outcome, VmVerd
 from designer.resilience.patience import is_left_halfway, never_online, patience_ms
 from designer.resilience.reasons import reason
 from designer.resilience.roles import LOSS_RANK, CopyAge, DataLoss
+from designer.resilience.starts import Prospect, comes_online, going_on, in_turns, open_options, prospect, taken
 from designer.resilience.targets import Instant, LossKind, newly_down
 from designer.resilience.votes import Quorum, count_votes, settled_votes
 from designer.resilience.waiting import copied_back_us, copied_us
-from designer.topology.reach import partitions
 
 
 @record
@@ -112,32 +108,31 @@ def evaluate(design: Design, instants: Sequence[Instant], condition: Condition |
     return _go_on(design, at_start(design) if condition is None else condition, tuple(instants), ())
 
 
-def evaluate_vms(
-    design: Design, instant: Instant, condition: Condition, loads: Loads
-) -> tuple[Quorum, tuple[VmVerdict, ...]]:
-    """What :func:`evaluate` says of each VM after one instant, without what follows for the whole.
+def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, Prospect]:
+    """What the loss of nodes or sites leaves to each VM, by its id, before memory is asked; of a race, the default.
 
-    ``loads`` is empty and afterwards tells what memory was asked. Together with the winner of the quorum its answers
-    decide alone who runs where, for designs that differ in memory and votes only.
+    ``nodes`` are those that go on. :func:`designer.resilience.starts.placed` makes of it the places that
+    :func:`evaluate` gives, without its times and reasons.
     """
-    case, quorum = _struck(design, condition, instant)
-    return quorum, _judge(case, replace(quorum, winners=quorum.winners[:1]), loads)[1]
+    unmoved, _ = _unmoved(case, quorum)
+    served = _served(case.design, unmoved)
+    return {
+        vm.id: Prospect(unmoved[vm.id].node)
+        if vm.id in unmoved
+        else prospect(case, quorum, vm, open_options(case, vm, nodes, served))
+        for vm in case.design.vms
+    }
 
 
-def _struck(design: Design, before: Condition, instant: Instant) -> tuple[Case, Quorum]:
+def struck(design: Design, before: Condition, instant: Instant) -> tuple[Case, Quorum]:
     """The case that an instant makes, and what counting the votes gives in it."""
     before = _handled(design, before, instant)
     case = case_of_loss(design, before, before.down.plus(newly_down(design, before.down, instant)))
     return case, count_votes(design, before.votes, case.down)
 
 
-def _judge(case: Case, quorum: Quorum, loads: Loads) -> tuple[Case, tuple[VmVerdict, ...], dict[str, Option]]:
-    case = _with_last_writes(replace(case, copied=copied_us(case, quorum)), quorum)
-    return case, *_judge_vms(case, quorum, loads)
-
-
 def _go_on(design: Design, before: Condition, instants: tuple[Instant, ...], earlier: tuple[VmVerdict, ...]) -> Verdict:
-    case, quorum = _struck(design, before, instants[0])
+    case, quorum = struck(design, before, instants[0])
     if not quorum.is_race or case.down.first:
         return _after(case, replace(quorum, winners=quorum.winners[:1]), instants[1:], earlier)
     branches = []
@@ -175,7 +170,8 @@ _BY_HAND = {LossKind.PAIR: PairState.SUSPENDED, LossKind.SPLIT: PairState.SPLIT}
 
 
 def _after(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlier: tuple[VmVerdict, ...]) -> Verdict:
-    case, vms, chosen = _judge(case, quorum, Loads(case.design))
+    case = _with_last_writes(replace(case, copied=copied_us(case, quorum)), quorum)
+    vms, chosen = _judge_vms(case, quorum)
     after = _settle(case, quorum, vms, chosen)
     vms = _worst_of(earlier, vms)
     if rest:
@@ -234,35 +230,28 @@ def _worst_of(earlier: tuple[VmVerdict, ...], now: tuple[VmVerdict, ...]) -> tup
     )
 
 
-def _judge_vms(case: Case, quorum: Quorum, loads: Loads) -> tuple[tuple[VmVerdict, ...], dict[str, Option]]:
+def _judge_vms(case: Case, quorum: Quorum) -> tuple[tuple[VmVerdict, ...], dict[str, Option]]:
     """The verdict of every VM in the design's order, and the option each started VM takes.
 
     The time is that of the last VM in the queue of its node: what the person waiting for it sees.
     """
     design, before = case.design, case.before
-    nodes = quorum.living or _forced_partition(case)
-    verdicts = _unmoved(case, quorum, loads)
-    served = _served(design, verdicts)
+    verdicts, loads = _unmoved(case, quorum)
+    nodes, served = going_on(case, quorum, {}), _served(design, verdicts)
     chosen: dict[str, Option] = {}
     for vm in in_start_order(design, [vm for vm in design.vms if vm.id not in verdicts]):
-        found = options(case, vm, nodes)
-        if served:
-            found = tuple(one for one in found if not served.intersection(one.changes) - {*vm.luns})
-        if is_passed_on(case, vm):
-            found = tuple(one for one in found if one.node != before.node_of(vm.id))
-        fits = (one for one in found if loads.has_room(one.node, vm))
-        option = best_apart(design, vm, _allowed(case, quorum, vm, fits), loads.vms)
-        late = None if option is None or not quorum.winners else never_online(design, vm, option.effort)
-        if late is not None and vm.id not in before.idle:
-            verdicts[vm.id] = _kept_down(vm, late)
-            continue
-        if option is not None:
+        found = open_options(case, vm, nodes, served)
+        option = taken(design, vm, in_turns(case, quorum, vm, found), loads)
+        if option is not None and comes_online(case, quorum, vm, option.effort):
             loads.add(vm, option.node)
             chosen[vm.id] = option
-        verdicts[vm.id] = _vm_verdict(case, quorum, vm, found, option)
-        if vm.id in before.idle and not (verdicts[vm.id].started and verdicts[vm.id].outcome in AUTOMATIC):
+            verdicts[vm.id] = _vm_verdict(case, quorum, vm, found, option)
+        elif vm.id in before.idle:
             verdicts[vm.id] = VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, never_ran=True)
-            chosen.pop(vm.id, None)
+        elif option is not None:
+            verdicts[vm.id] = _kept_down(vm, never_online(design, vm, option.effort) or "")
+        else:
+            verdicts[vm.id] = _vm_verdict(case, quorum, vm, found, None)
     _queue(case, quorum, chosen, verdicts)
     if case.down.resources:
         _wander(case, quorum, chosen, verdicts)
@@ -276,23 +265,25 @@ def _served(design: Design, verdicts: Mapping[str, VmVerdict]) -> frozenset[str]
     return frozenset(lun_id for vm in design.vms if vm.id in verdicts and verdicts[vm.id].node for lun_id in vm.luns)
 
 
-def _unmoved(case: Case, quorum: Quorum, loads: Loads) -> dict[str, VmVerdict]:
+def _unmoved(case: Case, quorum: Quorum) -> tuple[dict[str, VmVerdict], Loads]:
     """The verdicts of the VMs that nobody has to start: they run on, or cannot be online anywhere.
 
-    ``loads`` is told of those that run.
+    With them, what those that run take of their nodes.
     """
     ground = case.ground
-    if not ground.tenants:
-        ground.tenants.extend(_tenants(replace(case, down=replace(case.down, nodes=frozenset()))))
-        ground.is_carried = any(one.through for there in ground.tenants for one in there.verdicts.values())
+    if ground.tenants is None:
+        tenants = tuple(_tenants(replace(case, down=replace(case.down, nodes=frozenset()))))
+        ground.is_carried = any(one.through for there in tenants for one in there.verdicts.values())
+        ground.tenants = tenants  # last and whole: another thread may stand on the same ground
     found: dict[str, VmVerdict] = {}
+    running = []
     for there in _tenants(case) if ground.is_carried else ground.tenants:
         if there.node is not None:
             if there.node in case.down.nodes or (there.clustered and not quorum.lives(there.node)):
                 continue
-            loads.add_all(there.ids, there.node)
+            running.append((there.node, there.ids))
         found |= there.verdicts
-    return found
+    return found, Loads(case.design, running)
 
 
 def _tenants(case: Case) -> Iterator[Tenants]:
@@ -381,18 +372,6 @@ def _kept_down(vm: VirtualMachine, resource: str) -> VmVerdict:
     return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, broken=resource)
 
 
-def _allowed(case: Case, quorum: Quorum, vm: VirtualMachine, fits: Iterable[Option]) -> Iterable[Option]:
-    """Those of the options that the group may take by itself; all of them, by a person, where it may take none."""
-    if quorum.lives(case.before.node_of(vm.id)) and not fails_over(case, vm):
-        return (replace(by_person(one), over_limit=False) for one in fits)
-    if not quorum.winners:
-        return fits
-    fits, again = tee(fits)
-    allowed = (one for one in fits if may_pass(case, vm, one.node, quorum.living))
-    first = next(allowed, None)
-    return (by_person(one) for one in again) if first is None else chain((first,), allowed)
-
-
 def _running_on(case: Case, vm: VirtualMachine, node_id: str) -> VmVerdict:
     """A VM whose place is untouched: nothing happens to it, or its guest has crashed and is started again there."""
     group = case.design.group_of(vm.id) if vm.id in case.down.vms else None
@@ -413,16 +392,6 @@ def _still_writes(case: Case, quorum: Quorum, vm: VirtualMachine) -> bool:
     if node_id is None or node_id in case.down.nodes or not quorum.lives(node_id):
         return False
     return keeps_storage(case, vm, case.design.node(node_id))
-
-
-def _forced_partition(case: Case) -> tuple[str, ...]:
-    """Without quorum: the partition where a person would force it, the one that serves most VMs with least effort."""
-
-    def cost(group: tuple[str, ...]) -> tuple[int, int]:
-        best = [options(case, vm, group)[:1] for vm in case.design.vms]
-        return sum(not one for one in best), sum(one[0].effort for one in best if one)
-
-    return min(partitions(case.design, case.down), key=cost, default=())
 
 
 def _vm_verdict(  # noqa: PLR0917 - one VM with everything known of it

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
 from designer.resilience.condition import COPYING, R2_WRITABLE, REPLICATING_STATES, Case
-from designer.resilience.copying import copy_us, ends_of, lacked_kib, left_kib_s, lines_between, write_rates
+from designer.resilience.copying import copy_us, lacked_kib, left_kib_s, lines_between, write_rates
 from designer.resilience.durations import notice_us
 from designer.resilience.options import keeps_enabler, keeps_storage
 from designer.resilience.shares import BITS_PER_KIB, Flow, left_bps, shares
@@ -117,13 +117,13 @@ def _speeds(case: Case, copying: Collection[str], writes: Mapping[str, int]) -> 
     taken: dict[str, int] = {}
     parts: dict[str, tuple[str, ...]] = {}
     for lun_id in {*copying, *writes}:
-        ends = ends_of(design.lun(lun_id))
+        ends = design.lun(lun_id).arrays
         lines = lines_between(design, case.down, ends)
         carriers = tuple(sorted({line.carrier for line in lines if line.carrier is not None}))
         for carrier in carriers:
             taken[carrier] = taken.get(carrier, 0) + writes.get(lun_id, 0) * BITS_PER_KIB
         between = "/".join(sorted(ends))
-        beside = sum(rate for other, rate in writes.items() if ends_of(design.lun(other)) == ends)
+        beside = sum(rate for other, rate in writes.items() if design.lun(other).arrays == ends)
         capacity[between] = left_kib_s(lines, beside) * BITS_PER_KIB
         parts[lun_id] = (between, *carriers)
     for line in design.network_links:

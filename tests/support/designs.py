@@ -31,3 +31,8 @@ def with_settings(design: Design, part: str, **changes: object) -> Design:
     """The design with one part of its cluster settings changed, say ``quorum``."""
     settings = design.cluster
     return design.evolve(cluster=settings.evolve(**{part: getattr(settings, part).evolve(**changes)}))
+
+
+def never_seen(design: Design) -> Design:
+    """An equal design that shares no object with this one: nothing is remembered of it."""
+    return Design.model_validate_json(design.model_dump_json())

@@ -15,7 +15,7 @@ from designer.base.frozen import Frozen
 from designer.model.design import Design
 from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.codec import decode
-from tests.support.designs import changed
+from tests.support.designs import changed, never_seen
 from tests.support.otherwise import otherwise
 from tests.unit.analysis.test_rules import CASES
 
@@ -25,7 +25,7 @@ SHIPPED = tuple(design for sample in SAMPLES for design in decode(sample_bytes(s
 def cases(rule: Rule) -> Iterator[Design]:
     """Designs of which nothing is remembered: one that breaks the rule, one that just does not, and all that ship."""
     for design in (*(make() for make in CASES[rule.id]), *SHIPPED):
-        yield Design.model_validate_json(design.model_dump_json())
+        yield never_seen(design)
 
 
 @pytest.fixture
@@ -49,6 +49,10 @@ def test_a_rule_heeds_every_figure_that_it_reads(rule, read):
         list(rule.findings(design))
 
         assert read & FIGURES <= rule.heeds
+
+
+def test_rules_that_judge_by_make_read_neither_figures_nor_names():
+    assert not [rule.id for rule in RULES if rule.by_make and (rule.heeds or rule.judges_names)]
 
 
 def test_names_break_no_rule_but_those_that_judge_them():
@@ -84,4 +88,4 @@ def test_after_any_edits_the_findings_are_those_of_all_rules(data):
         collection, element, changes = edits[data.draw(st.sampled_from(sorted(edits)))]
         design = changed(design, collection, element, **changes)
 
-        assert analyse(design) == asked_one_by_one(design)
+        assert analyse(design) == asked_one_by_one(never_seen(design))

@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.analysis.moves import NO_MATTER, Moves, _Journeys, fixed_blackout_ms, migration_mbit
+from designer.analysis.moves import Moves, fixed_blackout_ms, migration_mbit
 from designer.engine.run import run
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
@@ -10,7 +10,6 @@ from designer.model.link import NetworkRole
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.model.workload import MemoryKind, VmMemory
 from tests.support.designs import changed, changed_all, sound
-from tests.support.otherwise import otherwise
 
 
 def two_disks() -> Design:
@@ -97,21 +96,6 @@ def test_rules_and_runs_reckon_with_one_law(to, line, vm):
     )
     assert timeline.blackout_us / 1e6 == pytest.approx(move.copied.downtime_s, abs=1e-5)
     assert timeline.total_us / 1e6 == pytest.approx(move.total_s, abs=1e-4)
-
-
-@pytest.mark.parametrize("field", NO_MATTER)
-def test_what_migrations_are_remembered_across_decides_nothing(field):
-    design = two_disks()
-    other = otherwise(design, field)
-
-    def journeys(of: Design) -> list[object]:
-        anew = _Journeys(of)
-        lanes = [(vm.id, anew.lane(vm.id, crosses=crosses)) for vm in of.vms for crosses in (False, True)]
-        return [(lane, lane and anew.journey(vm, lane)) for vm, lane in lanes]
-
-    assert other != design
-    assert any(lane for lane, _ in journeys(design))
-    assert journeys(other) == journeys(design)
 
 
 def test_migrations_carry_the_elements_of_the_design_that_is_asked_about():

@@ -12,7 +12,7 @@ from designer.model.era import Era
 from designer.model.workload import MemoryKind, StartPriority, VmMemory
 from designer.resilience.targets import Instant, parse_target
 from designer.resilience.verdict import evaluate
-from tests.support.designs import changed, changed_all
+from tests.support.designs import changed, changed_all, never_seen
 from tests.support.otherwise import otherwise
 
 GIB = 1024
@@ -100,6 +100,14 @@ def test_vm_outside_the_cluster_stays_where_it_was():
     assert placement.left_out == ()
 
 
+def test_a_vm_that_never_ran_takes_no_room_from_one_that_a_person_starts():
+    """vm-01 is drawn away from its storage. 8 GiB carry one VM, and without quorum nothing starts by itself."""
+    design = changed(build(Blueprint(1, 1, vms=2, secondary_memory_mib=8 * GIB)), "vms", "vm-01", node="s1")
+
+    assert by_node(after(design, "p1")) == {"s1": ["vm-02"]}
+    assert evaluate(design, parse_target("node:p1", design)).not_started == ()
+
+
 def test_emptying_by_migration_needs_what_the_vms_hold():
     memory = VmMemory(kind=MemoryKind.DYNAMIC, startup_mib=1024, maximum_mib=16 * GIB, demand_mib=10_000)
     design = changed_all(two_plus_one(node_memory_mib=64 * GIB, secondary_memory_mib=12 * GIB), "vms", memory=memory)
@@ -161,8 +169,8 @@ def test_what_placements_are_remembered_across_decides_nothing(field):
     other = otherwise(design, field)
 
     assert other != design
-    for compute in (survivors._answered, survivors._after_drains):
-        assert compute.__wrapped__(other) == compute.__wrapped__(design)
+    for compute in (survivors._after_losses, survivors._after_drains):
+        assert compute(never_seen(other)) == compute(design)
 
 
 @given(data=st.data())
@@ -183,9 +191,9 @@ def test_what_was_remembered_is_what_would_be_found_anew(data):
         design = changed(design, "nodes", node.id, votes=votes, memory_mib=memory_mib)
         design = changed(design, "vms", vm.id, memory=memory)
 
-        known = survivors._after_losses(design), survivors._after_drains(design)
+        anew = never_seen(design)
 
-        assert known == (survivors._answered.__wrapped__(design)[0], survivors._after_drains.__wrapped__(design))
+        assert (after_losses(design), after_drains(design)) == (after_losses(anew), after_drains(anew))
         for placement in after_losses(design):
             verdict = evaluate(design, (_loss_of(design, placement.lost),))
             assert {one.id for one in placement.left_out} == set(verdict.not_started)

@@ -1,0 +1,45 @@
+"""What is asked of one VM of each make is what asking every VM gives."""
+
+from random import Random
+
+from hypothesis import given
+from hypothesis import strategies as st
+
+from designer.analysis.moves import Moves
+from designer.analysis.run import RULES
+from designer.analysis.survivors import after_losses, after_site_loss, settled
+from designer.model.specimens import specimens
+from designer.resilience.targets import parse_target
+from designer.resilience.verdict import evaluate
+from tests.support.mixed_workloads import mixed_workloads
+
+designs = st.integers().map(lambda seed: mixed_workloads(Random(seed)))
+
+
+@given(designs)
+def test_every_vm_is_placed_where_the_failure_matrix_has_it(design):
+    asked = [(f"site:{site}", after_site_loss(design, site)) for site in ("site-p", "site-s")]
+    moving = {node.id for node in design.nodes if design.vms_on(node.id) or settled(design).left_out}
+    asked += [(f"node:{one.lost}", one) for one in after_losses(design) if one.lost in moving]
+
+    for event, placement in asked:
+        verdict = evaluate(design, parse_target(event, design))
+        places = {vm.id: node.id for node, load in placement.loads for vm in load}
+        assert places == {one.vm: one.node for one in verdict.vms if one.started}, event
+        assert {vm.id for vm in placement.left_out} == set(verdict.not_started), event
+
+
+@given(designs)
+def test_a_rule_that_judges_by_make_is_broken_by_the_specimens_if_it_is_broken_at_all(design):
+    few = specimens(design).design
+
+    for rule in (rule for rule in RULES if rule.by_make):
+        assert any(rule.findings(few)) or not any(rule.findings(design)), rule.id
+
+
+@given(designs)
+def test_a_vm_migrates_alike_whichever_vm_stands_for_it(design):
+    first, last = Moves(design), Moves(design.evolve(vms=design.vms[::-1]))
+
+    for vm in design.vms:
+        assert (first.across(vm), first.inside(vm)) == (last.across(vm), last.inside(vm))
