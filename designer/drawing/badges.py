@@ -1,13 +1,14 @@
 """Badges of findings, laid over a design's picture. Apart from runs, so that a window can begin without an engine."""
 
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 from typing import Protocol
 
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg
-from designer.drawing.geometry import Point, circle, point_along, scaling, translation
+from designer.drawing.geometry import Curve, Point, Rect, circle, point_along, scaling, translation
 from designer.drawing.lettering import Lettering
-from designer.drawing.marks import Group, bounds_of
+from designer.drawing.marks import Group, Mark, bounds_of
 from designer.drawing.ruler import TextRuler
 from designer.drawing.scene import BADGE_Z, LABEL_Z, Scene, SceneItem
 from designer.drawing.symbols.badge import BADGE_RADIUS, SEVERITIES, badge
@@ -95,13 +96,17 @@ def _badge(key: str, findings: Sequence[Judged]) -> Badge:
 
 def _badge_item(scene: Scene, one: Badge, lettering: Lettering) -> SceneItem:
     item = scene.by_key[one.key]
-    at = _corner(item)
-    factor = _SMALL if item.part_of else 1.0
-    marks = (Group((Group(badge(one.severity, lettering), scaling(factor)),), translation(at.x, at.y)),)
-    outline = circle(at, BADGE_RADIUS * factor)
+    drawn = _drawn(one.severity, _corner(item), _SMALL if item.part_of else 1.0, lettering)
     hint = msg("{items}", items=one.messages)
     key, is_error = f"badge:{one.key}", one.severity == SEVERITIES[0]
-    return SceneItem(key, item.element_id, BADGE_Z, marks, outline, bounds_of(marks), hint=hint, is_alarming=is_error)
+    return SceneItem(key, item.element_id, BADGE_Z, *drawn, hint=hint, is_alarming=is_error)
+
+
+@lru_cache(maxsize=1024)
+def _drawn(severity: str, at: Point, factor: float, lettering: Lettering) -> tuple[tuple[Mark, ...], Curve, Rect]:
+    """Marks, outline and bounds of a badge; the very same ones while it stays, as most do at an edit."""
+    marks = (Group((Group(badge(severity, lettering), scaling(factor)),), translation(at.x, at.y)),)
+    return marks, circle(at, BADGE_RADIUS * factor), bounds_of(marks)
 
 
 def _corner(item: SceneItem) -> Point:

@@ -44,6 +44,7 @@ _WITHOUT_MEMORY = frozenset({VmStatus.OFFLINE, VmStatus.FAILED})
 
 
 _Tenant = tuple[VirtualMachine, chips.ChipLook]
+_chip_look = lru_cache(maxsize=_ITEMS_KEPT)(chips.ChipLook)
 
 
 @record
@@ -179,7 +180,7 @@ class _Artist:
 
     def _array(self, array: Array) -> Iterator[SceneItem]:
         rect = self.placing.cards[array.id]
-        luns = [lun for lun in self.design.luns if array.id in (lun.r1.array, lun.r2 and lun.r2.array)]
+        luns = self.design.luns_on(array.id)
         health = self.condition.health_of(array.id)
         facts = arrays.array_facts(array, len(luns))
         look = arrays.ArrayLook(array.name, facts, self._role_words(array, luns), health)
@@ -192,9 +193,10 @@ class _Artist:
             place = slot.moved(rect.x, rect.y)
             yield _lun_item(lun.id, lun.name, array.id, place, health, writable=writable, copied=pair.is_replicating)
 
-    def _role_words(self, array: Array, luns: list[LunPair]) -> str:
-        pairs = [self.condition.pair_of(lun) for lun in luns if lun.r2 is not None]
-        roles = {"R1" if pair.source == array.id else "R2" for pair in pairs}
+    def _role_words(self, array: Array, luns: Iterable[LunPair]) -> str:
+        now = self.condition.pairs
+        sources = {now[lun.id].source if lun.id in now else lun.r1.array for lun in luns if lun.r2 is not None}
+        roles = {"R1" if source == array.id else "R2" for source in sources}
         return "/".join(sorted(roles))
 
     @cached_property
@@ -210,7 +212,7 @@ class _Artist:
         tenants: dict[str, list[_Tenant]] = {}
         for vm, condition in sorted(self._vm_conditions, key=lambda pair: pair[0].node != pair[1].node):
             target = self.condition.targets.get(vm.id)
-            look = chips.ChipLook(vm.name, 0.0, condition.status, moving=target is not None)
+            look = _chip_look(vm.name, 0.0, condition.status, moving=target is not None)
             tenants.setdefault(condition.node, []).append((vm, look))
         for vm, condition in self._vm_conditions:
             target = self.condition.targets.get(vm.id)

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
+from functools import lru_cache
 from types import MappingProxyType
 
 from designer.base.record import record
@@ -102,6 +103,10 @@ class PairLook:
         return self.state in _REPLICATING
 
 
+_look = lru_cache(maxsize=256)(PairLook)
+"""Hundreds of pairs look alike."""
+
+
 @dataclass(frozen=True)
 class Condition:
     """What differs from the design as it stands: only what is named here is drawn differently.
@@ -127,13 +132,13 @@ class Condition:
 
     def pair_of(self, lun: LunPair) -> PairLook:
         """How the pair stands now, else as designed."""
-        return self.pairs.get(lun.id) or PairLook(lun.state, lun.r1.array, lun.writable_array)
+        return self.pairs.get(lun.id) or _look(lun.state, lun.r1.array, lun.writable_array)
 
     def written_at(self, lun: LunPair) -> frozenset[str | None]:
         """The arrays that hosts may write to: both of an active-active pair in step, else one or none."""
         pair = self.pair_of(lun)
         if is_active(lun) and pair.state is PairState.SYNCHRONIZED:
-            return frozenset(copy.array for copy in lun.copies)
+            return lun.arrays
         return frozenset((pair.writable,))
 
 

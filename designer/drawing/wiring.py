@@ -447,7 +447,7 @@ class Wiring:
         return link.a in writable, link.b in writable, replicating
 
     def _luns_over(self, link: ReplicationLink) -> list[LunPair]:
-        return [lun for lun in self.design.luns if {copy.array for copy in lun.copies} == {link.a, link.b}]
+        return [lun for lun in self.design.luns_on(link.a) if link.b in lun.arrays]
 
     # Witness ------------------------------------------------------------------------------------------------------
 

@@ -66,7 +66,7 @@ def _dependants(design: Design, gone: set[str]) -> set[str]:
     found |= {link.id for link in design.san_links if {link.node, link.array} & gone}
     found |= {path.id for path in design.witness_paths if path.site in gone or _witness_goes(design, gone)}
     found |= {group.id for group in design.groups if group.vm in gone}
-    found |= {lun.id for lun in design.luns if all(copy.array in gone for copy in lun.copies)}
+    found |= {lun.id for lun in design.luns if lun.arrays <= gone}
     if all(node.id in gone for node in design.nodes):
         found |= {vm.id for vm in design.vms}
     found |= _orphaned_luns(design, gone)
@@ -94,9 +94,9 @@ def _node_without(node: Node, gone: set[str]) -> Node:
 def _lun_without(lun: LunPair, gone: set[str]) -> LunPair:
     if lun.consistency_group in gone:
         lun = lun.evolve(consistency_group=None)
-    left = tuple(copy for copy in lun.copies if copy.array not in gone)
-    if len(left) == len(lun.copies):
+    if lun.arrays.isdisjoint(gone):
         return lun
+    left = tuple(copy for copy in lun.copies if copy.array not in gone)
     writable = None if lun.writable in gone else lun.writable
     return lun.evolve(r1=left[0], r2=None, writable=writable)
 
@@ -118,10 +118,9 @@ def _next_home(design: Design, vm: VirtualMachine, gone: set[str]) -> str:
 
 
 def _group_without(group: ResourceGroup, gone: set[str]) -> ResourceGroup:
-    group = group.with_hosts(lambda hosts: _left(hosts, gone))
-    if not gone.intersection((*group.preferred_owners, *group.possible_owners)):
+    if group.named_owners.isdisjoint(gone):
         return group
-    return group.evolve(
+    return group.with_hosts(lambda hosts: _left(hosts, gone)).evolve(
         preferred_owners=_left(group.preferred_owners, gone), possible_owners=_left(group.possible_owners, gone)
     )
 

@@ -64,6 +64,7 @@ def array_card(look: ArrayLook, lettering: Lettering) -> tuple[Mark, ...]:
     return tuple(marks)
 
 
+@lru_cache(maxsize=64)
 def lun_slots(count: int) -> tuple[Rect, ...]:
     """Places of LUNs on the strip, left to right; at most 48, further LUNs are told in figures only."""
     shown = min(count, _MOST_SEGMENTS)
