@@ -5,6 +5,7 @@ from operator import attrgetter
 
 from designer.analysis.finding import Severity
 from designer.analysis.memory_figures import memory_figures
+from designer.analysis.once import once
 from designer.analysis.places import ids, oldest_era, owners, specimens_of
 from designer.analysis.rule import MEMORY, PROCESSORS, VOTES, Observation, Rule, eras_before
 from designer.analysis.survivors import Placement, after_drains, after_losses, settled
@@ -254,12 +255,9 @@ def host_limits_exceeded(design: Design) -> Iterator[Observation]:
 
 def crowded_processors(design: Design) -> Iterator[Observation]:
     """ME10: more than eight virtual processors on a logical one are felt."""
-    worst: dict[str, float] = {}
-    for placement in (settled(design), *after_losses(design)):
-        for node, load in placement.loads:
-            ratio = _vcpus(load) / node.logical_processors
-            if ratio > max(limits.VCPUS_PER_LOGICAL_PROCESSOR.value, worst.get(node.id, 0.0)):
-                worst[node.id] = ratio
+    carried, usual = _most_vcpus(design), limits.VCPUS_PER_LOGICAL_PROCESSOR.value
+    ratios = {node.id: carried[node.id] / node.logical_processors for node in design.nodes}
+    worst = {node_id: ratio for node_id, ratio in ratios.items() if ratio > usual}
     if worst:
         yield Observation(
             tuple(worst),
@@ -267,23 +265,20 @@ def crowded_processors(design: Design) -> Iterator[Observation]:
                 "Up to {ratio} virtual processors share a logical one on {nodes}; above {usual} it is felt.",
                 ratio=Decimal(max(worst.values())),
                 nodes=named(design, worst),
-                usual=limits.VCPUS_PER_LOGICAL_PROCESSOR.value,
+                usual=usual,
             ),
             msg("Add processors, or give VMs fewer virtual ones."),
         )
 
 
+@once
 def _most_vcpus(design: Design) -> dict[str, int]:
     """The most virtual processors that each node runs, before or after a planned loss."""
     carried = dict.fromkeys(design.node_ids, 0)
     for placement in (settled(design), *after_losses(design)):
         for node, load in placement.loads:
-            carried[node.id] = max(carried[node.id], _vcpus(load))
+            carried[node.id] = max(carried[node.id], sum(map(attrgetter("vcpus"), load)))
     return carried
-
-
-def _vcpus(load: tuple[VirtualMachine, ...]) -> int:
-    return sum(map(attrgetter("vcpus"), load))
 
 
 def _event(design: Design, lost: str | None) -> Message:

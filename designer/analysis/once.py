@@ -1,9 +1,9 @@
 """Figures that several rules share, worked out once for a design that has not changed in what they rest on."""
 
 from collections.abc import Callable
-from functools import wraps
-from itertools import compress
-from operator import is_, is_not
+from functools import cache, wraps
+from itertools import compress, repeat
+from operator import attrgetter, is_, is_not
 from typing import TypeVar
 
 from designer.base.frozen import Frozen
@@ -11,7 +11,7 @@ from designer.model.design import COLLECTIONS, Design
 
 _Result = TypeVar("_Result")
 _KEPT = 4
-_MEANING = tuple(name for name in COLLECTIONS if name != "notes")
+_MEANING = attrgetter(*(name for name in COLLECTIONS if name != "notes"))
 
 
 def is_same_to_rules(first: Design, second: Design, ignoring: frozenset[str] = frozenset()) -> bool:
@@ -24,22 +24,21 @@ def is_same_to_rules(first: Design, second: Design, ignoring: frozenset[str] = f
         return True
     if first.cluster is not second.cluster or first.witness is not second.witness:
         return False
-    return all(_same(getattr(first, name), getattr(second, name), ignoring) for name in _MEANING)
+    ones, others = _MEANING(first), _MEANING(second)
+    return [*map(len, ones)] == [*map(len, others)] and all(map(_same, ones, others, repeat(ignoring)))
 
 
 def _same(first: tuple[Frozen, ...], second: tuple[Frozen, ...], ignoring: frozenset[str]) -> bool:
-    if len(first) != len(second):
-        return False
     if all(map(is_, first, second)):
         return True
+    heeded = _heeded(type(first[0]), ignoring)
     replaced = compress(zip(first, second, strict=True), map(is_not, first, second))
-    return all(bool(ignoring) and _alike(one, other, ignoring) for one, other in replaced)
+    return bool(ignoring) and all(heeded(one) == heeded(other) for one, other in replaced)
 
 
-def _alike(one: Frozen, other: Frozen, ignoring: frozenset[str]) -> bool:
-    return type(one) is type(other) and all(
-        getattr(one, name) == getattr(other, name) for name in type(one).model_fields if name not in ignoring
-    )
+@cache
+def _heeded(kind: type[Frozen], ignoring: frozenset[str]) -> Callable[[Frozen], object]:
+    return attrgetter(*(name for name in kind.model_fields if name not in ignoring))
 
 
 def once(compute: Callable[[Design], _Result]) -> Callable[[Design], _Result]:
@@ -58,11 +57,13 @@ def _remembering(compute: Callable[[Design], _Result], ignoring: frozenset[str])
     @wraps(compute)
     def remembered(design: Design) -> _Result:
         nonlocal kept
-        for known, result in kept:
-            if is_same_to_rules(known, design, ignoring):
-                return result
-        result = compute(design)
-        kept = ((design, result), *kept)[:_KEPT]
+        before = kept
+        if before and before[0][0] is design:
+            return before[0][1]
+        found = next((one for one in before if is_same_to_rules(one[0], design, ignoring)), None)
+        result = compute(design) if found is None else found[1]
+        # Kept under the design that was asked about: the next hundred questions will be about that very one.
+        kept = ((design, result), *(one for one in before if one is not found))[:_KEPT]
         return result
 
     return remembered

@@ -20,7 +20,8 @@ class Frozen(BaseModel):
         Children that are not replaced stay the same objects. Raises pydantic's
         ``ValidationError`` for an unknown field or a value the model refuses.
         """
-        fields = {name: getattr(self, name) for name in type(self).model_fields}
+        values = vars(self)
+        fields = {name: values[name] for name in type(self).__pydantic_fields__}
         unknown = changes.keys() - fields.keys()
         if unknown:
             raise TypeError(f"{type(self).__name__} has no field {sorted(unknown)}")

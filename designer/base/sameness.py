@@ -31,3 +31,18 @@ def kept_for_same(
         return found[2]
 
     return answered
+
+
+def kept_for_last(compute: Callable[[_Owner, _Member], _Result]) -> Callable[[_Owner, _Member], _Result]:
+    """``compute`` remembering one answer: for the two immutable values, by identity, that it was last asked about."""
+    last: tuple[_Owner, _Member, _Result] | None = None
+
+    @wraps(compute)
+    def answered(owner: _Owner, member: _Member) -> _Result:
+        nonlocal last
+        found = last
+        if found is None or found[0] is not owner or found[1] is not member:
+            found = last = (owner, member, compute(owner, member))
+        return found[2]
+
+    return answered

@@ -2,6 +2,7 @@
 
 from designer.base.errors import DesignerError
 from designer.base.record import record
+from designer.base.sameness import kept_for_last
 from designer.base.texts import Message, msg, msg_n
 from designer.editing import additions, ground, legality
 from designer.editing.additions import ElementKind
@@ -85,6 +86,7 @@ class AddElement:
         """The id that the element gets when the command is applied to this project; of a VM's parts, the VM's."""
         return _new_id(project.design(self.design_id), self.apply(project).design(self.design_id))
 
+    @kept_for_last  # the new id, the edit and its label are asked for in a row
     def _added(self, design: Design) -> Design:
         after, new_id = self._grown(design)
         if new_id is None:

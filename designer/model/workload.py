@@ -145,6 +145,11 @@ class ResourceSettings(Frozen):
     looks_alive_ms: int = Field(default=5000, ge=10, le=0xFFFF_FFFE)
     is_alive_ms: int = Field(default=60_000, ge=10, le=0xFFFF_FFFE)
 
+    @cached_property
+    def make(self) -> str:
+        """Equal for equal settings, and quicker to compare."""
+        return intern(self.model_dump_json())
+
 
 VM_PENDING_MS = 600_000
 """PendingTimeout of a VM resource as it is usually created (EJ-R); its deadlock time-out must not be shorter (S5)."""
@@ -222,19 +227,27 @@ class ResourceGroup(Frozen):
     @property
     def settings(self) -> dict[str, ResourceSettings]:
         """The settings of each resource by what expressions and targets call it, dependents of the chain first."""
+        return dict(zip((*OWN_CHAIN, *(one.id for one in self.further_resources)), self._resources, strict=True))
+
+    @property
+    def _resources(self) -> tuple[ResourceSettings, ...]:
         own = (self.vm_resource, self.configuration_resource, self.disk_resource, self.enabler_resource)
-        return dict(zip(OWN_CHAIN, own, strict=True)) | {one.id: one.settings for one in self.further_resources}
+        return (*own, *(one.settings for one in self.further_resources)) if self.further_resources else own
 
     @cached_property
     def make(self) -> str:
         """Equal for groups that differ only in names, in their VM, and in whom they keep apart from."""
-        return intern(self.model_dump_json(exclude={"id", "name", "vm", "anti_affinity"}))
+        resources = {"vm_resource", "configuration_resource", "disk_resource", "enabler_resource"}
+        own = self.model_dump_json(exclude={"id", "name", "vm", "anti_affinity", *resources})
+        return intern("".join([own, *[one.make for one in self._resources]]))
 
     # The design asks for these three at every edit; each group answers once.
 
     @cached_property
     def holds_together(self) -> bool:
         """True: dependencies stay inside the group and lead nowhere back (domain 1.1; S8), else ``IntegrityBroken``."""
+        if not any(one.depends_on for one in self._resources):
+            return True
         needs = {name: {one for clause in rules.depends_on for one in clause} for name, rules in self.settings.items()}
         for name, providers in needs.items():
             for provider in sorted(providers - needs.keys()):
@@ -259,19 +272,22 @@ class ResourceGroup(Frozen):
     @cached_property
     def named_owners(self) -> frozenset[str]:
         """Ids of the nodes that any list of the group or of its resources names."""
-        return frozenset(owner for listed in self._owner_lists for owner in listed)
+        return frozenset(self.preferred_owners).union(*self._host_lists)
 
     @cached_property
     def lists_twice(self) -> bool:
         """Whether a list of owners has a node twice, or two resources have one id or one name."""
-        ids = (*OWN_CHAIN, *(one.id for one in self.further_resources))
-        names = (*CHAIN_NAMES, *(one.name for one in self.further_resources))
-        return any(len(set(listed)) != len(listed) for listed in (*self._owner_lists, ids, names))
+        lists = [self.preferred_owners, *self._host_lists]
+        if self.further_resources:
+            lists.append((*OWN_CHAIN, *(one.id for one in self.further_resources)))
+            lists.append((*CHAIN_NAMES, *(one.name for one in self.further_resources)))
+        return any(len(set(listed)) != len(listed) for listed in lists)
 
     @property
-    def _owner_lists(self) -> tuple[tuple[str, ...], ...]:
-        resources = (one.possible_owners for one in self.settings.values())
-        return (self.preferred_owners, self.possible_owners, *resources)
+    def _host_lists(self) -> list[tuple[str, ...]]:
+        """The possible owners of the group and of each resource, where any are named."""
+        own = [self.possible_owners] if self.possible_owners else []
+        return own + [one.possible_owners for one in self._resources if one.possible_owners]
 
     def hosts_among(self, node_ids: Iterable[str]) -> tuple[str, ...]:
         """Those of the nodes, in their order, that may host the group and every resource of it (domain 1.1)."""
@@ -281,10 +297,7 @@ class ResourceGroup(Frozen):
     @cached_property
     def hosts(self) -> frozenset[str] | None:
         """Ids of the nodes that may host the group and every resource of it; None where none are named: then all."""
-        own = (self.vm_resource, self.configuration_resource, self.disk_resource, self.enabler_resource)
-        resources = (*own, *(one.settings for one in self.further_resources))
-        listed = (self.possible_owners, *(one.possible_owners for one in resources))
-        named = [frozenset(hosts) for hosts in listed if hosts]
+        named = [frozenset(hosts) for hosts in self._host_lists]
         return frozenset.intersection(*named) if named else None
 
     def with_hosts(self, change: Callable[[tuple[str, ...]], tuple[str, ...]]) -> "ResourceGroup":
@@ -293,7 +306,7 @@ class ResourceGroup(Frozen):
         def changed(settings: ResourceSettings) -> ResourceSettings:
             return settings.evolve(possible_owners=change(settings.possible_owners))
 
-        if not any(one.possible_owners for one in self.settings.values()):
+        if not any(one.possible_owners for one in self._resources):
             return self
         return self.evolve(
             vm_resource=changed(self.vm_resource),

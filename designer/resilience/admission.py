@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from typing import TYPE_CHECKING
 
 from designer.base.record import record
 from designer.base.sameness import kept_for_same
@@ -9,7 +10,9 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.workload import StartPriority, VirtualMachine, VmMemory
-from designer.resilience.effort import Option
+
+if TYPE_CHECKING:
+    from designer.resilience.effort import Option
 
 
 @record
@@ -110,7 +113,7 @@ class Loads:
         room = self._room(node_id)
         return needed_mib(vm) <= room.mib and room.vms > 0
 
-    def with_room(self, options: Iterable[Option], mib: int) -> Iterator[Option]:
+    def with_room(self, options: Iterable["Option"], mib: int) -> Iterator["Option"]:
         """Those of the options whose node has room for one more VM that takes so much, in order."""
         known = self._rooms
         for option in options:
