@@ -154,7 +154,8 @@ class MainWindow(QMainWindow):
     def _show_beginning(self) -> None:
         """Say how to begin while the variant is empty and nothing is in hand that a click or a drop puts down."""
         design = self._controller.design
-        is_empty = design is None or not any(ground.has_place(one) for one in design.elements())
+        elements = () if design is None else design.elements()
+        is_empty = self._controller.is_open and not any(ground.has_place(one) for one in elements)
         if is_empty:
             self.empty.speak_of(variant=design is not None)
         if is_empty or "empty" in vars(self):
@@ -317,9 +318,8 @@ class MainWindow(QMainWindow):
     def _connect(self) -> None:
         controller = self._controller
         for signal in (
-            controller.document_changed,
             controller.document_opened,
-            controller.history_changed,
+            controller.history_changed,  # follows every change of the document
             controller.design_shown,
             controller.selection_changed,
             controller.findings_changed,

@@ -65,14 +65,13 @@ class StatusItems(QStatusBar):
         for label in (self.task, self.saved, self.file):
             self.addPermanentWidget(label)
         self.grid.clicked.connect(self._toggle_snap)
-        controller.document_changed.connect(self.refresh)
         controller.document_opened.connect(self.refresh)
         controller.design_shown.connect(self.refresh)
         controller.selection_changed.connect(self.refresh)
-        controller.findings_changed.connect(self.refresh)
+        controller.findings_changed.connect(self._count_findings)
         controller.mode_changed.connect(self.refresh)
         controller.path_changed.connect(self.refresh)
-        controller.history_changed.connect(self.refresh)
+        controller.history_changed.connect(self.refresh)  # follows every change of the document
         context.tasks.task_changed.connect(self.show_task)
         self.refresh()
 
@@ -84,8 +83,7 @@ class StatusItems(QStatusBar):
             widget.setVisible(in_design)
         self._find_room()
         self.selected.setVisible(design is not None)
-        for button in (self.errors, self.warnings):
-            button.setVisible(design is not None)
+        self._count_findings()
         has_votes = design is not None and bool(design.nodes)  # an empty variant has not lost its quorum
         self.votes.setVisible(has_votes and self._controller.mode is not Mode.SIMULATE)
         path = self._controller.path
@@ -104,6 +102,8 @@ class StatusItems(QStatusBar):
         present = sum(count for _, count in votes.nodes) + votes.witness
         self.votes.setText(self._text(msg("votes in force {present}, {need} needed", present=present, need=votes.need)))
         self._give_tone(self.votes, "online" if present >= votes.need else "failed")
+
+    def _count_findings(self) -> None:
         self._count(self.errors, Severity.ERROR, "E")
         self._count(self.warnings, Severity.WARNING, "W")
 
@@ -120,7 +120,9 @@ class StatusItems(QStatusBar):
     def _show_lock(self, *, is_firm: bool) -> None:
         self._actions.action("arrange.lock_all").setChecked(is_firm)
         name, role = ("lock", Role.PENDING) if is_firm else ("lock-open", Role.FAINT)
-        self.lock.setIcon(self._context.icon(name, role))
+        icon = self._context.icon(name, role)
+        if icon.cacheKey() != self.lock.icon().cacheKey():  # setting one lays the whole window out anew
+            self.lock.setIcon(icon)
         tip = msg("Everything is locked in place: unlock it") if is_firm else msg("Lock everything in place")
         self.lock.setToolTip(self._text(tip))
         self.lock.setAccessibleName(self._text(tip))
@@ -170,7 +172,7 @@ class StatusItems(QStatusBar):
         findings = self._controller.judgement.findings
         count = sum(one.severity is severity and not one.waived for one in findings)
         button.setText(f"{letter}\u00a0{self._context.translator.number(count)}")
-        button.setVisible(count > 0)
+        button.setVisible(count > 0 and self._controller.design is not None)
 
     def _button(self, tip: Message) -> QToolButton:
         button = QToolButton()

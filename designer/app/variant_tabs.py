@@ -34,6 +34,7 @@ class VariantTabs(QWidget):
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._controller = controller
+        self._shown: object = None
         self._context = context
         self.setFixedHeight(TABS)
         self._bar = _Bar()
@@ -73,6 +74,13 @@ class VariantTabs(QWidget):
     def refresh(self) -> None:
         """Show the project's designs as they are now."""
         project = self._controller.project
+        tabs = [(design.id, design.label, design.description) for design in project.designs]
+        wanted = (tabs, project.recommended)
+        standing = [self._bar.tabData(index) for index in range(self._bar.count())]
+        is_current = self._bar.tabData(self._bar.currentIndex()) == self._controller.design_id
+        if wanted == self._shown and standing == [tab[0] for tab in tabs] and is_current:
+            return  # setting a tab lays the whole window out anew
+        self._shown = wanted
         best = self._context.text(msg("recommended"))
         self._bar.blockSignals(True)
         while self._bar.count() > len(project.designs):

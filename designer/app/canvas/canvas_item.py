@@ -18,7 +18,7 @@ from designer.drawing.geometry import IDENTITY, Curve, Point, Rect, boxes_along
 from designer.drawing.ink import Palette
 from designer.drawing.marks import Group, Mark, Path
 from designer.drawing.ruler import BundledRuler
-from designer.drawing.scene import SYMBOL_Z, SceneItem
+from designer.drawing.scene import BADGE_Z, SYMBOL_Z, SceneItem
 
 LINE_HIT_WIDTH = 12.0
 """Points around a line that still count as the line."""
@@ -28,6 +28,8 @@ _RULER = BundledRuler()
 _KEPT_BYTES = 96 * 2**20
 _LARGEST = 1024 * 1024
 """Pixels of the largest item that is kept as pixels."""
+_SMALL_Z = frozenset({SYMBOL_Z, BADGE_Z})
+"""Heights of what comes in hundreds and is small enough to be kept as pixels."""
 _ORIGIN = Point(0.0, 0.0)
 
 Edges = tuple[float, float, float, float]
@@ -91,7 +93,7 @@ class CanvasItem:
         is_line = self.value.is_line
         if is_line and sight.plain_lines:
             self._paint_plainly(painter, sight.area)
-        elif is_line or not (sight.keeps_pixels and self.value.z == SYMBOL_Z and self._paint_kept(painter, sight)):
+        elif is_line or not (sight.keeps_pixels and self.value.z in _SMALL_Z and self._paint_kept(painter, sight)):
             painter.save()
             painter.translate(*self._at)
             paint(painter, self._seen_at(sight.scale))

@@ -1,6 +1,7 @@
 """Keeps items equal to a scene by comparing values, tells which areas differ, paints and finds what lies in one."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from PySide6.QtCore import QObject, QRectF, Signal
 from PySide6.QtGui import QPainter
@@ -66,7 +67,8 @@ class CanvasScene(QObject):
             if shown is None:
                 shown = CanvasItem(item, self._ink)
                 areas.append(shown.area)
-            elif shown.value is item or shown.value == item:
+            elif shown.value is item or _looks_alike(shown.value, item):
+                shown.value = item
                 unchanged.add(shown)
             else:
                 areas += _changed(shown, item)
@@ -168,6 +170,11 @@ class CanvasScene(QObject):
             plain_lines=self.plain_lines,
             is_hasty=self.is_hasty,
         )
+
+
+def _looks_alike(first: SceneItem, second: SceneItem) -> bool:
+    """Whether two items differ at most in what they tell the pointer."""
+    return first.marks == second.marks and (first == second or replace(first, hint=second.hint) == second)
 
 
 def _changed(item: CanvasItem, value: SceneItem) -> tuple[QRectF, QRectF]:

@@ -290,17 +290,20 @@ class ChoiceRow(FieldRow):
     """One of several values, or one of the design's elements."""
 
     def _build_editor(self) -> QWidget:
+        self._entries: Sequence[tuple[str, str | None]] = ()
         self._box = ChoiceBox()
         self._box.activated.connect(self._take)
         return self._box
 
     def _show(self, design: Design, element: Element | None, *, same: bool) -> None:
         self._box.blockSignals(True)
-        self._box.clear()
-        if self.spec.is_optional:
-            self._box.addItem(self._context.text(msg("none")), None)
-        for value, text in self._options(design):
-            self._box.addItem(text, value)
+        none = [(self._context.text(msg("none")), None)] if self.spec.is_optional else []
+        entries = [*none, *((text, value) for value, text in self._options(design))]
+        if entries != self._entries:
+            self._entries = entries
+            self._box.clear()
+            for text, value in entries:
+                self._box.addItem(text, value)
         wanted = self._value.value if isinstance(self._value, Enum) else self._value
         index = self._box.findData(wanted) if same else -1
         if wanted is None and same:

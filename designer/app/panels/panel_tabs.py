@@ -89,9 +89,10 @@ class PanelTabs(QTabWidget):
             holder = _pill_row(len(pills))
         for pill, (text, tone) in zip(holder.findChildren(QLabel), pills, strict=True):
             pill.setText(text)
-            pill.setProperty("tone", tone)
-            pill.style().unpolish(pill)
-            pill.style().polish(pill)
+            if pill.property("tone") != tone:
+                pill.setProperty("tone", tone)
+                pill.style().unpolish(pill)
+                pill.style().polish(pill)
             pill.setMinimumWidth(pill.fontMetrics().horizontalAdvance(_WIDEST_PILL) + _PILL_EDGES)
         if holder.size() != holder.sizeHint():
             holder.adjustSize()

@@ -72,9 +72,11 @@ class ProblemBar(QWidget):
             return False
         if not self.severities[finding.severity].isChecked():
             return False
-        text = self._context.text
+        words, text = folded(self.filter.text()).split(), self._context.text
+        if not words:
+            return True
         hay = folded(f"{finding.rule} {objects} {text(finding.message)} {text(finding.remedy)}")
-        return all(word in hay for word in folded(self.filter.text()).split())
+        return all(word in hay for word in words)
 
     def offer(self, finding: Finding | None, *, has_fix: bool) -> None:
         """Enable what can be done with the chosen finding."""

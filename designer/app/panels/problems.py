@@ -63,6 +63,8 @@ class ProblemsPanel(QWidget):
         self._overdue.timeout.connect(self._dim)
         self._written: dict[int, tuple[Finding, str]] = {}
         """What each row tells, and of whom: an edit leaves most of them as they are."""
+        self._heights: dict[tuple[str, int], int] = {}
+        """How high the texts are at the widths that they were last given."""
         self._rows: tuple[ProblemRow, ...] = ()
         self._chosen_key: tuple[str, str, tuple[str, ...]] | None = None
         self._variants = VariantFindings(context.tasks, self)
@@ -292,7 +294,7 @@ class ProblemsPanel(QWidget):
 
         ``widths`` go before the table's. A text that is cut says the whole of itself in its tooltip.
         """
-        metrics = QFontMetrics(self.table.font())
+        metrics, before, self._heights = QFontMetrics(self.table.font()), self._heights, {}
         most, chosen = _LINES * metrics.lineSpacing(), {index.row() for index in self.table.selectedIndexes()}
         for row in range(self.table.rowCount()):
             height = 0
@@ -300,9 +302,10 @@ class ProblemsPanel(QWidget):
                 item = self.table.item(row, column)
                 room = widths.get(column, self.table.columnWidth(column)) - _CELL_EDGES
                 if item is not None and room > 20:
-                    box = metrics.boundingRect(QRect(0, 0, room, 2000), Qt.TextFlag.TextWordWrap, item.text())
-                    shown = box.height() if row in chosen else min(box.height(), most)
-                    item.setToolTip(item.text() if shown < box.height() else "")
+                    text = item.text()
+                    whole = self._heights[text, room] = before.get((text, room)) or _wrapped_height(metrics, text, room)
+                    shown = whole if row in chosen else min(whole, most)
+                    item.setToolTip(text if shown < whole else "")
                     height = max(height, shown)
             self.table.setRowHeight(row, max(_ROW, height + _ROW_EDGES))
 
@@ -360,6 +363,10 @@ class ProblemsPanel(QWidget):
             action = menu.addAction(self._context.text(msg("Accept with a reason…")))
             action.triggered.connect(self.ask_accept)
         menu.popup(self.table.viewport().mapToGlobal(position))
+
+
+def _wrapped_height(metrics: QFontMetrics, text: str, width: int) -> int:
+    return metrics.boundingRect(QRect(0, 0, width, 2000), Qt.TextFlag.TextWordWrap, text).height()
 
 
 def _untinted(pixmap: QPixmap) -> QIcon:
