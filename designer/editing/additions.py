@@ -1,6 +1,6 @@
 """What a new element starts as: its id, its name, and facts taken from its neighbours, so that a new node fits in."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from enum import StrEnum
 
 from designer.base.ids import next_id
@@ -88,18 +88,20 @@ def with_first_networks(design: Design) -> Design:
 
 def with_node(design: Design, node: Node) -> Design:
     """The design with the node, which may own every group that all nodes may own, as in a real cluster."""
-    return design.evolve(nodes=(*design.nodes, node), groups=groups_with_owners(design, (node.id,)))
+    return design.evolve(nodes=(*design.nodes, node), groups=groups_with_owners(design, (node,)))
 
 
-def groups_with_owners(design: Design, node_ids: tuple[str, ...]) -> tuple[ResourceGroup, ...]:
+def groups_with_owners(design: Design, nodes: Sequence[Node]) -> tuple[ResourceGroup, ...]:
     """The groups of the design; those that all its nodes may own may be owned by the new nodes too."""
-    everybody = {node.id for node in design.nodes}
+    everybody, node_ids = design.node_ids, tuple(node.id for node in nodes)
     if not everybody or not node_ids:
         return design.groups
+    preferences = {group.preferred_owners for group in design.groups}
+    extended = {owners: _extended(design, owners, nodes) for owners in preferences}
     return tuple(
         group.with_hosts(lambda hosts: (*hosts, *node_ids) if set(hosts) == everybody else hosts).evolve(
             possible_owners=(*group.possible_owners, *node_ids),
-            preferred_owners=_extended(group.preferred_owners, everybody, node_ids),
+            preferred_owners=extended[group.preferred_owners],
         )
         if set(group.possible_owners) == everybody
         else group
@@ -273,9 +275,18 @@ def _name(design: Design, wanted: str) -> str:
     return free_name(wanted.strip(), names_in(design))
 
 
-def _extended(owners: tuple[str, ...], everybody: set[str], node_ids: tuple[str, ...]) -> tuple[str, ...]:
-    """A preference that ranks all nodes goes on ranking all; a chosen one stays as chosen."""
-    return (*owners, *node_ids) if set(owners) == everybody else owners
+def _extended(design: Design, owners: tuple[str, ...], nodes: Sequence[Node]) -> tuple[str, ...]:
+    """A preference that ranks all nodes goes on ranking all; a chosen one stays as chosen.
+
+    A new node follows the last one of its site: behind the other site it would be tried too late (rule CL11).
+    """
+    if set(owners) != design.node_ids:
+        return owners
+    ranked = [design.node(node_id) for node_id in owners]
+    for node in nodes:
+        behind = (place for place, one in enumerate(ranked, 1) if one.site == node.site)
+        ranked.insert(max(behind, default=len(ranked)), node)
+    return tuple(node.id for node in ranked)
 
 
 def _partner(design: Design, array: Array) -> str | None:

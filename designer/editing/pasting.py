@@ -86,7 +86,7 @@ def pasted(design: Design, fragment: Fragment, *, offset: tuple[int, int] | None
     if whole:
         after = after.evolve(luns=tuple(whole.get(lun.id, lun) for lun in after.luns))
     if new_nodes:
-        grown = groups_with_owners(design, new_nodes)
+        grown = groups_with_owners(design, [after.node(node_id) for node_id in new_nodes])
         after = after.evolve(groups=(*grown, *after.groups[len(grown) :]))
     witness = next((element for element in added if isinstance(element, Witness)), None)
     if witness is not None:

@@ -78,7 +78,7 @@ def _merged(design: Design, was: Design, left: Design, cut: tuple[str, ...]) -> 
         return element.evolve(name=free_name(name, everybody)) if name and name in since else element
 
     fresh = [one for one in was.nodes if one.id in cut]
-    owned = {group.id: group for group in groups_with_owners(design, tuple(node.id for node in fresh))}
+    owned = {group.id: group for group in groups_with_owners(design, fresh)}
     changes: dict[str, object] = {}
     for name in COLLECTIONS:
         members = []

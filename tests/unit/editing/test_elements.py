@@ -56,7 +56,15 @@ def test_a_node_may_own_the_groups_that_all_nodes_may_own():
     design, _ = _added(ElementKind.NODE, inside="site-p")
 
     assert design.groups[0].possible_owners == ("p1", "p2", "s1", "p3")
-    assert design.groups[0].preferred_owners == ("p1", "p2", "s1", "p3")
+    assert design.groups[0].preferred_owners == ("p1", "p2", "p3", "s1")  # before the other site, as CL11 wants it
+
+
+def test_one_addition_serves_one_project_after_the_other():
+    command = AddElement("two-plus-one", ElementKind.NODE, inside="site-p")
+
+    twice = command.apply(command.apply(project_of(two_plus_one())))
+
+    assert [node.id for node in twice.designs[0].nodes_in("site-p")] == ["p1", "p2", "p3", "p4"]
 
 
 def test_a_chosen_list_of_owners_stays_as_chosen():
