@@ -6,7 +6,7 @@ obstacle. Where none is free (symbols stacked on each other by hand) it takes th
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
-from itertools import islice, pairwise, permutations, product
+from itertools import islice, pairwise, permutations, product, starmap
 from math import inf
 from typing import Literal
 
@@ -32,7 +32,7 @@ _CLEARANCES = (8.0, 4.0, 12.0, 20.0)
 _ALONG_EDGE = (-4.0, 0.0, 4.0)
 """Where the clearances of a symbol in a site lead close to the edge of the site."""
 _LANE_STEP = 24.0
-_LEVEL = frozenset({"left", "right"})
+LEVEL_SIDES = frozenset({"left", "right"})
 _NEAR, _CLOSE = 3.0, 9.0
 """How near to each other two parallel lines look like one, and like two that are hard to follow."""
 _BEND_COST = 14.0
@@ -85,6 +85,7 @@ class Router:
             (*self._lanes[0], *sorted(_channels(((box[0], box[2]) for box in self._boxes), across))),
             (*self._lanes[1], *sorted(_channels(((box[1], box[3]) for box in self._boxes), down))),
         )
+        self._clear: dict[tuple[Point, Point], bool] = {}
         self._strips = None
         if len(self._boxes) > _LINEAR:
             self._strips = (
@@ -132,7 +133,14 @@ class Router:
 
     def is_free(self, points: Sequence[Point]) -> bool:
         """Whether the path enters no obstacle."""
-        return self._hits(points, 1) == 0
+        return all(map(self._is_clear, pairwise(points)))
+
+    def _is_clear(self, piece: tuple[Point, Point]) -> bool:
+        """Whether a piece enters no obstacle; the paths that are tried have most of their pieces in common."""
+        known = self._clear.get(piece)
+        if known is None:
+            known = self._clear[piece] = self._hits(piece, 1) == 0
+        return known
 
     def count_near(self, rect: Rect, gap: float) -> int:
         """How many obstacles the rectangle overlaps or comes nearer to than ``gap``."""
@@ -190,7 +198,7 @@ class Router:
     ) -> Iterator[tuple[Point, ...]]:
         """The paths that enter no obstacle and never turn back, simplified; some others are kept in ``blocked``."""
         for rough in bundle:
-            is_blocked = self._hits(rough, 1)
+            is_blocked = not self.is_free(rough)
             if is_blocked and len(blocked) >= _BLOCKED_KEPT:
                 continue  # most end here, and are not worth simplifying
             points = _simplified(rough)
@@ -205,11 +213,11 @@ class Router:
         """Paths to try: the straight one, then for each pair of stubs a bundle with the cheapest first."""
         if _faces(start, end):
             yield iter([(start.point, end.point)])
-        levels = (start.side in _LEVEL, end.side in _LEVEL)
+        levels = (start.side in LEVEL_SIDES, end.side in LEVEL_SIDES)
         for first, last in _STUB_PAIRS[: _STUBS_WHEN_CROWDED if len(self._taken) > _CROWD else None]:
             p, q = _stub(start, first + room), _stub(end, last + room)
             middles = sorted(_middles(p, q, levels, self._channels, self._lanes))
-            paths = ((start.point, p, *middle, q, end.point) for _, middle in middles)
+            paths = ((start.point, p, *starmap(Point, middle), q, end.point) for _, middle in middles)
             if self.is_free((start.point, p)) and self.is_free((q, end.point)):
                 yield paths
             else:  # none of them can be free
@@ -388,8 +396,8 @@ def _middles(  # noqa: PLR0917 - two ends, and what there is between them
     levels: tuple[bool, bool],
     channels: tuple[Sequence[float], Sequence[float]],
     lanes: tuple[Lanes, Lanes],
-) -> Iterator[tuple[float, tuple[Point, ...]]]:
-    """Ways from ``p`` to ``q`` with the cost of their length and bends.
+) -> Iterator[tuple[float, tuple[tuple[float, float], ...]]]:
+    """Ways from ``p`` to ``q`` with the cost of their length and bends; as plain pairs, since few are looked at.
 
     ``levels`` says of each end whether its port is left level, ``channels`` where upright and level pieces may pass,
     ``lanes`` where they run best.
@@ -405,11 +413,11 @@ def _middles(  # noqa: PLR0917 - two ends, and what there is between them
     bends = 2 * _BEND_COST + level_start + level_end
     for x in (*channels[0], (p.x + q.x) / 2):
         off = lanes[0].get(x, _OFF_LANE_COST)
-        yield abs(p.x - x) + abs(x - q.x) + abs(p.y - q.y) + bends + off, (Point(x, p.y), Point(x, q.y))
+        yield abs(p.x - x) + abs(x - q.x) + abs(p.y - q.y) + bends + off, ((x, p.y), (x, q.y))
     bends = 2 * _BEND_COST + upright_start + upright_end
     for y in (*channels[1], (p.y + q.y) / 2):
         off = lanes[1].get(y, _OFF_LANE_COST)
-        yield abs(p.y - y) + abs(y - q.y) + abs(p.x - q.x) + bends + off, (Point(p.x, y), Point(q.x, y))
+        yield abs(p.y - y) + abs(y - q.y) + abs(p.x - q.x) + bends + off, ((p.x, y), (q.x, y))
 
 
 def _simplified(points: Sequence[Point]) -> tuple[Point, ...]:

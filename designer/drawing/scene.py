@@ -69,9 +69,16 @@ class Scene:
         """Every item by its key."""
         return {item.key: item for item in self.items}
 
+    @cached_property
+    def _by_element(self) -> dict[str, list[SceneItem]]:
+        found: dict[str, list[SceneItem]] = {}
+        for item in self.items:
+            found.setdefault(item.element_id, []).append(item)
+        return found
+
     def items_of(self, element_id: str) -> tuple[SceneItem, ...]:
         """Everything that is drawn for the element, lowest first."""
-        return tuple(item for item in self.items if item.element_id == element_id)
+        return tuple(self._by_element.get(element_id, ()))
 
     def symbol_of(self, element_id: str) -> SceneItem | None:
         """The main item of an element: its symbol, or the line of a link."""

@@ -26,6 +26,7 @@ from designer.drawing.lettering import Lettering
 from designer.drawing.marks import Mark, bounds_of, dot
 from designer.drawing.placing import Placing, home_of_witness
 from designer.drawing.routing import (
+    LEVEL_SIDES,
     OPPOSITE,
     Port,
     Router,
@@ -35,6 +36,7 @@ from designer.drawing.routing import (
     port_towards,
     through,
 )
+from designer.drawing.san_ways import CROWD, Wanted, sagging, san_ways
 from designer.drawing.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.symbols.link import ARROW_ROOM, CORNER, LinkKind, cross, directed, line_marks, stroke_of
 from designer.drawing.symbols.pill import LABEL_HEIGHT, label, label_width
@@ -53,17 +55,9 @@ _LABEL_SHARES = (0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74)
 _SETTLED = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 _PORT_MARGIN = 0.22
 _NODE_PORT_STEP = 0.08
-_LAYOUTS_KEPT = 16
 _LINES_KEPT = 4096
-_CROWD = 64
-"""Beyond this number of SAN lines each hangs straight from node to array: among so many nobody follows a way round."""
-_LEVEL_SIDES = frozenset({"left", "right"})
 _BESIDE: dict[Side, float] = {"top": 0.5, "left": 0.25, "right": 0.25, "bottom": 0.25}
 """Where a LAN enters each side of a node, clear of the SAN in the middle of the lower one."""
-
-
-_Wanted = tuple[tuple[tuple[Port, Port], ...], tuple[Point, ...]]
-"""The ends that a SAN line may have, the best ones first, and the waypoints a person gave it."""
 
 
 @dataclass(slots=True)
@@ -245,7 +239,7 @@ class Wiring:
         symbols: no node is ever left without one.
         """
         rows = self._rows(site_id)
-        if gate.side not in _LEVEL_SIDES:
+        if gate.side not in LEVEL_SIDES:
             return tuple(self._round_about(gate, card) for _, cards in rows for card in cards)
         levels = [gate.point.y if number == 0 else top - BUS_RISE for number, (top, _) in enumerate(rows)]
         pieces: list[tuple[Point, ...]] = []
@@ -303,9 +297,9 @@ class Wiring:
             self.design.san_links, key=lambda link: (-ends[link.id][0].point.y, ends[link.id][0].point.x)
         )
         wanted = tuple(self._san_choices(link, ends[link.id]) for link in near_first)
-        ways = _san_ways(tuple(self.placing.cards.values()), self.router.taken, wanted)
+        ways = san_ways(tuple(self.placing.cards.values()), self.router.taken, wanted)
         for link, (curve, flat) in zip(near_first, ways, strict=True):
-            if len(near_first) <= _CROWD:
+            if len(near_first) <= CROWD:
                 self.router.take(flat)
             self._wire_san(link, curve, flat)
 
@@ -332,13 +326,13 @@ class Wiring:
         """Whether the array stands lower than the node."""
         return self.placing.cards[link.array].centre.y >= self.placing.cards[link.node].centre.y
 
-    def _san_choices(self, link: SanLink, ends: tuple[Port, Port]) -> _Wanted:
+    def _san_choices(self, link: SanLink, ends: tuple[Port, Port]) -> Wanted:
         """The ends that a line may have, the usual ones first, and its waypoints."""
         node, array, waypoints = self.placing.cards[link.node], self.placing.cards[link.array], self._waypoints(link.id)
         if waypoints:
             return ((port_towards(node, waypoints[0]), port_towards(array, waypoints[-1])),), waypoints
         start, end = ends
-        if start.side in _LEVEL_SIDES or (start.side == "bottom" and start.point.y < end.point.y):
+        if start.side in LEVEL_SIDES or (start.side == "bottom" and start.point.y < end.point.y):
             return (ends,), ()
         # Neither is clear above the other: the line goes from side to side, or round one corner.
         towards: Side = "right" if node.centre.x < array.centre.x else "left"
@@ -372,9 +366,9 @@ class Wiring:
     def _san_order(self, link: SanLink, array: Rect) -> tuple[float, float]:
         """Left to right by where the line comes down: under its node, or beside it when something is in the way."""
         node = self.placing.cards[link.node]
-        if len(self.design.san_links) > _CROWD:
+        if len(self.design.san_links) > CROWD:
             return node.centre.x, array.y - node.y
-        straight = _sagging(port(node, "bottom"), port(array, "top")).flattened()[0]
+        straight = sagging(port(node, "bottom"), port(array, "top")).flattened()[0]
         if node.bottom < array.y and not self.router.is_free(straight):
             beside = node.right + BUS_RISE if node.centre.x <= array.centre.x else node.x - BUS_RISE
             return beside, array.y - node.y
@@ -494,35 +488,6 @@ def _san_hint(link: SanLink, a: str, b: str) -> Message:
     return msg("SAN · {a} – {b} · {rate}", a=a, b=b, rate=rate_text(link.rate_mbit))
 
 
-@lru_cache(maxsize=_LAYOUTS_KEPT)
-def _san_ways(
-    obstacles: tuple[Rect, ...],
-    taken: tuple[tuple[Point, ...], ...],
-    wanted: tuple[_Wanted, ...],
-) -> tuple[tuple[Curve, tuple[Point, ...]], ...]:
-    """The curve of each SAN line and its points: as a person drew it, hanging where nothing is in the way, or routed.
-
-    The dearest part of a large picture, and the same for every frame of a run and every edit that moves nothing.
-    """
-    if len(wanted) > _CROWD:
-        return tuple(_hanging(*choices[0], waypoints) for choices, waypoints in wanted)
-    router = Router(obstacles)
-    for path in taken:
-        router.take(path)
-    ways: list[tuple[Curve, tuple[Point, ...]]] = []
-    for choices, waypoints in wanted:
-        start, end = choices[0]
-        hanging = _sagging(start, end)
-        flat = hanging_points = tuple(hanging.flattened()[0])
-        if waypoints:
-            flat = through(start, waypoints, end)
-        elif start.side != "bottom" or start.point.y >= end.point.y or not router.is_free(flat):
-            flat = router.cheapest(choices)
-        router.take(flat)
-        ways.append((hanging if flat == hanging_points else rounded_polyline(flat, CORNER), flat))
-    return tuple(ways)
-
-
 def _port_pairs(first: Rect, second: Rect, share: float) -> list[tuple[Port, Port]]:
     """The sides through which two symbols may be joined, facing sides first."""
     facing = facing_ports(first, second, share)
@@ -563,22 +528,6 @@ def _line_texts(name: Message | str, rate: Message, delay: Message) -> tuple[Mes
 
 def _cut_texts(name: Message | str) -> tuple[Message | str, ...]:
     return (msg("{name} · cut", name=name), msg_in("state of a line", "cut"))
-
-
-def _hanging(start: Port, end: Port, waypoints: tuple[Point, ...]) -> tuple[Curve, tuple[Point, ...]]:
-    """The way of a SAN line among very many: as a person drew it, else straight to the side or hanging."""
-    if waypoints:
-        flat = through(start, waypoints, end)
-        return rounded_polyline(flat, CORNER), flat
-    ends = (start.point, end.point)
-    return polyline(ends) if start.side in _LEVEL_SIDES else _sagging(start, end), ends
-
-
-def _sagging(start: Port, end: Port) -> Curve:
-    """A hanging curve from one level to a lower one."""
-    (x1, y1), (x2, y2) = start.point, end.point
-    pull = (y2 - y1) * 0.55
-    return Curve("MC", (x1, y1, x1, y1 + pull, x2, y2 - pull, x2, y2))
 
 
 def _from_gate(gate: Port, level: float, x: float, top: float) -> tuple[Point, ...]:
