@@ -265,10 +265,11 @@ def at_start(design: Design) -> Condition:
     """Everything works, pairs as the design says, VMs on their nodes; off where a VM cannot run as it is drawn."""
     pairs = pairs_at_start(design)
     votes = initial_votes(design)
-    idle = frozenset(idle_vms(design, count_votes(design, votes, Down()).living, pairs))
+    living = count_votes(design, votes, Down()).living
+    idle = frozenset(idle_vms(design, living, pairs))
     return Condition(
         down=Down(),
-        votes=votes,
+        votes=replace(votes, members=living) if living else votes,  # who hears no member has never joined
         pairs=pairs,
         vms=tuple((vm.id, None if vm.id in idle else vm.node) for vm in design.vms),
         idle=idle,

@@ -97,3 +97,12 @@ def test_the_engine_and_the_evaluator_come_to_the_same_end(case: tuple[Design, s
         run(design, script(None, fails(event)))
     assert (verdict.outcome, verdict.rto_us) == (Outcome.O, None)
     assert all(vm.never_ran for vm in verdict.vms)
+
+
+@pytest.mark.parametrize("event", ["node:p1", "site:site-p"])
+def test_a_site_that_no_line_has_ever_joined_does_not_take_over_by_itself(event: str) -> None:
+    """Its nodes reach the witness, but were never members: they do not know the cluster's newest state."""
+    design = build(Blueprint(2, 2, WitnessPlace.THIRD)).evolve(network_links=())
+
+    assert row(design, event).verdict.is_manual
+    assert differences(design, event) == []
