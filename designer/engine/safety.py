@@ -242,16 +242,21 @@ def a_running_vm_has_its_resource_online(change: Change) -> Iterator[tuple[str, 
 
 
 def a_vm_starts_on_its_storage(change: Change) -> Iterator[tuple[str, str]]:
-    """A guest boots only where its node reaches the side of each of its LUNs that hosts may write to."""
+    """A guest boots only where its node reaches the side of each of its LUNs that hosts may write to.
+
+    Cluster Shared Volumes it may reach through another node that it hears (redirected access, S68).
+    """
     if change.after.vms is change.before.vms:
         return
     for old, vm in zip(change.before.vms, change.after.vms, strict=True):
         if vm.condition is not VmCondition.STARTING or old.condition is VmCondition.STARTING:
             continue
         plan, after = change.plan, change.after
-        reached = set(reachable_arrays(plan.design, down_of(after), plan.nodes[vm.node]))
-        pairs = (after.pairs[plan.pair_index[lun]] for lun in plan.vms[vm.id].luns)
-        if any(reached.isdisjoint(pair.arrays_writable) for pair in pairs):
+        heard = next((group for group in after.quorum.partitions if vm.node in group), ())
+        through = (vm.node, *heard) if vm.id in plan.on_shared_volumes else (vm.node,)
+        reached = (set(reachable_arrays(plan.design, down_of(after), plan.nodes[node_id])) for node_id in through)
+        pairs = [after.pairs[plan.pair_index[lun]] for lun in plan.vms[vm.id].luns]
+        if all(any(arrays.isdisjoint(pair.arrays_writable) for pair in pairs) for arrays in reached):
             yield "a-vm-starts-on-its-storage", vm.id
 
 

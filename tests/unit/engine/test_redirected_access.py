@@ -37,6 +37,17 @@ def test_a_vm_runs_on_through_a_neighbour():
     assert "redirected access: its disk I/O goes through P2" in told(timeline)[0]
 
 
+def test_a_vm_boots_through_another_node_when_its_volume_has_just_changed_sides():
+    """20 GiB carry four VMs: P2 takes one of the three of P1, the other two take the common volume to S1."""
+    design = shared(2, 2, vms=6, node_memory_mib=20 * 1024, secondary_memory_mib=64 * 1024)
+    design = changed_all(design, "vms", luns=("lun-01",))
+
+    timeline = ran(design, None, fails("node:p1"))
+
+    assert (running_on(timeline)["vm-01"], carried_by(timeline)) == ("p2", "s1")
+    assert differences(design, "node:p1") == []
+
+
 def test_a_plain_cluster_disk_fails_over():
     timeline = ran(shared(csv=False), None, fails(PATH))
 
