@@ -417,6 +417,7 @@ class ActionSet(QObject):
     def __init__(self, context: AppContext, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._context = context
+        self._situation: Situation | None = None
         self._bound = {spec.id: _Bound(spec, self._build(spec)) for spec in with_own_keys(context.preferences.own_keys)}
         context.preferences.changed.connect(self._follow_preference)
 
@@ -461,6 +462,9 @@ class ActionSet(QObject):
 
     def refresh(self, now: Situation) -> None:
         """Enable what can be done in this situation and remember why the rest cannot."""
+        if now == self._situation:
+            return
+        self._situation = now
         for bound in self._bound.values():
             bound.reason = bound.spec.need(now)
             bound.action.setEnabled(bound.reason is None)

@@ -144,12 +144,15 @@ class MainWindow(QMainWindow):
         variant = f" – {design.label}" if design is not None else ""
         self.setWindowTitle(f"{name}[*]{variant} – Geocluster Designer" if name else "Geocluster Designer")
         self.setWindowModified(controller.is_open and not controller.is_clean)
-        self.actions_set.refresh(situation_of(self._controller, plays_jointly=self._pages.plays_jointly))
+        self._enable_actions()
         state = controller.history_state()
         undo, redo = msg_in("action", "Undo"), msg_in("action", "Redo")
         self.actions_set.set_text("edit.undo", undo if state.undo is None else msg("Undo: {step}", step=state.undo))
         self.actions_set.set_text("edit.redo", redo if state.redo is None else msg("Redo: {step}", step=state.redo))
         self._show_beginning()
+
+    def _enable_actions(self) -> None:
+        self.actions_set.refresh(situation_of(self._controller, plays_jointly=self._pages.plays_jointly))
 
     def _show_beginning(self) -> None:
         """Say how to begin while the variant is empty and nothing is in hand that a click or a drop puts down."""
@@ -322,11 +325,11 @@ class MainWindow(QMainWindow):
             controller.history_changed,  # follows every change of the document
             controller.design_shown,
             controller.selection_changed,
-            controller.findings_changed,
             controller.timeline_changed,
             controller.path_changed,
         ):
             signal.connect(self.refresh)
+        controller.findings_changed.connect(self._enable_actions)
         controller.mode_changed.connect(self.show_mode)
         controller.document_opened.connect(self.show_mode)
         for signal in (controller.mode_changed, controller.document_opened):

@@ -1,6 +1,6 @@
 """A very large picture from far away: sites, cards and lines as arrays of shapes, names where there is room for them.
 
-Thousands of graphics items take far longer to paint than they are worth when a card is a few pixels wide.
+Thousands of items take far longer to paint than they are worth when a card is a few pixels wide.
 """
 
 from collections.abc import Iterable

@@ -1,6 +1,7 @@
 """The problems list: every finding of the shown variant, what it means and what helps; a click shows where it is."""
 
 from collections.abc import Mapping
+from difflib import SequenceMatcher
 from functools import cached_property, partial
 from types import MappingProxyType
 
@@ -61,7 +62,7 @@ class ProblemsPanel(QWidget):
         self._context = context
         self._overdue = QTimer(self, singleShot=True, interval=_OVERDUE_MS)
         self._overdue.timeout.connect(self._dim)
-        self._written: dict[int, tuple[Finding, str]] = {}
+        self._written: list[tuple[Finding, str] | None] = []
         """What each row tells, and of whom: an edit leaves most of them as they are."""
         self._heights: dict[tuple[str, int], int] = {}
         """How high the texts are at the widths that they were last given."""
@@ -231,14 +232,15 @@ class ProblemsPanel(QWidget):
         kept = self._chosen_key
         self.table.blockSignals(True)
         self.table.clearSpans()
-        self.table.setRowCount(len(self._rows))
-        before, self._written = self._written, {}
+        self._make_room()
         for place, row in enumerate(self._rows):
             if row.finding is None:
                 self._fill_heading(place, row)
+                self._written[place] = None
                 continue
-            self._written[place] = told = row.finding, self._objects(row.design, row.finding)
-            if before.get(place) != told:
+            told = row.finding, self._objects(row.design, row.finding)
+            if self._written[place] != told:
+                self._written[place] = told
                 self._fill_row(place, *told)
         self.table.clearSelection()
         again = next((place for place, row in enumerate(self._rows) if kept is not None and row.key == kept), -1)
@@ -248,6 +250,19 @@ class ProblemsPanel(QWidget):
         self.table.blockSignals(False)
         self._fit_rows()
         self._offer()
+
+    def _make_room(self) -> None:
+        """Add and take away rows where findings have come and gone, so that those behind them need no writing."""
+        before = [told and (told[0].rule, told[0].subjects) for told in self._written]
+        wanted = [row.finding and (row.finding.rule, row.finding.subjects) for row in self._rows]
+        for _, start, end, first, last in reversed(SequenceMatcher(None, before, wanted).get_opcodes()):
+            more = (last - first) - (end - start)
+            if more > 0:
+                self.table.model().insertRows(end, more)
+                self._written[end:end] = [None] * more
+            elif more < 0:
+                self.table.model().removeRows(end + more, -more)
+                del self._written[end + more : end]
 
     def _fill_heading(self, place: int, row: ProblemRow) -> None:
         """A heading over all columns; the keyboard passes over it."""

@@ -55,6 +55,31 @@ def test_after_any_edits_the_tree_reads_like_a_new_one(context: AppContext, data
     assert rows(kept.tree.invisibleRootItem()) == rows(fresh.tree.invisibleRootItem())
 
 
+@settings(max_examples=settings().max_examples // 4, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@given(data=st.data())
+def test_whichever_findings_come_and_go_the_problems_read_like_new_ones(
+    context: AppContext, data: st.DataObject
+) -> None:
+    controller = DocumentController(Project(designs=(build(Blueprint(2, 1, vms=40, secondary_memory_mib=8192)),)))
+    kept, findings = ProblemsPanel(controller, context), analyse(controller.design)
+
+    for _ in range(4):
+        kept.bar.order.setCurrentIndex(data.draw(st.integers(0, 2)))
+        controller.set_judgement(Judgement(DESIGN, tuple(one for one in findings if data.draw(st.booleans()))))
+
+    fresh = ProblemsPanel(controller, context)
+    fresh.bar.order.setCurrentIndex(kept.bar.order.currentIndex())
+    assert cells(kept) == cells(fresh)
+
+
+def cells(panel: ProblemsPanel) -> list[tuple[object, ...]]:
+    table = panel.table
+    return [
+        (table.columnSpan(row, 0), *(table.model().index(row, column).data() for column in range(table.columnCount())))
+        for row in range(table.rowCount())
+    ]
+
+
 def test_the_tree_stays_where_it_was_scrolled_to(window: MainWindow, workspace: Workspace, qtbot: QtBot) -> None:
     window.panels.bring("left", "model")
     workspace.controller.select(("p1",))
