@@ -10,6 +10,7 @@ import sys
 import tempfile
 from collections.abc import Callable, Iterator
 from functools import partial
+from itertools import count
 from pathlib import Path
 from statistics import median
 from time import process_time
@@ -23,11 +24,15 @@ from designer.app.background import TaskRunner
 from designer.app.bindings import leave_sources_unread
 from designer.app.preferences import Preferences
 from designer.app.workspace import Workspace
+from designer.editing.additions import ElementKind
 from designer.editing.command import Command
+from designer.editing.elements import AddElement, AddVms, RemoveElements
 from designer.editing.placement import MoveElements
-from designer.editing.properties import SetProperty, SetVote
+from designer.editing.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
 from designer.model.blueprint import Blueprint, build
+from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.files import save
 from tests.support.immediate import ImmediateExecutor
 
@@ -37,11 +42,23 @@ _NONE, _LEFT = Qt.MouseButton.NoButton, Qt.MouseButton.LeftButton
 _NO_KEY = Qt.KeyboardModifier.NoModifier
 
 
+def large_cluster() -> Design:
+    """Eight nodes at each site and 320 VMs, no two of them of one size or load; every third has Dynamic Memory."""
+    design = build(Blueprint(8, 8, vms=320))
+    static = VmMemory()
+    dynamic = VmMemory(kind=MemoryKind.DYNAMIC, maximum_mib=8192, demand_mib=4000)
+    vms = (
+        vm.evolve(memory=(static if n % 3 else dynamic).evolve(startup_mib=1024 + 8 * n), dirty_mib_s=5 + n / 50)
+        for n, vm in enumerate(design.vms)
+    )
+    return design.evolve(vms=tuple(vms))
+
+
 class Desk:
-    """A window of 1920 by 1080 pixels with eight nodes at each site and 320 VMs."""
+    """A window of 1920 by 1080 pixels with the large cluster."""
 
     def __init__(self, application: QApplication, folder: Path) -> None:
-        self.design = build(Blueprint(8, 8, vms=320))
+        self.design = large_cluster()
         path = folder / "large.geocluster"
         save(Project(designs=(self.design,)), path)
         preferences = Preferences(QSettings(str(folder / "settings.ini"), QSettings.Format.IniFormat))
@@ -60,7 +77,7 @@ class Desk:
 
     def rows(self) -> Iterator[tuple[str, float, Callable[[], list[float]]]]:
         """Name, aim in ms, and what measures it."""
-        view, variant = self.view, self.design.id
+        view = self.view
         yield "open, until it is painted", OPEN_MS, lambda: self.opening
         yield "pan", FRAME_MS, partial(_times, lambda _: view.pan_by(-7, -3))
         yield "zoom", FRAME_MS, partial(_times, lambda step: view.zoom_by(1.03 if step % 10 < 5 else 1 / 1.03))
@@ -70,14 +87,7 @@ class Desk:
         yield "drag a node to the other site", FRAME_MS, partial(self._drag, "p1", "array-s", QPoint(3, 2))
         yield "drag a VM to another node", FRAME_MS, partial(self._drag, "vm-01", "p2", QPoint(2, 3))
         yield "select a node", EDIT_MS, partial(_times, lambda step: self.controller.select((f"p{1 + step % 4}",)))
-        edits: dict[str, tuple[str, Callable[[int], Command]]] = {
-            "move a node": ("p1", lambda step: MoveElements(variant, ("p1",), -1, 0)),
-            "rename a VM": ("vm-01", lambda step: SetProperty(variant, "vm-01", "name", f"Name {step}")),
-            "processors of a node": ("p1", lambda step: SetProperty(variant, "p1", "cores_per_socket", 9 + step)),
-            "vote of a node": ("p1", lambda step: SetVote(variant, f"p{1 + step % 8}", step // 8 % 2)),
-            "memory of a VM": ("vm-01", lambda step: SetProperty(variant, "vm-01", "memory.startup_mib", 2048 + step)),
-        }
-        for name, (subject, make) in edits.items():
+        for name, (subject, make) in _edits(self.design).items():
             yield name, EDIT_MS, partial(self._edit, subject, make)
 
     def tidy(self) -> None:
@@ -90,9 +100,18 @@ class Desk:
     def _edit(self, subject: str, make: Callable[[int], Command]) -> list[float]:
         self.controller.select((subject,))
         QTest.qWait(200)
-        times = _times(lambda step: self.space.window.canvas.commit(make(step)))
-        assert not self.controller.judgement.is_stale, "the findings were to be waited for"
-        return times
+        before, fresh = self.controller.project, count(70_000)
+
+        def take_back() -> None:
+            """Undo, and change a setting: nothing that rules remember of this round serves the next."""
+            nonlocal before
+            assert self.controller.project is not before, "the edit was refused"
+            assert not self.controller.judgement.is_stale, "the findings were to be waited for"
+            self.controller.undo()
+            self.controller.run(SetClusterSetting(self.design.id, "migration.tcp_tolerance_ms", next(fresh)))
+            before = self.controller.project
+
+        return _times(lambda step: self.space.window.canvas.commit(make(step)), take_back)
 
     def _drag(self, held: str, over: str, by: QPoint) -> list[float]:
         start, target = self._on(held), self._on(over)
@@ -113,15 +132,47 @@ class Desk:
         QApplication.sendEvent(viewport, QMouseEvent(QEvent.Type.MouseMove, QPointF(to), spot, _NONE, buttons, _NO_KEY))
 
 
-def _times(act: Callable[[int], object]) -> list[float]:
+def _edits(design: Design) -> dict[str, tuple[str, Callable[[int], Command]]]:
+    """By name: what is selected, and the edit of each round."""
+    variant, lun, line = design.id, design.luns[0].id, design.replication_links[0].id
+    fact = partial(SetProperty, variant)
+    return {
+        "move a node": ("p1", lambda step: MoveElements(variant, ("p1",), -1 - step, 0)),
+        "rename a VM": ("vm-01", lambda step: fact("vm-01", "name", f"Name {step}")),
+        "processors of a node": ("p1", lambda step: fact("p1", "cores_per_socket", 9 + step)),
+        "vote of a node": ("p1", lambda step: SetVote(variant, f"p{1 + step % 8}", 0)),
+        "memory of a VM": ("vm-01", lambda step: fact("vm-01", "memory.startup_mib", 2048 + step)),
+        "size of a LUN": (lun, lambda step: fact(lun, "r1.size_gib", 200 + step)),
+        "latency of a line": (line, lambda step: fact(line, "rtt_us", 900 + step)),
+        "timing of the cluster": ("p1", lambda step: SetClusterSetting(variant, "timings.vm_boot_ms", 9000 + step)),
+        "host of a VM": ("vm-01", lambda step: MoveVms(variant, (f"vm-{17 + 8 * step}",), f"p{2 + step % 7}")),
+        "add a VM": ("p1", lambda step: AddVms(variant, ((f"new-{step}", f"p{1 + step % 8}"),))),
+        "remove a VM": ("p1", lambda step: RemoveElements(variant, (f"vm-{200 + step}",))),
+        "remove a line": ("p1", lambda step: RemoveElements(variant, (design.san_links[step % 16].id,))),
+        "add a node": ("p1", lambda step: AddElement(variant, ElementKind.NODE, 40 + 8 * step, 900, inside="site-p")),
+        "remove a node": ("p1", lambda step: RemoveElements(variant, (design.nodes[1 + step % 15].id,))),
+    }
+
+
+def _times(act: Callable[[int], object], between: Callable[[], object] = lambda: None) -> list[float]:
     times = []
     for step in range(ROUNDS):
-        start = process_time()
-        act(step)
-        for _ in range(4):
-            QApplication.processEvents()
-        times.append((process_time() - start) * 1000)
+        times.append(_time(partial(act, step)))
+        between()
+        _settle()
     return sorted(times)
+
+
+def _time(act: Callable[[], object]) -> float:
+    start = process_time()
+    act()
+    _settle()
+    return (process_time() - start) * 1000
+
+
+def _settle() -> None:
+    for _ in range(4):
+        QApplication.processEvents()
 
 
 def main(words: list[str]) -> None:
