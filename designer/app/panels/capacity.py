@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QFrame, QScrollArea, QVBoxLayout, QWidget
 
 from designer.analysis.site_loss import carried_after_loss, lost_site
 from designer.app.context import AppContext
-from designer.app.document_controller import Change, DocumentController
+from designer.app.document_controller import DocumentController, Judgement
 from designer.app.panels.sizing_table import SizingTable
 from designer.app.widgets.facts import Cell, FactTable, Row
 from designer.app.widgets.when_seen import WhenSeen
@@ -55,7 +55,7 @@ class CapacityTable(QWidget):
             table.clicked.connect(self._select)
         self._when_seen = WhenSeen(self)
         self._when_seen.due.connect(self.refresh)
-        controller.document_changed.connect(self._follow)
+        controller.findings_changed.connect(self._follow)
         for signal in (controller.document_opened, controller.design_shown):
             signal.connect(self._when_seen.ask)
         self._when_seen.ask()
@@ -111,8 +111,9 @@ class CapacityTable(QWidget):
         layout.setContentsMargins(0, 0, 0, 0)
         layout.addWidget(scroll)
 
-    def _follow(self, change: Change) -> None:
-        if change.alters(self._controller.design_id):
+    def _follow(self, judgement: Judgement) -> None:
+        """Findings come after every edit that can matter here, and have placed the VMs off the window's thread."""
+        if not judgement.is_stale:
             self._when_seen.ask()
 
     def _row(self, design: Design, node: Node) -> Row:

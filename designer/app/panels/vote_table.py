@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
 
 from designer.app.background import Outcome
 from designer.app.context import AppContext
-from designer.app.document_controller import Change, DocumentController
+from designer.app.document_controller import DocumentController, Judgement
 from designer.app.widgets.facts import Cell, FactTable, Row
 from designer.app.widgets.parts import PADDING, plain_label, separator
 from designer.app.widgets.verdicts import verdict_cell
@@ -78,7 +78,7 @@ class VoteTable(QWidget):
         self.losses.selectionModel().currentRowChanged.connect(self._say_why)
         self._when_seen = WhenSeen(self)
         self._when_seen.due.connect(self.refresh)
-        controller.document_changed.connect(self._follow)
+        controller.findings_changed.connect(self._follow)
         for signal in (controller.document_opened, controller.design_shown):
             signal.connect(self._start_over)
         self._when_seen.ask()
@@ -131,8 +131,9 @@ class VoteTable(QWidget):
             self.losses.facts.change(tuple(self._loss(design, event, one) for event, one in found.items()))
             self._say_why()
 
-    def _follow(self, change: Change) -> None:
-        if change.alters(self._controller.design_id):
+    def _follow(self, judgement: Judgement) -> None:
+        """Findings go first, and come after every edit that can matter here: side by side both would be late."""
+        if not judgement.is_stale:
             self._when_seen.ask()
 
     def _members(self, design: Design, votes: Votes) -> tuple[Row, ...]:
