@@ -13,7 +13,7 @@ from designer.app.icons import ICON_SIZE
 from designer.app.panels.describing import SITE_ROLES, icon_of, spoken, title_of
 from designer.app.panels.tree_drop import drop_of
 from designer.app.widgets.when_seen import WhenSeen
-from designer.base.texts import Message, msg
+from designer.base.texts import msg
 from designer.drawing.ink import Role
 from designer.editing.command import Command
 from designer.model.array import Array
@@ -22,6 +22,17 @@ from designer.model.node import Node
 from designer.model.site import Site
 
 _ID = Qt.ItemDataRole.UserRole
+_ROOT = ""
+_SECTIONS = {
+    "section:witness": msg("Witness"),
+    "section:lines": msg("Lines"),
+    "section:networks": msg("Networks"),
+    "section:groups": msg("Resource groups"),
+    "section:sets": msg("Consistency groups"),
+    "section:notes": msg("Notes"),
+}
+_Branches = dict[str, list[str]]
+"""The keys of the rows under each head, in order; a head comes before those that stand under it."""
 
 
 class ModelTree(QWidget):
@@ -38,6 +49,7 @@ class ModelTree(QWidget):
         self._controller = controller
         self._context = context
         self._items: dict[str, QTreeWidgetItem] = {}
+        self._branches: _Branches = {}
         self._open: dict[str, bool] = {}
         self._listed: Design | None = None
         """The design that the rows show."""
@@ -80,37 +92,47 @@ class ModelTree(QWidget):
             self._when_seen.ask()
 
     def _catch_up(self) -> None:
-        """Most edits leave every row at its place: then the rows stay, and with them how far they are scrolled."""
+        """Rows that an edit leaves at their place stay, and with them how far they are scrolled."""
         before, design = self._listed, self._controller.design
-        if before is None or design is None or _outline(before) != _outline(design):
-            self._fill()
-        elif before is not design:
-            for element in _retold(before, design):
-                self._letter(self._items[element.id], design, element)
-        self._listed = design
+        if before is not design:
+            self._listed = design
+            self._rearrange({} if design is None else _branches(design))
+            for element in () if before is None or design is None else _retold(before, design):
+                self._letter(self._items[element.id], element.id)
         self._say_problems()
 
-    def _fill(self) -> None:
-        design = self._controller.design
+    def _rearrange(self, wanted: _Branches) -> None:
+        if wanted == self._branches:
+            return
         near = _near(self.tree.currentItem())
         self._is_filling = True
-        self.tree.setUpdatesEnabled(False)
-        self.tree.clear()
-        self._items.clear()
-        if design is not None:
-            for site in design.sites:
-                self._add_site(design, site)
-            self._add_section(design, "witness", msg("Witness"), () if design.witness is None else (design.witness,))
-            self._add_section(design, "lines", msg("Lines"), design.links())
-            self._add_section(design, "networks", msg("Networks"), design.networks)
-            self._add_section(design, "groups", msg("Resource groups"), design.groups, is_open=False)
-            self._add_section(design, "sets", msg("Consistency groups"), design.consistency_groups)
-            self._add_section(design, "notes", msg("Notes"), design.notes)
-        self.tree.setUpdatesEnabled(True)
+        self.tree.selectionModel().clear()
+        self._prune(_ROOT, wanted)
+        self._branches = wanted
+        for head, keys in wanted.items():
+            for place, key in enumerate(keys):
+                if key not in self._items:
+                    self._add(key, self._row(head), place)
         self._is_filling = False
         self._show_selection(self._controller.selection)
         if self.tree.currentItem() is None:
             self._stay(near)
+
+    def _prune(self, head: str, wanted: _Branches) -> None:
+        """Take away the rows under a head that are not wanted there; all of them where their order has changed."""
+        keys, others = self._branches.get(head, ()), wanted.get(head, ())
+        staying = set(keys).intersection(others)
+        if [key for key in keys if key in staying] != [key for key in others if key in staying]:
+            staying.clear()
+        for place, key in reversed(list(enumerate(keys))):
+            if key in self._branches:
+                self._prune(key, wanted if key in staying else {})
+            if key not in staying:
+                self._row(head).takeChild(place)
+                del self._items[key]
+
+    def _row(self, key: str) -> QTreeWidgetItem:
+        return self.tree.invisibleRootItem() if key == _ROOT else self._items[key]
 
     def _stay(self, near: tuple[str, ...]) -> None:
         """Keep the keyboard where it was, or beside what has gone; nothing is selected by that."""
@@ -118,43 +140,25 @@ class ModelTree(QWidget):
         if item is not None:
             self.tree.setCurrentItem(item, 0, QItemSelectionModel.SelectionFlag.NoUpdate)
 
-    def _add_site(self, design: Design, site: Site) -> None:
-        top = self._add(design, site, self.tree.invisibleRootItem(), is_open=True)
-        for node in design.nodes_in(site.id):
-            branch = self._add(design, node, top, is_open=True)
-            for vm in design.vms_on(node.id):
-                self._add(design, vm, branch)
-        for array in design.arrays_in(site.id):
-            branch = self._add(design, array, top, is_open=False)
-            for lun in design.luns:
-                if lun.r1.array == array.id:
-                    self._add(design, lun, branch)
+    def _add(self, key: str, head: QTreeWidgetItem, place: int) -> None:
+        assert self._listed is not None
+        item = self._items[key] = QTreeWidgetItem()
+        item.setData(0, _ID, key)
+        if key in _SECTIONS:
+            item.setText(0, self._context.text(_SECTIONS[key]))
+            item.setFlags(Qt.ItemFlag.ItemIsEnabled)
+            item.setForeground(0, self._context.colour(Role.FAINT))
+        else:
+            self._letter(item, key)
+        head.insertChild(place, item)
+        if key in self._branches:
+            is_long = key == "section:groups" or isinstance(self._listed.find(key), Array)
+            item.setExpanded(self._open.get(key, not is_long))
 
-    def _add_section(
-        self, design: Design, key: str, title: Message, elements: Iterable[Element], *, is_open: bool = True
-    ) -> None:
-        members = tuple(elements)
-        if not members:
-            return
-        head = QTreeWidgetItem(self.tree.invisibleRootItem(), [self._context.text(title)])
-        head.setFlags(Qt.ItemFlag.ItemIsEnabled)
-        head.setForeground(0, self._context.colour(Role.FAINT))
-        head.setData(0, _ID, f"section:{key}")
-        for element in members:
-            self._add(design, element, head)
-        head.setExpanded(self._open.get(f"section:{key}", is_open))
-
-    def _add(
-        self, design: Design, element: Element, parent: QTreeWidgetItem, *, is_open: bool = False
-    ) -> QTreeWidgetItem:
-        item = QTreeWidgetItem(parent)
-        self._letter(item, design, element)
-        item.setData(0, _ID, element.id)
-        item.setExpanded(self._open.get(element.id, is_open))
-        self._items.setdefault(element.id, item)
-        return item
-
-    def _letter(self, item: QTreeWidgetItem, design: Design, element: Element) -> None:
+    def _letter(self, item: QTreeWidgetItem, element_id: str) -> None:
+        design = self._listed
+        assert design is not None
+        element = design.by_id[element_id]
         text = self._context.text(title_of(design, element.id))
         item.setText(0, text)
         item.setToolTip(0, text)
@@ -167,11 +171,11 @@ class ModelTree(QWidget):
         if design is None or judgement.is_stale:
             return
         counts = Counter(one for finding in judgement.findings if not finding.waived for one in set(finding.subjects))
-        for element_id, item in self._items.items():
-            if self._said.get(element_id) != counts[element_id]:
+        for element_id, element in design.by_id.items():
+            if self._said.get(element_id) != counts.get(element_id, 0):
                 self._said[element_id] = counts[element_id]
-                sentence = self._context.text(spoken(design, design.by_id[element_id], judgement))
-                item.setData(0, Qt.ItemDataRole.AccessibleTextRole, sentence)
+                sentence = self._context.text(spoken(design, element, judgement))
+                self._items[element_id].setData(0, Qt.ItemDataRole.AccessibleTextRole, sentence)
 
     def _show_selection(self, chosen: tuple[str, ...]) -> None:
         if self._is_filling:
@@ -195,12 +199,12 @@ class ModelTree(QWidget):
         if not self._is_filling:
             ids = [str(item.data(0, _ID)) for item in self.tree.selectedItems()]
             self._is_choosing = True
-            self._controller.select(one for one in ids if not one.startswith("section:"))
+            self._controller.select(one for one in ids if one not in _SECTIONS)
             self._is_choosing = False
 
     def _ask_rename(self, item: QTreeWidgetItem) -> None:
         element_id = str(item.data(0, _ID))
-        if element_id in self._items:
+        if element_id not in _SECTIONS:
             self.rename_asked.emit(element_id)
 
     def _drop(self, target_id: str) -> Command | None:
@@ -229,21 +233,27 @@ class ModelTree(QWidget):
             self._open[str(item.data(0, _ID))] = False
 
 
-def _outline(design: Design) -> tuple[object, ...]:
-    """All that decides which rows there are and under which they stand."""
-    return (
-        design.id,
-        [(element_id, type(element)) for element_id, element in design.by_id.items()],
-        [node.site for node in design.nodes],
-        [array.site for array in design.arrays],
-        [vm.node for vm in design.vms],
-        [lun.r1.array for lun in design.luns],
-    )
+def _branches(design: Design) -> _Branches:
+    """Which rows there are and under which they stand. A LUN stands under the array of its R1."""
+    witness = () if design.witness is None else (design.witness,)
+    members = (witness, design.links(), design.networks, design.groups, design.consistency_groups, design.notes)
+    sections = {key: _ids(listed) for key, listed in zip(_SECTIONS, members, strict=True) if listed}
+    return {
+        _ROOT: [*_ids(design.sites), *sections],
+        **{site.id: _ids((*design.nodes_in(site.id), *design.arrays_in(site.id))) for site in design.sites},
+        **{node.id: _ids(design.vms_on(node.id)) for node in design.nodes},
+        **{one.id: _ids(lun for lun in design.luns_on(one.id) if lun.r1.array == one.id) for one in design.arrays},
+        **sections,
+    }
+
+
+def _ids(elements: Iterable[Element]) -> list[str]:
+    return [element.id for element in elements]
 
 
 def _retold(before: Design, after: Design) -> Iterable[Element]:
     """The elements whose rows may read differently: the altered ones, or all where a name that others use is new."""
-    altered = [one for one in after.elements() if one is not before.by_id[one.id]]
+    altered = [one for one in after.elements() if one is not before.by_id.get(one.id, one)]
     renamed = (one for one in altered if before.name_of(one.id) != after.name_of(one.id))
     return after.elements() if any(isinstance(one, Site | Node | Array) for one in renamed) else altered
 

@@ -17,7 +17,7 @@ from designer.app.panels.after_loss import AfterLoss
 from designer.app.panels.model_tree import ModelTree
 from designer.app.panels.problems import ProblemsPanel
 from designer.app.workspace import Workspace
-from designer.editing.elements import RenameElement
+from designer.editing.elements import RemoveElements, RenameElement
 from designer.editing.properties import SetProperty
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
@@ -78,6 +78,32 @@ def cells(panel: ProblemsPanel) -> list[tuple[object, ...]]:
         (table.columnSpan(row, 0), *(table.model().index(row, column).data() for column in range(table.columnCount())))
         for row in range(table.rowCount())
     ]
+
+
+def test_the_tree_follows_from_one_variant_to_another_and_to_another_order(context: AppContext) -> None:
+    first, second = build(Blueprint(2, 1, vms=5)), build(Blueprint(1, 2, vms=4))
+    turned = second.evolve(id="turned", sites=second.sites[::-1], groups=second.groups[::-1])
+    controller = DocumentController(Project(designs=(first, second, turned)))
+    kept = ModelTree(controller, context)
+    kept.show()
+
+    for design in (second, turned, first):
+        controller.show_design(design.id)
+        controller.set_judgement(Judgement(design.id, analyse(design)))
+        fresh = ModelTree(controller, context)
+        assert rows(kept.tree.invisibleRootItem()) == rows(fresh.tree.invisibleRootItem())
+    kept.close()
+
+
+def test_the_tree_keeps_its_place_when_a_vm_goes(window: MainWindow, workspace: Workspace, qtbot: QtBot) -> None:
+    window.panels.bring("left", "model")
+    bar = window.each.tree.tree.verticalScrollBar()
+    qtbot.waitUntil(lambda: bar.maximum() > 10)
+    bar.setValue(10)
+
+    workspace.controller.run(RemoveElements(DESIGN, ("vm-40",)))
+
+    assert bar.value() == 10
 
 
 def test_the_tree_stays_where_it_was_scrolled_to(window: MainWindow, workspace: Workspace, qtbot: QtBot) -> None:
@@ -142,3 +168,15 @@ def test_problems_are_dimmed_only_when_new_ones_keep_one_waiting(
     controller.set_judgement(Judgement(DESIGN, findings))
 
     assert panel.table.isEnabled()
+
+
+def test_votes_and_capacity_in_front_follow_an_edit_with_its_findings(
+    window: MainWindow, workspace: Workspace, qtbot: QtBot
+) -> None:
+    window.panels.bring("bottom", "votes")
+    workspace.controller.run(RenameElement(DESIGN, "p1", "Alpha"))
+    qtbot.waitUntil(lambda: window.each.votes.losses.facts.rows[0].cells[0].text == "node Alpha")
+
+    window.panels.bring("bottom", "capacity")
+    workspace.controller.run(RenameElement(DESIGN, "p1", "Beta"))
+    qtbot.waitUntil(lambda: window.each.capacity.table.facts.rows[0].cells[0].text == "Beta")

@@ -46,7 +46,7 @@ def window(open_window: Show) -> MainWindow:
 
 def test_the_tree_lists_every_element_and_selects_both_ways(window: MainWindow, workspace: Workspace) -> None:
     controller = workspace.controller
-    assert set(window.each.tree._items) == set(controller.design.by_id)
+    assert {key for key in window.each.tree._items if not key.startswith("section:")} == set(controller.design.by_id)
 
     window.each.tree.tree.clearSelection()
     window.each.tree._items["vm-02"].setSelected(True)
