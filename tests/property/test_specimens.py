@@ -2,15 +2,17 @@
 
 from random import Random
 
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from designer.analysis.moves import Moves
 from designer.analysis.run import RULES
 from designer.analysis.survivors import after_losses, after_site_loss, settled
+from designer.model.blueprint import Blueprint, build
 from designer.model.specimens import specimens
 from designer.resilience.targets import parse_target
 from designer.resilience.verdict import evaluate
+from tests.support.designs import changed_all
 from tests.support.mixed_workloads import mixed_workloads
 
 designs = st.integers().map(lambda seed: mixed_workloads(Random(seed)))
@@ -30,6 +32,8 @@ def test_every_vm_is_placed_where_the_failure_matrix_has_it(design):
 
 
 @given(designs)
+@example(changed_all(build(Blueprint(1, 1)), "vms", luns=("lun-01",)))
+@example(build(Blueprint(1, 1, vms=300)))
 def test_a_rule_that_judges_by_make_is_broken_by_the_specimens_if_it_is_broken_at_all(design):
     few = specimens(design).design
 
