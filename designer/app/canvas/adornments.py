@@ -107,7 +107,7 @@ def paint_adornments(
         _outline(painter, scene, shown.target, _pen(palette, role, 3.0), fill=_faded(palette, role, 28))
     _signs(painter, scene, palette, shown, scale=scale)
     for guide in shown.guides:
-        painter.setPen(_pen(palette, Role.FAILED, 1.0))
+        _take(painter, _pen(palette, Role.FAILED, 1.0))
         painter.drawLine(QPointF(*guide.start), QPointF(*guide.end))
     if shown.handles_of is not None:
         _handles(painter, scene.symbol_of(shown.handles_of), palette, scale)
@@ -132,7 +132,7 @@ def _gestures(painter: QPainter, palette: Palette, shown: Adornments, scale: flo
         _wire(painter, shown.wire, palette, scale)
     if shown.band is not None:
         style = Qt.PenStyle.DashLine if shown.is_band_touching else Qt.PenStyle.SolidLine
-        painter.setPen(_pen(palette, Role.PRIMARY, 1.0, style))
+        _take(painter, _pen(palette, Role.PRIMARY, 1.0, style))
         painter.setBrush(_faded(palette, Role.PRIMARY, 24))
         painter.drawRect(rect_f(shown.band))
 
@@ -162,7 +162,7 @@ def _outline(
     painter.save()
     if spares:
         _keep_off(painter, scene, item)
-    painter.setPen(pen)
+    _take(painter, pen)
     painter.setBrush(fill if fill is not None and not item.is_line else Qt.BrushStyle.NoBrush)
     painter.drawPath(painter_path(item.outline))
     painter.restore()
@@ -199,7 +199,7 @@ def _handles(painter: QPainter, item: SceneItem | None, palette: Palette, scale:
     if item is None or item.is_line:
         return
     radius = HANDLE / 2 / scale
-    painter.setPen(_pen(palette, Role.PRIMARY, 1.5))
+    _take(painter, _pen(palette, Role.PRIMARY, 1.5))
     painter.setBrush(colour(palette, Role.PANEL))
     arm = radius * 0.42
     for point, (across, down) in zip(handle_points(item, scale), _OUTWARD, strict=True):
@@ -215,7 +215,7 @@ def _handles(painter: QPainter, item: SceneItem | None, palette: Palette, scale:
 def _ends(painter: QPainter, item: SceneItem | None, palette: Palette, scale: float) -> None:
     if item is None or not item.is_line:
         return
-    painter.setPen(_pen(palette, Role.PRIMARY, 1.5))
+    _take(painter, _pen(palette, Role.PRIMARY, 1.5))
     painter.setBrush(colour(palette, Role.PANEL))
     for point in end_points(item):
         painter.drawEllipse(QPointF(*point), END / 2 / scale, END / 2 / scale)
@@ -224,7 +224,7 @@ def _ends(painter: QPainter, item: SceneItem | None, palette: Palette, scale: fl
 
 def _bend(painter: QPainter, at: Point, palette: Palette, scale: float) -> None:
     half = HANDLE / 2 / scale
-    painter.setPen(_pen(palette, Role.PRIMARY, 1.5))
+    _take(painter, _pen(palette, Role.PRIMARY, 1.5))
     painter.setBrush(colour(palette, Role.PANEL))
     painter.drawRect(QRectF(at.x - half, at.y - half, 2 * half, 2 * half))
     painter.setBrush(Qt.BrushStyle.NoBrush)
@@ -255,7 +255,7 @@ def _corners(painter: QPainter, scene: Scene, item: SceneItem | None, palette: P
     box, half = item.outline.bounds(), CORNER / 2 / scale
     painter.save()
     _keep_off(painter, scene, item)
-    painter.setPen(_pen(palette, Role.PRIMARY, 1.5))
+    _take(painter, _pen(palette, Role.PRIMARY, 1.5))
     painter.setBrush(colour(palette, Role.PANEL))
     for x in (box.x, box.right):
         for y in (box.y, box.bottom):
@@ -266,7 +266,7 @@ def _corners(painter: QPainter, scene: Scene, item: SceneItem | None, palette: P
 def _wire(painter: QPainter, wire: Wire, palette: Palette, scale: float) -> None:
     role = Role.FAILED if wire.is_allowed is False else Role.PRIMARY
     style = Qt.PenStyle.SolidLine if wire.is_allowed else Qt.PenStyle.DashLine
-    painter.setPen(_pen(palette, role, 2.0, style))
+    _take(painter, _pen(palette, role, 2.0, style))
     painter.drawLine(QPointF(*wire.start), QPointF(*wire.end))
     painter.setBrush(colour(palette, role))
     painter.drawEllipse(QPointF(*wire.end), 3 / scale, 3 / scale)
@@ -279,6 +279,13 @@ def _pen(
     pen = QPen(_faded(palette, role, alpha), width, style)
     pen.setCosmetic(True)
     return pen
+
+
+def _take(painter: QPainter, pen: QPen) -> None:
+    """Draw with the pen as wide as on any screen: Qt counts one that ignores the zoom in pixels of the device."""
+    dense = QPen(pen)
+    dense.setWidthF(pen.widthF() * painter.device().devicePixelRatioF())
+    painter.setPen(dense)
 
 
 def _faded(palette: Palette, role: Role, alpha: int) -> QColor:

@@ -62,7 +62,7 @@ class Minimap(QObject):
         painter.scale(scale, scale)
         painter.setRenderHint(QPainter.RenderHint.SmoothPixmapTransform)
         painter.drawPixmap(rect_f(self._shown.bounds), pixels, QRectF(pixels.rect()))
-        pen = QPen(colour(ink, Role.PRIMARY), 1.5)
+        pen = QPen(colour(ink, Role.PRIMARY), 1.5 * painter.device().devicePixelRatioF())
         pen.setCosmetic(True)
         painter.setPen(pen)
         painter.setBrush(Qt.BrushStyle.NoBrush)
