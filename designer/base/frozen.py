@@ -1,5 +1,8 @@
 """The immutable base of everything that is saved. Knows nothing of clusters."""
 
+from collections.abc import Callable, Mapping
+from functools import cache
+from operator import itemgetter
 from typing import Any, Self
 
 from designer.base.lean_pydantic import BaseModel, ConfigDict
@@ -20,9 +23,27 @@ class Frozen(BaseModel):
         Children that are not replaced stay the same objects. Raises pydantic's
         ``ValidationError`` for an unknown field or a value the model refuses.
         """
-        values = vars(self)
-        fields = {name: values[name] for name in type(self).__pydantic_fields__}
-        unknown = changes.keys() - fields.keys()
-        if unknown:
-            raise TypeError(f"{type(self).__name__} has no field {sorted(unknown)}")
-        return type(self)(**(fields | changes))
+        kind = type(self)
+        names, values_in = _fields(kind)
+        fields = dict(zip(names, values_in(vars(self)), strict=True), **changes)
+        if len(fields) > len(names):
+            raise TypeError(f"{kind.__name__} has no field {sorted(changes.keys() - names)}")
+        return kind(**fields)
+
+    def __eq__(self, other: object) -> bool:
+        """Whether both are of one kind and have equal fields; what either has cached beside them is not looked at."""
+        if type(other) is not type(self):
+            return NotImplemented
+        _, values_in = _fields(type(self))
+        return values_in(vars(self)) == values_in(vars(other))
+
+    def __hash__(self) -> int:
+        _, values_in = _fields(type(self))
+        return hash(values_in(vars(self)))
+
+
+@cache
+def _fields(kind: type[Frozen]) -> tuple[tuple[str, ...], Callable[[Mapping[str, object]], tuple[object, ...]]]:
+    """The names of the fields, and what takes their values out of the attributes of a value."""
+    names = tuple(kind.model_fields)
+    return names, itemgetter(*names) if len(names) > 1 else lambda values: tuple(values[name] for name in names)

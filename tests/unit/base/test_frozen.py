@@ -1,5 +1,7 @@
 """Values that cannot change, take no unknown fields, and keep their children when they evolve."""
 
+from functools import cached_property
+
 import pytest
 from pydantic import Field, ValidationError
 
@@ -51,3 +53,17 @@ def test_values_are_equal_by_content():
     assert Bicycle() == Bicycle()
     assert Bicycle() != Bicycle(name="Eska")
     assert hash(Bicycle()) == hash(Bicycle())
+
+
+def test_what_a_value_has_worked_out_is_neither_compared_nor_copied():
+    class Laced(Wheel):
+        @cached_property
+        def pairs(self) -> int:
+            return self.spokes // 2
+
+    asked = Laced()
+    assert asked.pairs == 16
+
+    assert {asked} == {Laced()}
+    assert asked != Wheel()
+    assert asked.evolve(spokes=36).pairs == 18
