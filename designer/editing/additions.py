@@ -19,7 +19,7 @@ from designer.model.policy import QuorumMode
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.wording import ENGLISH_NAMES, Wording
-from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.model.workload import ResourceGroup, VirtualMachine, changed_alike
 
 
 class ElementKind(StrEnum):
@@ -96,17 +96,16 @@ def groups_with_owners(design: Design, nodes: Sequence[Node]) -> tuple[ResourceG
     everybody, node_ids = design.node_ids, tuple(node.id for node in nodes)
     if not everybody or not node_ids:
         return design.groups
-    preferences = {group.preferred_owners for group in design.groups}
-    extended = {owners: _extended(design, owners, nodes) for owners in preferences}
-    return tuple(
-        group.with_hosts(lambda hosts: (*hosts, *node_ids) if set(hosts) == everybody else hosts).evolve(
+
+    def widened(group: ResourceGroup) -> ResourceGroup:
+        if set(group.possible_owners) != everybody:
+            return group
+        return group.with_hosts(lambda hosts: (*hosts, *node_ids) if set(hosts) == everybody else hosts).evolve(
             possible_owners=(*group.possible_owners, *node_ids),
-            preferred_owners=extended[group.preferred_owners],
+            preferred_owners=_extended(design, group.preferred_owners, nodes),
         )
-        if set(group.possible_owners) == everybody
-        else group
-        for group in design.groups
-    )
+
+    return changed_alike(design.groups, widened)
 
 
 def new_array(design: Design, site: Site, name: str, words: Wording = ENGLISH_NAMES) -> Array:

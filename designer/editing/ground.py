@@ -74,6 +74,13 @@ def has_place(element: Element) -> bool:
     return type(element) in _STANDING  # isinstance goes through pydantic's metaclass: ten times as long
 
 
+def standing_ids(design: Design) -> list[str]:
+    """The ids of the elements that have a place, in listing order."""
+    witness = () if design.witness is None else (design.witness,)
+    standing: tuple[Element, ...] = (*design.sites, *design.nodes, *design.arrays, *design.notes, *witness)
+    return [element.id for element in standing]
+
+
 def is_sizable(element: Element) -> bool:
     """Whether a person may set the size of the element."""
     return isinstance(element, Site | Note)
@@ -82,7 +89,7 @@ def is_sizable(element: Element) -> bool:
 def places(design: Design) -> dict[str, Place]:
     """The place of everything that stands on the canvas, by id in listing order."""
     known = {place.element: place for place in design.layout.places}
-    standing = [element.id for element in design.elements() if has_place(element)]
+    standing = standing_ids(design)
     if any(element_id not in known for element_id in standing):
         known = {place.element: place for place in arrange(design).places} | known
     return {key: known[key] if key in known else Place(element=key, x=0, y=0) for key in standing}
@@ -93,7 +100,7 @@ def is_firm(design: Design) -> bool:
     locked = {place.element for place in design.layout.places if place.locked}
     if not locked or len(locked) < len(design.layout.places):
         return False
-    return all(element.id in locked for element in design.elements() if has_place(element))
+    return locked.issuperset(standing_ids(design))
 
 
 def boxes(design: Design) -> dict[str, Box]:

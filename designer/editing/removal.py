@@ -18,7 +18,7 @@ from designer.model.design import COLLECTIONS, Design
 from designer.model.node import Node
 from designer.model.policy import ClusterSettings, QuorumMode
 from designer.model.witness import Witness
-from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.model.workload import ResourceGroup, VirtualMachine, changed_alike
 
 
 def without(design: Design, element_ids: tuple[str, ...]) -> Design:
@@ -31,7 +31,7 @@ def without(design: Design, element_ids: tuple[str, ...]) -> Design:
     kept["luns"] = tuple(_lun_without(lun, gone) for lun in kept["luns"])
     kept["vms"] = tuple(_vm_without(design, vm, gone) for vm in kept["vms"])
     kept["notes"] = tuple(note.evolve(about=None) if note.about in gone else note for note in kept["notes"])
-    kept["groups"] = tuple(_group_without(group, gone) for group in kept["groups"])
+    kept["groups"] = changed_alike(kept["groups"], lambda group: _group_without(group, gone))
     kept["replication_links"] = tuple(
         link.evolve(carried_by=None) if link.carried_by in gone else link for link in kept["replication_links"]
     )

@@ -42,7 +42,7 @@ def pinned(before: Design, after: Design) -> Design:
     if after.layout == before.layout and after.by_id.keys() <= before.by_id.keys():
         return after
     placed = {place.element for place in after.layout.places}
-    loose = [one.id for one in before.elements() if ground.has_place(one) and one.id not in placed]
+    loose = [one for one in ground.standing_ids(before) if one not in placed]
     if not placed or not any(key in after.by_id for key in loose):
         return after
     known = ground.places(before)

@@ -5,7 +5,7 @@ from designer.base.ids import next_id
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.command import MergeKey, refusal, refusing
-from designer.editing.ground import has_place
+from designer.editing.ground import standing_ids
 from designer.editing.naming import copied_id, free_id, free_name
 from designer.editing.parts import design_for_label, in_design, shortened
 from designer.model.blueprint import Blueprint, build
@@ -493,7 +493,7 @@ def _label_of(project: Project, design_id: str) -> str:
 def with_variant(project: Project, design: Design, instead_of: str) -> Project:
     """The project with the design, under a free label: as the last variant, or in the place of a named empty one."""
     empty = next((one for one in project.designs if one.id == instead_of), None)
-    if empty is None or any(has_place(one) for one in empty.elements()):
+    if empty is None or standing_ids(empty):
         return project.evolve(designs=(*project.designs, design.evolve(label=free_label(project, design.label))))
     position = project.designs.index(empty)
     without = RemoveDesign(empty.id).apply(project)

@@ -110,6 +110,19 @@ class Design(Frozen):
         return frozenset(node.id for node in self.nodes)
 
     @cached_property
+    def distinct_groups(self) -> tuple[ResourceGroup, ...]:
+        """The first group of each make, in order."""
+        first: dict[str, ResourceGroup] = {}
+        for group in self.groups:
+            first.setdefault(group.make, group)
+        return tuple(first.values())
+
+    @cached_property
+    def kept_apart(self) -> frozenset[str]:
+        """The ids of the VMs whose groups have an anti-affinity class."""
+        return frozenset(group.vm for group in self.groups if group.anti_affinity)
+
+    @cached_property
     def _group_by_vm(self) -> dict[str, ResourceGroup]:
         return {group.vm: group for group in self.groups}
 
@@ -250,7 +263,7 @@ def _check_unique(design: Design) -> None:
         twice, count = next(entry for entry in counts.items() if entry[1] > 1)
         raise _broken("id-twice", msg("The id “{id}” stands {n} times in the design.", id=twice, n=count), twice)
     repeating = (owner for owner, listed in _lists_without_repeats(design) if len(set(listed)) != len(listed))
-    for owner in (*repeating, *(group.id for group in design.groups if group.lists_twice)):
+    for owner in (*repeating, *(group.id for group in design.distinct_groups if group.lists_twice)):
         raise _broken("listed-twice", msg("{owner}: an entry is listed twice.", owner=owner), owner)
 
 
@@ -325,9 +338,11 @@ def _workload_references(design: Design) -> Iterator[_Reference]:
         for network in vm.migration_networks:
             yield vm.id, _ITS_NETWORK, network, (Network,)
     for group in design.groups:
-        if group.vm not in vms or not group.named_owners <= nodes:
+        if group.vm not in vms:
             yield group.id, _ITS_VM, group.vm, (VirtualMachine,)
-            yield from ((group.id, _ITS_OWNER, owner, (Node,)) for owner in sorted(group.named_owners))
+    for group in design.distinct_groups:
+        for owner in sorted(group.named_owners - nodes):
+            yield group.id, _ITS_OWNER, owner, (Node,)
 
 
 def _line_references(design: Design) -> Iterator[_Reference]:
@@ -391,7 +406,7 @@ def _check_groups(design: Design) -> None:
     for vm_id, count in counts.items():
         if count > 1:
             raise _broken("vm-in-two-groups", msg("The VM “{vm}” is in {n} groups.", vm=vm_id, n=count), vm_id)
-    for group in design.groups:
+    for group in design.distinct_groups:
         _ = group.holds_together
 
 

@@ -2,8 +2,9 @@
 
 from collections.abc import Callable, Iterable
 from enum import StrEnum
-from functools import cached_property
+from functools import cached_property, lru_cache
 from itertools import pairwise
+from operator import attrgetter
 from sys import intern
 
 from pydantic import Field
@@ -237,11 +238,9 @@ class ResourceGroup(Frozen):
     @cached_property
     def make(self) -> str:
         """Equal for groups that differ only in names, in their VM, and in whom they keep apart from."""
-        resources = {"vm_resource", "configuration_resource", "disk_resource", "enabler_resource"}
-        own = self.model_dump_json(exclude={"id", "name", "vm", "anti_affinity", *resources})
-        return intern("".join([own, *[one.make for one in self._resources]]))
+        return _make_of(_SETTINGS(self))
 
-    # The design asks for these three at every edit; each group answers once.
+    # The design asks for these three at every edit; one group of each make answers, once.
 
     @cached_property
     def holds_together(self) -> bool:
@@ -315,3 +314,39 @@ class ResourceGroup(Frozen):
             enabler_resource=changed(self.enabler_resource),
             further_resources=tuple(one.evolve(settings=changed(one.settings)) for one in self.further_resources),
         )
+
+
+_SETTINGS = attrgetter(
+    *(
+        f"{name}.make" if field.annotation is ResourceSettings else name
+        for name, field in ResourceGroup.model_fields.items()
+        if name not in {"id", "name", "vm", "anti_affinity"}
+    )
+)
+
+
+@lru_cache(maxsize=1024)
+def _make_of(settings: tuple[object, ...]) -> str:
+    return intern(repr(settings))
+
+
+def changed_alike(
+    groups: Iterable[ResourceGroup], change: Callable[[ResourceGroup], ResourceGroup]
+) -> tuple[ResourceGroup, ...]:
+    """The groups, in order, after a change that reads and writes only what belongs to their make.
+
+    It is asked once for each make. Groups that it leaves as they are stay the same objects.
+    """
+    patterns: dict[str, ResourceGroup | None] = {}
+
+    def changed(group: ResourceGroup) -> ResourceGroup:
+        if group.make not in patterns:
+            first = change(group)
+            patterns[group.make] = None if first is group else first
+            return first
+        pattern = patterns[group.make]
+        if pattern is None:
+            return group
+        return pattern.evolve(id=group.id, name=group.name, vm=group.vm, anti_affinity=group.anti_affinity)
+
+    return tuple(map(changed, groups))

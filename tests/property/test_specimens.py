@@ -10,6 +10,7 @@ from designer.analysis.run import RULES
 from designer.analysis.survivors import after_losses, after_site_loss, settled
 from designer.model.blueprint import Blueprint, build
 from designer.model.specimens import specimens
+from designer.model.workload import ResourceGroup, changed_alike
 from designer.resilience.targets import parse_target
 from designer.resilience.verdict import evaluate
 from tests.support.designs import changed_all
@@ -47,3 +48,13 @@ def test_a_vm_migrates_alike_whichever_vm_stands_for_it(design):
 
     for vm in design.vms:
         assert (first.across(vm), first.inside(vm)) == (last.across(vm), last.inside(vm))
+
+
+@given(st.randoms(use_true_random=False))
+def test_groups_changed_by_make_are_those_changed_one_by_one(chance: Random) -> None:
+    def change(group: ResourceGroup) -> ResourceGroup:
+        return group if group.auto_failback else group.evolve(preferred_owners=group.preferred_owners[::-1])
+
+    groups = mixed_workloads(chance).groups
+
+    assert changed_alike(groups, change) == tuple(map(change, groups))
