@@ -69,6 +69,8 @@ def layer_of(element: Element | None) -> Layer | None:
 def elements_in_layers(design: Design, layers: Iterable[Layer]) -> frozenset[str]:
     """The ids of all elements in the layers."""
     wanted = frozenset(layers)
+    if not wanted:
+        return frozenset()
     return frozenset(one.id for one in design.elements() if layer_of(one) in wanted)
 
 

@@ -6,7 +6,7 @@ obstacle. Where none is free (symbols stacked on each other by hand) it takes th
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
-from itertools import islice, pairwise, permutations, product, starmap
+from itertools import chain, filterfalse, islice, pairwise, permutations, product, starmap
 from math import inf
 from typing import Literal
 
@@ -68,6 +68,8 @@ def port(rect: Rect, side: Side, share: float = 0.5) -> Port:
 _Piece = tuple[float, float, float, float]
 """The box of a straight piece: left, top, right, bottom."""
 _Obstacle = tuple[float, float, float, float, Rect]
+_Channels = tuple[Sequence[float], Sequence[float]]
+"""Where upright pieces may pass, and where level ones."""
 
 
 class Router:
@@ -86,6 +88,7 @@ class Router:
             (*self._lanes[1], *sorted(_channels(((box[1], box[3]) for box in self._boxes), down))),
         )
         self._clear: dict[tuple[Point, Point], bool] = {}
+        self._beside: dict[tuple[Point, Point], float] = {}
         self._strips = None
         if len(self._boxes) > _LINEAR:
             self._strips = (
@@ -130,6 +133,7 @@ class Router:
         """Keep later links off this path."""
         if len(points) > 1:
             self._taken.append(_pieces_of(tuple(points)))
+            self._beside.clear()
 
     def is_free(self, points: Sequence[Point]) -> bool:
         """Whether the path enters no obstacle."""
@@ -139,7 +143,7 @@ class Router:
         """Whether a piece enters no obstacle; the paths that are tried have most of their pieces in common."""
         known = self._clear.get(piece)
         if known is None:
-            known = self._clear[piece] = self._hits(piece, 1) == 0
+            known = self._clear[piece] = next(self._entered(*piece), None) is None
         return known
 
     def count_near(self, rect: Rect, gap: float) -> int:
@@ -147,20 +151,17 @@ class Router:
         left, top, right, bottom = rect.x, rect.y, rect.right + gap, rect.bottom + gap
         return sum(left < x2 + gap and x < right and top < y2 + gap and y < bottom for x, y, x2, y2, _ in self._boxes)
 
-    def _hits(self, points: Sequence[Point], most: int = 1000) -> int:
-        """How many times a piece of the path enters an obstacle; counting stops at ``most``."""
-        hits = 0
-        for a, b in pairwise(points):
-            left, top, right, bottom = _box(a, b)
-            slanted = left != right and top != bottom
-            entered: set[int] = set()
-            for x, y, x2, y2, rect in self._boxes if self._strips is None else self._near(left, top, right, bottom):
-                if left < x2 and right > x and top < y2 and bottom > y and (not slanted or crosses(a, b, rect)):
-                    entered.add(id(rect))
-                    if hits + len(entered) >= most:
-                        return most
-            hits += len(entered)
-        return hits
+    def _hits(self, points: Sequence[Point]) -> int:
+        """How many times a piece of the path enters an obstacle."""
+        return sum(len({id(rect) for rect in self._entered(a, b)}) for a, b in pairwise(points))
+
+    def _entered(self, a: Point, b: Point) -> Iterator[Rect]:
+        """The obstacles that a piece enters, some more than once."""
+        left, top, right, bottom = _box(a, b)
+        slanted = left != right and top != bottom
+        for x, y, x2, y2, rect in self._boxes if self._strips is None else self._near(left, top, right, bottom):
+            if left < x2 and right > x and top < y2 and bottom > y and (not slanted or crosses(a, b, rect)):
+                yield rect
 
     def _near(self, left: float, top: float, right: float, bottom: float) -> Iterator[_Obstacle]:
         """The obstacles in the strips that a piece runs along, as often as they lie in one."""
@@ -175,10 +176,9 @@ class Router:
         Other stubs are tried only while every path found runs on top of another line.
         """
         best: tuple[float, tuple[Point, ...]] | None = None
-        blocked: list[tuple[Point, ...]] = []
-        for bundle in self._bundles(start, end, room):
+        for bundle in self._free_bundles(start, end, room):
             alone = False
-            for points in islice(self._unblocked(bundle, blocked), _TRIES):
+            for points in islice(_forward(filter(self.is_free, bundle)), _TRIES):
                 plain = _plain_cost(points)
                 extra = self._neighbour_cost(points, _HIT_COST if best is None else best[0] - plain)
                 if best is None or plain + extra < best[0]:  # of equals the first, which runs in a lane
@@ -188,63 +188,73 @@ class Router:
                     break
             if alone:
                 break
-        if best is not None:
-            return best
-        costs = [(_plain_cost(points) + self._hits(points) * _HIT_COST, points) for points in blocked]
+        return best or self._least_blocked(start, end, room)
+
+    def _least_blocked(self, start: Port, end: Port, room: float) -> tuple[float, tuple[Point, ...]]:
+        """Of the first few paths the one that enters the fewest obstacles."""
+        straight = [(start.point, end.point)] if _faces(start, end) else []
+        bundles = (self._bundle(start, end, stubs, self._channels) for stubs in self._stubs(start, end, room))
+        paths = islice(_forward(chain(straight, chain.from_iterable(bundles))), _BLOCKED_KEPT)
+        costs = [(_plain_cost(points) + self._hits(points) * _HIT_COST, points) for points in paths]
         return min(costs, default=(_HIT_COST * _BLOCKED_KEPT, (start.point, end.point)))
 
-    def _unblocked(
-        self, bundle: Iterable[tuple[Point, ...]], blocked: list[tuple[Point, ...]]
-    ) -> Iterator[tuple[Point, ...]]:
-        """The paths that enter no obstacle and never turn back, simplified; some others are kept in ``blocked``."""
-        for rough in bundle:
-            is_blocked = not self.is_free(rough)
-            if is_blocked and len(blocked) >= _BLOCKED_KEPT:
-                continue  # most end here, and are not worth simplifying
-            points = _simplified(rough)
-            if _turns_back(points):
-                continue
-            if is_blocked:
-                blocked.append(points)
-            else:
-                yield points
-
-    def _bundles(self, start: Port, end: Port, room: float) -> Iterator[Iterator[tuple[Point, ...]]]:
-        """Paths to try: the straight one, then for each pair of stubs a bundle with the cheapest first."""
+    def _free_bundles(self, start: Port, end: Port, room: float) -> Iterator[Iterable[tuple[Point, ...]]]:
+        """Paths that may be free: the straight one, then a bundle for each pair of stubs."""
         if _faces(start, end):
-            yield iter([(start.point, end.point)])
-        levels = (start.side in LEVEL_SIDES, end.side in LEVEL_SIDES)
+            yield [(start.point, end.point)]
+        for p, q in self._stubs(start, end, room):
+            if self._is_clear((start.point, p)) and self._is_clear((q, end.point)):
+                yield self._bundle(start, end, (p, q), self._channels_in_sight((p, q)))
+
+    def _stubs(self, start: Port, end: Port, room: float) -> Iterator[tuple[Point, Point]]:
         for first, last in _STUB_PAIRS[: _STUBS_WHEN_CROWDED if len(self._taken) > _CROWD else None]:
-            p, q = _stub(start, first + room), _stub(end, last + room)
-            middles = sorted(_middles(p, q, levels, self._channels, self._lanes))
-            paths = ((start.point, p, *starmap(Point, middle), q, end.point) for _, middle in middles)
-            if self.is_free((start.point, p)) and self.is_free((q, end.point)):
-                yield paths
-            else:  # none of them can be free
-                yield islice((one for one in paths if not _turns_back(_simplified(one))), _BLOCKED_KEPT)
+            yield _stub(start, first + room), _stub(end, last + room)
+
+    def _channels_in_sight(self, points: Iterable[Point]) -> _Channels:
+        """The channels that can be reached straight from each of the points, which lie in no obstacle."""
+        left, top, right, bottom = -inf, -inf, inf, inf
+        for px, py in points:
+            for x, y, x2, y2, _ in self._boxes:
+                if y < py < y2:
+                    left, right = (max(left, x2), right) if x2 <= px else (left, min(right, x))
+                if x < px < x2:
+                    top, bottom = (max(top, y2), bottom) if y2 <= py else (top, min(bottom, y))
+        upright, level = self._channels
+        return [x for x in upright if left <= x <= right], [y for y in level if top <= y <= bottom]
+
+    def _bundle(
+        self, start: Port, end: Port, stubs: tuple[Point, Point], channels: _Channels
+    ) -> Iterator[tuple[Point, ...]]:
+        """The paths from stub to stub, the cheapest first."""
+        (p, q), levels = stubs, (start.side in LEVEL_SIDES, end.side in LEVEL_SIDES)
+        for _, middle in sorted(_middles(p, q, levels, channels, self._lanes)):
+            yield start.point, p, *starmap(Point, middle), q, end.point
 
     def _neighbour_cost(self, points: Sequence[Point], most: float) -> float:
         """What it costs to run on or across other lines; counting stops where the path is neither alone nor cheap."""
         cost, enough = 0.0, max(most, _SHARED_COST)
-        left, top, right, bottom = _frame(points)
-        near = [
-            pieces
-            for (x, y, x2, y2), pieces in self._taken
-            if left <= x2 + _CLOSE and right >= x - _CLOSE and top <= y2 + _CLOSE and bottom >= y - _CLOSE
-        ]
-        for a, b in pairwise(points):
-            left, top, right, bottom = _box(a, b)
-            left, top, right, bottom = left - _CLOSE, top - _CLOSE, right + _CLOSE, bottom + _CLOSE
-            for pieces in near:
-                for (x, y, x2, y2), c, d in pieces:
-                    if left > x2 or right < x or top > y2 or bottom < y:
-                        continue
-                    if (apart := _apart(a, b, c, d)) < _CLOSE:
-                        cost += _SHARED_COST if apart < _NEAR else _CLOSE_COST
-                    elif _cross(a, b, c, d):
-                        cost += _CROSSING_COST
+        for piece in pairwise(points):
+            if piece not in self._beside:
+                self._beside[piece] = self._piece_cost(*piece)
+            cost += self._beside[piece]
             if cost > enough:
                 break
+        return cost
+
+    def _piece_cost(self, a: Point, b: Point) -> float:
+        cost, box = 0.0, _box(a, b)
+        left, top, right, bottom = box[0] - _CLOSE, box[1] - _CLOSE, box[2] + _CLOSE, box[3] + _CLOSE
+        for frame, pieces in self._taken:
+            if left > frame[2] or right < frame[0] or top > frame[3] or bottom < frame[1]:
+                continue
+            for other, c, d in pieces:
+                x, y, x2, y2 = other
+                if left > x2 or right < x or top > y2 or bottom < y:
+                    continue
+                if (apart := _apart(box, other)) < _CLOSE:
+                    cost += _SHARED_COST if apart < _NEAR else _CLOSE_COST
+                elif box[0] < x2 and box[2] > x and box[1] < y2 and box[3] > y and _cross(a, b, c, d):
+                    cost += _CROSSING_COST
         return cost
 
 
@@ -394,7 +404,7 @@ def _middles(  # noqa: PLR0917 - two ends, and what there is between them
     p: Point,
     q: Point,
     levels: tuple[bool, bool],
-    channels: tuple[Sequence[float], Sequence[float]],
+    channels: _Channels,
     lanes: tuple[Lanes, Lanes],
 ) -> Iterator[tuple[float, tuple[tuple[float, float], ...]]]:
     """Ways from ``p`` to ``q`` with the cost of their length and bends; as plain pairs, since few are looked at.
@@ -418,6 +428,11 @@ def _middles(  # noqa: PLR0917 - two ends, and what there is between them
     for y in (*channels[1], (p.y + q.y) / 2):
         off = lanes[1].get(y, _OFF_LANE_COST)
         yield abs(p.y - y) + abs(y - q.y) + abs(p.x - q.x) + bends + off, ((p.x, y), (q.x, y))
+
+
+def _forward(paths: Iterable[Sequence[Point]]) -> Iterator[tuple[Point, ...]]:
+    """Those of the paths that never turn back, simplified."""
+    return filterfalse(_turns_back, map(_simplified, paths))
 
 
 def _simplified(points: Sequence[Point]) -> tuple[Point, ...]:
@@ -445,24 +460,19 @@ def _turns_back(points: Sequence[Point]) -> bool:
     )
 
 
-def _apart(a: Point, b: Point, c: Point, d: Point) -> float:
+def _apart(one: _Piece, other: _Piece) -> float:
     """How far apart two upright or level pieces run side by side for a while; infinite where they do not."""
-    if abs(a.x - b.x) < 0.01 and abs(c.x - d.x) < 0.01 and _overlap(a.y, b.y, c.y, d.y) > 1:
-        return abs(a.x - c.x)
-    if abs(a.y - b.y) < 0.01 and abs(c.y - d.y) < 0.01 and _overlap(a.x, b.x, c.x, d.x) > 1:
-        return abs(a.y - c.y)
+    (left, top, right, bottom), (x, y, x2, y2) = one, other
+    if right - left < 0.01 and x2 - x < 0.01 and min(bottom, y2) - max(top, y) > 1:
+        return abs(left - x)
+    if bottom - top < 0.01 and y2 - y < 0.01 and min(right, x2) - max(left, x) > 1:
+        return abs(top - y)
     return inf
-
-
-def _overlap(a: float, b: float, c: float, d: float) -> float:
-    return min(max(a, b), max(c, d)) - max(min(a, b), min(c, d))
 
 
 def _cross(a: Point, b: Point, c: Point, d: Point) -> bool:
     """Whether the inside of the one piece meets the inside of the other."""
-    first, second = _turn(a, b, c), _turn(a, b, d)
-    third, fourth = _turn(c, d, a), _turn(c, d, b)
-    return first * second < 0 and third * fourth < 0
+    return _turn(a, b, c) * _turn(a, b, d) < 0 and _turn(c, d, a) * _turn(c, d, b) < 0
 
 
 def _turn(a: Point, b: Point, c: Point) -> float:

@@ -66,14 +66,13 @@ def _led(obstacles: tuple[Rect, ...], taken: tuple[_Path, ...], wanted: tuple[Wa
     ways: list[_Way] = []
     for choices, waypoints in wanted:
         start, end = choices[0]
-        hanging = sagging(start, end)
-        flat = hanging_points = tuple(hanging.flattened()[0])
+        flat = hanging = sagging_points(start, end)
         if waypoints:
             flat = through(start, waypoints, end)
         elif start.side != "bottom" or start.point.y >= end.point.y or not router.is_free(flat):
             flat = router.cheapest(choices)
         router.take(flat)
-        ways.append((hanging if flat == hanging_points else rounded_polyline(flat, CORNER), flat))
+        ways.append((_sagging(start, end) if flat == hanging else rounded_polyline(flat, CORNER), flat))
     return tuple(ways)
 
 
@@ -83,10 +82,16 @@ def _hanging(start: Port, end: Port, waypoints: tuple[Point, ...]) -> _Way:
         flat = through(start, waypoints, end)
         return rounded_polyline(flat, CORNER), flat
     ends = (start.point, end.point)
-    return polyline(ends) if start.side in LEVEL_SIDES else sagging(start, end), ends
+    return polyline(ends) if start.side in LEVEL_SIDES else _sagging(start, end), ends
 
 
-def sagging(start: Port, end: Port) -> Curve:
+@lru_cache(maxsize=8 * CROWD)
+def sagging_points(start: Port, end: Port) -> _Path:
+    """Points along the curve that hangs from the one port to the other."""
+    return tuple(_sagging(start, end).flattened()[0])
+
+
+def _sagging(start: Port, end: Port) -> Curve:
     """A hanging curve from one level to a lower one."""
     (x1, y1), (x2, y2) = start.point, end.point
     pull = (y2 - y1) * 0.55

@@ -36,7 +36,7 @@ from designer.drawing.routing import (
     port_towards,
     through,
 )
-from designer.drawing.san_ways import CROWD, Wanted, sagging, san_ways
+from designer.drawing.san_ways import CROWD, Wanted, sagging_points, san_ways
 from designer.drawing.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.symbols.link import ARROW_ROOM, CORNER, LinkKind, cross, directed, line_marks, stroke_of
 from designer.drawing.symbols.pill import LABEL_HEIGHT, label, label_width
@@ -368,7 +368,7 @@ class Wiring:
         node = self.placing.cards[link.node]
         if len(self.design.san_links) > CROWD:
             return node.centre.x, array.y - node.y
-        straight = sagging(port(node, "bottom"), port(array, "top")).flattened()[0]
+        straight = sagging_points(port(node, "bottom"), port(array, "top"))
         if node.bottom < array.y and not self.router.is_free(straight):
             beside = node.right + BUS_RISE if node.centre.x <= array.centre.x else node.x - BUS_RISE
             return beside, array.y - node.y
@@ -434,7 +434,8 @@ class Wiring:
 
     def _directions(self, link: ReplicationLink) -> tuple[bool, bool, bool]:
         """Whether writes go from the first end to the second, the other way, and whether any pair passes them on."""
-        luns = self._luns_over(link)
+        now = self.condition.pairs
+        luns = {(lun.make, now.get(lun.id)): lun for lun in self._luns_over(link)}.values()
         pairs = [self.condition.pair_of(lun) for lun in luns]
         writable = frozenset[str | None]().union(*map(self.condition.written_at, luns))
         replicating = not pairs or any(pair.is_replicating for pair in pairs)
