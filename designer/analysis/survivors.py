@@ -18,8 +18,8 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.admission import Loads, held_at_least_mib, held_mib, in_start_order, needed_mib
 from designer.resilience.condition import Case, at_start, case_of_loss
 from designer.resilience.effort import Option
-from designer.resilience.options import best_apart, options
-from designer.resilience.starts import Prospect, going_on, placed
+from designer.resilience.options import options
+from designer.resilience.starts import Prospect, going_on, placed, taken
 from designer.resilience.targets import Instant, Loss, LossKind
 from designer.resilience.verdict import prospects, struck
 from designer.resilience.votes import Quorum
@@ -179,7 +179,7 @@ def _found(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) 
     if lost not in known:
         makes = specimens_of(design)
         ahead = _outlook(makes.design).after(instant, makes.counts)
-        running, off = placed(design, map(ahead.__getitem__, makes.of.values()))
+        running, off = placed(design, makes.of, ahead)
         rank = _ranks(design).__getitem__
         loads = tuple((node.id, tuple(sorted(running.get(node.id, ()), key=rank))) for node in rest)
         known[lost] = _Found(lost, loads, off)
@@ -233,15 +233,15 @@ def _after_drains(design: Design) -> tuple[_Found, ...]:
     makes, start, held = specimens_of(design), settled(design), held_mib(design)
     ways, running = _outlook(makes.design).unharmed, {node.id: ids(load) for node, load in start.loads}
     order = in_start_order(design, (vm for vm in design.vms if design.group_of(vm.id) is not None))
-    homes = [(vm.node, vm) for vm in order]
+    homes = [(vm.node, vm, max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib) for vm in order]
 
     def drained(lost: str, rest: tuple[str, ...]) -> _Found:
         loads, emptied = Loads(design, running.items()), design.node_ids.difference(rest)
         left_out = [vm.id for vm in start.left_out if vm.node not in emptied]
-        away = {vm_id: [one for one in found if one.node not in emptied] for vm_id, found in ways.items()}
-        for vm in [vm for home, vm in homes if home in emptied]:
-            brought = max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib
-            way = best_apart(design, vm, loads.with_room(away[makes.of[vm.id]], brought), loads.vms)
+        leaving = [vm.id for vm in makes.design.vms if vm.node in emptied]
+        away = {vm_id: ([one for one in ways[vm_id] if one.node not in emptied],) for vm_id in leaving}
+        for _, vm, brought in [one for one in homes if one[0] in emptied] if leaving else ():
+            way = taken(design, vm, away[makes.of[vm.id]], loads, mib=brought)
             if way is None:
                 left_out.append(vm.id)
             else:

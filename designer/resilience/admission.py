@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from designer.base.record import record
 from designer.base.sameness import kept_for_same
@@ -10,9 +9,6 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.workload import StartPriority, VirtualMachine, VmMemory
-
-if TYPE_CHECKING:
-    from designer.resilience.effort import Option
 
 
 @record
@@ -108,23 +104,12 @@ class Loads:
         if node_id in self._rooms:
             self._rooms[node_id].give_to(vm)
 
-    def has_room(self, node_id: str, vm: VirtualMachine) -> bool:
-        """Whether the VM can be started on the node beside those that run there."""
-        room = self._room(node_id)
-        return needed_mib(vm) <= room.mib and room.vms > 0
-
-    def with_room(self, options: Iterable["Option"], mib: int) -> Iterator["Option"]:
-        """Those of the options whose node has room for one more VM that takes so much, in order."""
-        known = self._rooms
-        for option in options:
-            room = known.get(option.node) or self._room(option.node)
-            if mib <= room.mib and room.vms > 0:
-                yield option
-
-    def _room(self, node_id: str) -> _Room:
-        if node_id not in self._rooms:
-            self._rooms[node_id] = _Room(self._design.node(node_id), self._design.vms_by_id(self.vms[node_id]))
-        return self._rooms[node_id]
+    def has_room(self, node_id: str, mib: int) -> bool:
+        """Whether the node can take one more VM that needs so much, beside those that run there."""
+        room = self._rooms.get(node_id)
+        if room is None:
+            room = self._rooms[node_id] = _Room(self._design.node(node_id), self._design.vms_by_id(self.vms[node_id]))
+        return mib <= room.mib and room.vms > 0
 
 
 def needed_mib(vm: VirtualMachine) -> int:

@@ -53,13 +53,24 @@ def in_turns(case: Case, quorum: Quorum, vm: VirtualMachine, found: tuple[Option
         yield (by_person(one) for one in found if not may_pass(case, vm, one.node, quorum.living))
 
 
-def taken(design: Design, vm: VirtualMachine, turns: Iterable[Iterable[Option]], loads: Loads) -> Option | None:
-    """The best option of the first turn in which a node has room for the VM; None where none has."""
+def taken(
+    design: Design, vm: VirtualMachine, turns: Iterable[Iterable[Option]], loads: Loads, *, mib: int
+) -> Option | None:
+    """The best option of the first turn in which a node has so much room for the VM; None where none has."""
+    if vm.id in design.kept_apart:
+        return _taken_apart(design, vm, turns, loads, mib=mib)
     for turn in turns:
-        option = best_apart(design, vm, loads.with_room(turn, needed_mib(vm)), loads.vms)
-        if option is not None:
-            return option
+        for option in turn:
+            if loads.has_room(option.node, mib):
+                return option
     return None
+
+
+def _taken_apart(
+    design: Design, vm: VirtualMachine, turns: Iterable[Iterable[Option]], loads: Loads, *, mib: int
+) -> Option | None:
+    fitting = ([one for one in turn if loads.has_room(one.node, mib)] for turn in turns)
+    return best_apart(design, vm, next(filter(None, fitting), ()), loads.vms)
 
 
 def comes_online(case: Case, quorum: Quorum, vm: VirtualMachine, effort: Effort) -> bool:
@@ -90,21 +101,24 @@ def prospect(case: Case, quorum: Quorum, vm: VirtualMachine, found: tuple[Option
     return Prospect(None, turns, in_vain, is_missed=bool(found) and vm.id not in case.before.idle)
 
 
-def placed(design: Design, prospects: Iterable[Prospect]) -> tuple[Mapping[str, list[str]], tuple[str, ...]]:
+def placed(
+    design: Design, specimens: Mapping[str, str], prospects: Mapping[str, Prospect]
+) -> tuple[Mapping[str, list[str]], tuple[str, ...]]:
     """The ids of the VMs that run, by node, and of those that memory keeps off; both in the order of their start.
 
-    ``prospects`` has one for each VM of the design, in its order.
+    ``specimens`` names for each VM of the design, in its order, the one whose prospect it has; all by id.
     """
     staying, waiting, off = defaultdict[str, list[str]](list), {}, []
-    for vm, ahead in zip(design.vms, prospects, strict=True):
+    for vm_id, specimen in specimens.items():
+        ahead = prospects[specimen]
         if ahead.stays is None:
-            waiting[vm.id] = ahead
+            waiting[vm_id] = ahead
         else:
-            staying[ahead.stays].append(vm.id)
+            staying[ahead.stays].append(vm_id)
     loads = Loads(design, staying.items())
     for vm in in_start_order(design, design.vms_by_id(waiting)):
         ahead = waiting[vm.id]
-        option = taken(design, vm, ahead.turns, loads)
+        option = taken(design, vm, ahead.turns, loads, mib=needed_mib(vm))
         if option is None and ahead.is_missed:
             off.append(vm.id)
         elif option is not None and option.effort not in ahead.in_vain:

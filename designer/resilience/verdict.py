@@ -15,7 +15,7 @@ from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
 from designer.resilience.active import is_active
-from designer.resilience.admission import Loads, in_start_order
+from designer.resilience.admission import Loads, in_start_order, needed_mib
 from designer.resilience.broken import keeps_down, wandering
 from designer.resilience.chain import VM
 from designer.resilience.condition import (
@@ -241,7 +241,7 @@ def _judge_vms(case: Case, quorum: Quorum) -> tuple[tuple[VmVerdict, ...], dict[
     chosen: dict[str, Option] = {}
     for vm in in_start_order(design, [vm for vm in design.vms if vm.id not in verdicts]):
         found = open_options(case, vm, nodes, served)
-        option = taken(design, vm, in_turns(case, quorum, vm, found), loads)
+        option = taken(design, vm, in_turns(case, quorum, vm, found), loads, mib=needed_mib(vm))
         if option is not None and comes_online(case, quorum, vm, option.effort):
             loads.add(vm, option.node)
             chosen[vm.id] = option
@@ -363,7 +363,7 @@ def _open_ways(case: Case, quorum: Quorum, vm: VirtualMachine, verdicts: dict[st
     return tuple(
         one
         for one in options(case, vm, quorum.living)
-        if not served.intersection(one.changes) and loads.has_room(one.node, vm)
+        if not served.intersection(one.changes) and loads.has_room(one.node, needed_mib(vm))
     )
 
 

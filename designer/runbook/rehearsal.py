@@ -17,7 +17,7 @@ from designer.model.node import Node
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.site import Site, SiteRole
 from designer.model.workload import VirtualMachine
-from designer.resilience.admission import Loads, in_start_order
+from designer.resilience.admission import Loads, in_start_order, needed_mib
 from designer.resilience.matrix import row
 from designer.resilience.options import owners_of
 from designer.resilience.verdict import Verdict
@@ -222,7 +222,7 @@ def _targets(design: Design, ends: Ends) -> dict[str, str]:
             continue
         owners = [one for one in owners_of(design, group) if design.node(one).site == ends.other.id]
         if owners:
-            targets[vm.id] = next((one for one in owners if loads.has_room(one, vm)), owners[0])
+            targets[vm.id] = next((one for one in owners if loads.has_room(one, needed_mib(vm))), owners[0])
             loads.add(vm, targets[vm.id])
     return targets
 

@@ -12,6 +12,7 @@ from designer.resilience.admission import (
     can_start,
     demand_mib,
     in_start_order,
+    needed_mib,
     share_out,
     target_mib,
 )
@@ -128,10 +129,10 @@ def test_a_node_has_room_until_what_runs_there_fills_it():
     loads = Loads(design)
 
     loads.add(first, node.id)
-    room_for_second = loads.has_room(node.id, second)
+    room_for_second = loads.has_room(node.id, needed_mib(second))
     loads.add(second, node.id)
 
     assert fits_two.available_mib == 2 * each
     assert room_for_second
-    assert not loads.has_room(node.id, third)
+    assert not loads.has_room(node.id, needed_mib(third))
     assert loads.vms[node.id] == [first.id, second.id]
