@@ -100,7 +100,9 @@ class StatusItems(QStatusBar):
         self._show_lock(is_firm=ground.is_firm(design))
         votes = initial_votes(design)
         present = sum(count for _, count in votes.nodes) + votes.witness
-        self.votes.setText(self._text(msg("votes in force {present}, {need} needed", present=present, need=votes.need)))
+        _retitle(
+            self.votes, self._text(msg("votes in force {present}, {need} needed", present=present, need=votes.need))
+        )
         self._give_tone(self.votes, "online" if present >= votes.need else "failed")
 
     def _count_findings(self) -> None:
@@ -171,7 +173,7 @@ class StatusItems(QStatusBar):
     def _count(self, button: QToolButton, severity: Severity, letter: str) -> None:
         findings = self._controller.judgement.findings
         count = sum(one.severity is severity and not one.waived for one in findings)
-        button.setText(f"{letter}\u00a0{self._context.translator.number(count)}")
+        _retitle(button, f"{letter}\u00a0{self._context.translator.number(count)}")
         button.setVisible(count > 0 and self._controller.design is not None)
 
     def _button(self, tip: Message) -> QToolButton:
@@ -204,3 +206,11 @@ class StatusItems(QStatusBar):
 
     def _text(self, message: Message) -> str:
         return self._context.text(message)
+
+
+def _retitle(button: QToolButton, text: str) -> None:
+    """Give it another text. Qt lays the whole window out for that unless the size is fixed; mostly a digit changes."""
+    if text != button.text():
+        button.setText(text)
+        if button.isVisible() or button.minimumWidth() == button.maximumWidth():
+            button.setFixedSize(button.sizeHint().width(), button.height())

@@ -16,9 +16,9 @@ from designer.base.record import record
 from designer.drawing.distance import far_marks, stepped
 from designer.drawing.geometry import IDENTITY, Curve, Point, Rect, boxes_along
 from designer.drawing.ink import Palette
-from designer.drawing.marks import Group, Mark, Path
+from designer.drawing.marks import Group, Mark, Path, bounds_of
 from designer.drawing.ruler import BundledRuler
-from designer.drawing.scene import BADGE_Z, SYMBOL_Z, SceneItem
+from designer.drawing.scene import BADGE_Z, SITE_Z, SYMBOL_Z, SceneItem
 
 LINE_HIT_WIDTH = 12.0
 """Points around a line that still count as the line."""
@@ -30,6 +30,8 @@ _LARGEST = 1024 * 1024
 """Pixels of the largest item that is kept as pixels."""
 _SMALL_Z = frozenset({SYMBOL_Z, BADGE_Z})
 """Heights of what comes in hundreds and is small enough to be kept as pixels."""
+_OVERHANG = 3.0
+"""Points by which a mitred corner or an accent may stand out of the bounds of its mark."""
 _ORIGIN = Point(0.0, 0.0)
 
 Edges = tuple[float, float, float, float]
@@ -81,6 +83,21 @@ class CanvasItem:
         """The rectangle outside which it paints nothing."""
         left, top, right, bottom = self.edges
         return QRectF(left, top, right - left, bottom - top)
+
+    def parts_unlike(self, other: SceneItem) -> list[QRectF] | None:
+        """Where another value looks different, for the items that span much of a picture: a site, a LAN with its bus.
+
+        None where that may be anywhere.
+        """
+        own, (marks, at) = self.value, _local(other)
+        is_same_site = own.z == SITE_Z and own.bounds == other.bounds
+        if not (own.is_line or is_same_site) or (at, other.z, other.title) != (self._at, own.z, own.title):
+            return None
+        common = set(marks).intersection(self._marks)
+        if [one for one in marks if one in common] != [one for one in self._marks if one in common]:
+            return None
+        unlike = (one for one in (*self._marks, *marks) if one not in common)
+        return [rect_f(bounds_of((one,)).moved(*at).grown(_OVERHANG)) for one in unlike]
 
     def is_hit(self, place: Rect) -> bool:
         """Whether it can be pointed at somewhere in this rectangle, which may be a mere point."""

@@ -71,7 +71,9 @@ class CanvasScene(QObject):
                 shown.value = item
                 unchanged.add(shown)
             else:
-                areas += _changed(shown, item)
+                parts = shown.parts_unlike(item)
+                whole = _changed(shown, item)
+                areas += whole if parts is None else parts
             self._shown[item.key] = shown
         for gone in before.values():
             forget_pixels(gone)

@@ -421,6 +421,7 @@ class DesignCanvas(QWidget):
         self.view.pointer_moved.connect(self.pointer_moved)
 
     def _show_change(self, change: Change) -> None:
+        self._end_flash()
         self._drawn.show_document()
 
     def _forget_lookouts(self) -> None:

@@ -32,6 +32,8 @@ class Minimap(QObject):
         self._canvas = canvas
         self._shown = self._latest = Scene()
         self._pixels: QPixmap | None = None
+        self._plate: tuple[object, QPixmap] | None = None
+        """All of it but the dots, and what that was painted for."""
         self._rest = QTimer(self)
         self._rest.setSingleShot(True)
         self._rest.setInterval(_REST_MS)
@@ -49,14 +51,27 @@ class Minimap(QObject):
 
     def paint(self, painter: QPainter, view: QRect, seen: QRectF, overview: Callable[[], Overview] | None) -> None:
         """Paint it over the view; ``overview`` gives what paints a picture of very many items."""
-        pixels = self._small(painter.device().devicePixelRatioF(), overview)
+        ratio, frame = painter.device().devicePixelRatioF(), self.frame(view)
+        pixels = self._small(ratio, overview)
+        look = (pixels.cacheKey(), frame, seen, ratio)
+        if self._plate is None or self._plate[0] != look:
+            plate = QPixmap(frame.size() * ratio)
+            plate.setDevicePixelRatio(ratio)
+            plate.fill(Qt.GlobalColor.transparent)
+            with QPainter(plate) as inner:
+                inner.translate(-frame.topLeft())
+                self._paint_plate(inner, view, seen, pixels)
+            self._plate = look, plate
+        painter.drawPixmap(frame.topLeft(), self._plate[1])
+        self._paint_alarms(painter, view, seen)
+
+    def _paint_plate(self, painter: QPainter, view: QRect, seen: QRectF, pixels: QPixmap) -> None:
         ink, frame = self._canvas.ink, QRectF(self.frame(view))
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setPen(QPen(colour(ink, Role.LINE), 1))
         painter.setBrush(colour(ink, Role.PANEL))
         painter.drawRoundedRect(frame.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6)
         scale, offset = self._map(view, seen)
-        painter.save()
         painter.setClipRect(frame.adjusted(2, 2, -2, -2))
         painter.translate(offset)
         painter.scale(scale, scale)
@@ -67,7 +82,11 @@ class Minimap(QObject):
         painter.setPen(pen)
         painter.setBrush(Qt.BrushStyle.NoBrush)
         painter.drawRect(seen)
-        painter.restore()
+
+    def _paint_alarms(self, painter: QPainter, view: QRect, seen: QRectF) -> None:
+        ink, (scale, offset) = self._canvas.ink, self._map(view, seen)
+        painter.setClipRect(self.frame(view))
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setPen(QPen(colour(ink, Role.PANEL), 1))
         painter.setBrush(colour(ink, Role.FAILED))
         for place in self._canvas.value.alarms:

@@ -1,14 +1,14 @@
 """The picture in a window: zoom, place, grid, overview, what is drawn over it. Knows neither pointer nor keys."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from itertools import takewhile
 
-from PySide6.QtCore import QPoint, QPointF, QRect, QRectF, Qt, QTimer, Signal
+from PySide6.QtCore import QMargins, QPoint, QPointF, QRect, QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QFrame, QGraphicsScene, QGraphicsView, QWidget
 
 from designer.app.canvas.adornments import Adornments, paint_adornments
-from designer.app.canvas.canvas_item import LINE_HIT_WIDTH
+from designer.app.canvas.canvas_item import FAR_SCALE, LINE_HIT_WIDTH
 from designer.app.canvas.canvas_scene import CanvasScene
 from designer.app.canvas.grid_dots import paint_dots
 from designer.app.canvas.kept_view import KeptView
@@ -30,6 +30,9 @@ _FARTHEST = 0.005
 _DOTS_FROM_SCALE = 0.45
 _OVERVIEW_BELOW, _OVERVIEW_FROM = 0.25, 600
 """Below this scale a picture of so many items is painted from arrays."""
+_FEW_AREAS = 24
+_ADORNED = QMargins(24, 24, 24, 24)
+"""Pixels around an item in which its outline, handles and padlock lie."""
 _SETTLE_MS = 90
 """After so long without another step of a zoom or a move everything is painted sharply."""
 
@@ -304,9 +307,16 @@ class PictureView(QGraphicsView):
         self._kept.forget()
         self.viewport().update()
 
-    def _spoil(self, areas: Iterable[QRectF]) -> None:
+    def _spoil(self, areas: Sequence[QRectF]) -> None:
         self._kept.spoil(areas)
-        self.viewport().update()
+        if len(areas) > _FEW_AREAS or self.scale_now < FAR_SCALE or self._adornments.carried is not None:
+            self.viewport().update()  # names of sites and what is in the hand stand away from their items
+            return
+        to_view = self.viewportTransform()
+        for area in areas:
+            self.viewport().update(to_view.mapRect(area).toAlignedRect().marginsAdded(_ADORNED))
+        if self._shows_minimap:
+            self.viewport().update(self.minimap_frame())
 
     @property
     def _is_far(self) -> bool:

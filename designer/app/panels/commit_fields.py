@@ -35,7 +35,8 @@ class CommitLine(QLineEdit):
         if self.text() != text:
             self.setText(text)
             self.setCursorPosition(0)
-        self.setToolTip(text)
+        if self.toolTip() != text:
+            self.setToolTip(text)
         if self.property("dim") != dim:
             self.setProperty("dim", dim)
             self.style().unpolish(self)

@@ -1,11 +1,11 @@
 """The problems list: every finding of the shown variant, what it means and what helps; a click shows where it is."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from difflib import SequenceMatcher
 from functools import cached_property, partial
 from types import MappingProxyType
 
-from PySide6.QtCore import QPoint, QRect, QSize, Qt, QTimer, Signal
+from PySide6.QtCore import QPoint, QRect, QSignalBlocker, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QFontMetrics, QIcon, QPixmap, QResizeEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
@@ -311,18 +311,29 @@ class ProblemsPanel(QWidget):
         """
         metrics, before, self._heights = QFontMetrics(self.table.font()), self._heights, {}
         most, chosen = _LINES * metrics.lineSpacing(), {index.row() for index in self.table.selectedIndexes()}
+        rooms = [(one, widths.get(one, self.table.columnWidth(one)) - _CELL_EDGES) for one in (_OBJECT, _WHAT, _REMEDY)]
+        heights = []
         for row in range(self.table.rowCount()):
             height = 0
-            for column in (_OBJECT, _WHAT, _REMEDY):
+            for column, room in rooms:
                 item = self.table.item(row, column)
-                room = widths.get(column, self.table.columnWidth(column)) - _CELL_EDGES
                 if item is not None and room > 20:
                     text = item.text()
                     whole = self._heights[text, room] = before.get((text, room)) or _wrapped_height(metrics, text, room)
                     shown = whole if row in chosen else min(whole, most)
                     item.setToolTip(text if shown < whole else "")
                     height = max(height, shown)
-            self.table.setRowHeight(row, max(_ROW, height + _ROW_EDGES))
+            heights.append(max(_ROW, height + _ROW_EDGES))
+        self._set_heights(heights)
+
+    def _set_heights(self, heights: Sequence[int]) -> None:
+        """All at once: told of each row, the table would lay itself out a moment later and paint a second time."""
+        other = [(row, height) for row, height in enumerate(heights) if height != self.table.rowHeight(row)]
+        if other:
+            with QSignalBlocker(self.table.verticalHeader()):
+                for row, height in other:
+                    self.table.setRowHeight(row, height)
+            self.table.doItemsLayout()
 
     def _chosen_row(self) -> ProblemRow | None:
         place = self.table.currentRow()

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from designer.app.actions import ActionSet
+from designer.app.canvas.adornments import Adornments
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.context import AppContext
@@ -17,7 +18,9 @@ from designer.app.document_controller import DocumentController
 from designer.drawing.ink import LIGHT
 from designer.drawing.overlay import moment_scene
 from designer.drawing.scene import Scene
+from designer.editing.elements import RemoveElements
 from designer.editing.placement import MoveElements, MoveIntoSite
+from designer.editing.properties import SetProperty, SetVote
 from designer.engine.run import run
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
@@ -128,6 +131,51 @@ def test_no_edit_leaves_a_trace(data: st.DataObject, scale: float) -> None:
         view.show_scene(drawn(project.designs[0]) if project.designs else Scene())
 
     assert _differing(_seen(view), _painted_at_once(view)) <= FEW
+
+
+@pytest.mark.parametrize("scale", [0.15, 0.6, 1.0])
+def test_the_screen_gets_all_that_an_edit_changes(qtbot: QtBot, scale: float) -> None:
+    project = Project(designs=(build(Blueprint(4, 1)),))
+    variant, view = project.designs[0].id, _view_of(drawn(project.designs[0]), scale)
+    qtbot.addWidget(view)
+    view.show_minimap(shown=True)
+    view.set_adornments(Adornments(selected=("s1",), handles_of="s1", locked=frozenset({"p4"})))
+    with qtbot.waitExposed(view):
+        view.show()
+    view.centerOn(*view.canvas.value.by_key["s1"].bounds.centre)
+
+    for edit in (
+        SetVote(variant, "p1", 0),
+        SetProperty(variant, "site-s", "name", "Ústí nad Labem, jižní sál"),
+        MoveElements(variant, ("s1",), 0, 40),
+        RemoveElements(variant, ("p4",)),
+    ):
+        QApplication.processEvents()
+        project = edit.apply(project)
+        view.show_scene(drawn(project.designs[0]))
+        QApplication.processEvents()
+
+        assert _differing(view.screen().grabWindow(view.winId()).toImage(), _seen(view)) == 0, edit
+
+
+def test_a_vote_repaints_the_head_of_its_site_and_not_the_ground(canvas: DesignCanvas, qtbot: QtBot) -> None:
+    with qtbot.waitSignal(canvas.view.canvas.spoiled) as told:
+        canvas.commit(SetVote(canvas.design.id, "p7", 0))
+
+    assert max(area.height() for area in told.args[0]) < canvas.picture.by_key["site-p"].bounds.height / 4
+
+
+def test_the_flash_of_an_undo_ends_with_the_next_edit(qtbot: QtBot, context: AppContext) -> None:
+    controller = DocumentController(article())
+    canvas = DesignCanvas(controller, context, ActionSet(context))
+    qtbot.addWidget(canvas)
+    canvas.commit(SetVote(canvas.design.id, "p1", 0))
+    controller.undo()
+    assert canvas.view.adornments.flashed == ("p1",)
+
+    canvas.commit(SetVote(canvas.design.id, "s1", 0))
+
+    assert canvas.view.adornments.flashed == ()
 
 
 @pytest.mark.parametrize("scale", [0.4, 0.85, 2.0])
