@@ -95,8 +95,8 @@ def shared_luns(design: Design) -> Iterator[Observation]:
             yield Observation(
                 (lun.id, *ids(users)),
                 msg(
-                    "{lun} is used by {n} groups: {vms}. The Cluster Enabler moves the LUN with one VM and takes it "
-                    "away from the others.",
+                    "{lun} is used by {n} groups: {vms}. The Cluster Enabler cannot move the LUN with one VM without "
+                    "taking it away from the others.",
                     lun=lun.name,
                     n=len(users),
                     vms=named(design, ids(users)),

@@ -16,6 +16,7 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 from designer.resilience.admission import Loads, held_at_least_mib, held_mib, in_start_order, needed_mib
+from designer.resilience.bonds import bonds_in
 from designer.resilience.condition import Case, at_start, case_of_loss
 from designer.resilience.effort import Option
 from designer.resilience.options import options
@@ -178,8 +179,8 @@ def _found(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) 
     known = _known(design)
     if lost not in known:
         makes = specimens_of(design)
-        ahead = _outlook(makes.design).after(instant, makes.counts)
-        running, off = placed(design, makes.of, ahead)
+        ahead, has_quorum = _outlook(makes.design).after(instant, makes.counts)
+        running, off = placed(design, makes.of, ahead, bonds=_bonds(design), has_quorum=has_quorum)
         rank = _ranks(design).__getitem__
         loads = tuple((node.id, tuple(sorted(running.get(node.id, ()), key=rank))) for node in rest)
         known[lost] = _Found(lost, loads, off)
@@ -190,6 +191,9 @@ def _found(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) 
 def _known(_design: Design) -> dict[str, _Found]:
     """Filled as losses are asked about."""
     return {}
+
+
+_bonds = once(bonds_in)
 
 
 @once
@@ -206,15 +210,15 @@ class _Outlook:
         self._struck: dict[Instant, tuple[Case, Quorum]] = {}
         self._prospects: dict[tuple[Instant, tuple[str, ...]], dict[str, Prospect]] = {}
 
-    def after(self, instant: Instant, counts: Mapping[str, int]) -> Mapping[str, Prospect]:
-        """The prospect of each after a loss, by its id."""
+    def after(self, instant: Instant, counts: Mapping[str, int]) -> tuple[Mapping[str, Prospect], bool]:
+        """The prospect of each after a loss, by its id, and whether the cluster keeps its quorum."""
         if instant not in self._struck:
             self._struck[instant] = struck(self._design, self._start, instant)
         case, quorum = self._struck[instant]
         nodes = going_on(case, quorum, counts)
         if (instant, nodes) not in self._prospects:
             self._prospects[instant, nodes] = prospects(case, quorum, nodes)
-        return self._prospects[instant, nodes]
+        return self._prospects[instant, nodes], bool(quorum.winners)
 
     @cached_property
     def unharmed(self) -> Mapping[str, tuple[Option, ...]]:

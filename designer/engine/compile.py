@@ -34,6 +34,7 @@ from designer.model.policy import Timings
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.active import is_active
 from designer.resilience.admission import share_out
+from designer.resilience.bonds import Bonds, bonds_in
 from designer.resilience.chain import Chain, chain_of, kinds_of
 from designer.resilience.condition import R2_WRITABLE, idle_vms, pairs_at_start
 from designer.resilience.condition import PairCondition as JudgedPair
@@ -111,6 +112,11 @@ class Plan:
     def together(self, lun_id: str) -> tuple[str, ...]:
         """The LUN with all that act as one with it: the members of its consistency group."""
         return self.sets.get(self.luns[lun_id].consistency_group or "", (lun_id,))
+
+    @cached_property
+    def bonds(self) -> Bonds:
+        """What binds VMs to one side."""
+        return bonds_in(self.design)
 
     @cached_property
     def shares_luns(self) -> bool:

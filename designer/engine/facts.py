@@ -128,7 +128,7 @@ def planned_obstacle(
     if unable is not None:
         return unable
     for lun in changes:
-        other = served_beside(plan, state, vm_id, lun)
+        other = _served_beside(plan, state, vm_id, lun)
         if other is not None:
             return msg(
                 "{lun} would change its roles as well, and {other} runs on it",
@@ -193,7 +193,7 @@ _REPLICA_STAYS = {
 }
 
 
-def served_beside(plan: Plan, state: ClusterState, vm_id: str, lun: str) -> str | None:
+def _served_beside(plan: Plan, state: ClusterState, vm_id: str, lun: str) -> str | None:
     """A VM that runs on a LUN of another VM's consistency group (ST10 forbids such groups), or None."""
     if lun in plan.vms[vm_id].luns:
         return None
@@ -224,14 +224,17 @@ def _state_of(state: ClusterState, plan: Plan, lun: str) -> str:
     return state.pairs[plan.pair_index[lun]].state.value
 
 
+def arrivals(state: ClusterState) -> dict[str, str]:
+    """The nodes that VMs are being moved to or started on, by the id of the VM."""
+    return {one.subject: one.target for one in state.procedures if one.kind not in _MOVING_NO_VM}
+
+
+_MOVING_NO_VM = frozenset({ProcedureKind.RESYNC, ProcedureKind.MEMBERSHIP, ProcedureKind.RETRY})
+
+
 def vms_on(plan: Plan, state: ClusterState, node_id: str, *, without: str = "") -> tuple[VirtualMachine, ...]:
     """The VMs that hold memory of a node: running there, or about to arrive."""
-    arriving = {
-        procedure.subject
-        for procedure in state.procedures
-        if procedure.target == node_id
-        and procedure.kind not in {ProcedureKind.RESYNC, ProcedureKind.MEMBERSHIP, ProcedureKind.RETRY}
-    }
+    arriving = {vm_id for vm_id, target in arrivals(state).items() if target == node_id}
     return tuple(
         plan.vms[vm.id]
         for vm in state.vms

@@ -8,11 +8,11 @@ from designer.base.units import US_PER_MS, US_PER_S, seconds_text
 from designer.engine.agenda import Priority
 from designer.engine.compile import down_of
 from designer.engine.events import JudgeGroups
-from designer.engine.facts import case_of, replicates
+from designer.engine.facts import case_of, replicates, vms_on
 from designer.engine.machines.resource import ResourceTrigger
 from designer.engine.machines.vm import VmTrigger
 from designer.engine.machines.volume import PairTrigger
-from designer.engine.places import elsewhere
+from designer.engine.places import claim_against, claims_on, elsewhere
 from designer.engine.replacing import replace
 from designer.engine.safety import ON_A_NODE
 from designer.engine.sayings.group import status_text
@@ -50,6 +50,7 @@ from designer.engine.turn import Saying, Turn
 from designer.engine.watchdog import limit_us
 from designer.model.array import PairState
 from designer.model.workload import RestartAction
+from designer.resilience.admission import can_start
 from designer.resilience.chain import WORDS
 from designer.resilience.effort import Effort, Option
 from designer.resilience.options import options
@@ -231,7 +232,8 @@ def roles_of(turn: Turn, option: Option) -> Roles:
 def _start_here(turn: Turn, group: GroupState, key: str) -> None:
     """Bring up again, where it is owned, what is not online of a group."""
     vm = turn.vm(group.vm)
-    here = options(case_of(turn.plan, turn.state), turn.plan.vms[group.vm], (group.owner,))
+    case = case_of(turn.plan, turn.state)
+    here = claims_on(turn, case, group.vm).open(group.vm, options(case, turn.plan.vms[group.vm], (group.owner,)))
     roles = roles_of(turn, here[0]) if here and ResourceKind.ENABLER not in group.online else ()
     saved = vm.assigned_mib if vm.condition is VmCondition.SAVED else None
     now = turn.group(group.vm)
@@ -437,11 +439,20 @@ def begin_again(turn: Turn, group: GroupState, key: str) -> None:
     now = turn.group(group.vm)
     assert now is not None
     resource = now.resource(key)
-    if resource is None or now.owner not in turn.state.quorum.living:
+    if resource is None or now.owner not in turn.state.quorum.living or _has_lost_its_place(turn, now):
         turn.call(JudgeGroups(), Priority.AVAILABILITY)
         return
     turn.put_group(with_restart(now, key, turn.now_us))
     _start_here(turn, now, key)
+
+
+def _has_lost_its_place(turn: Turn, group: GroupState) -> bool:
+    """Whether other VMs have taken the memory of its node, or its storage, while the group's VM was down."""
+    plan, state = turn.plan, turn.state
+    if turn.vm(group.vm).condition in ON_A_NODE:
+        return False
+    fits = can_start(plan.nodes[group.owner], vms_on(plan, state, group.owner, without=group.vm), plan.vms[group.vm])
+    return not fits or claim_against(turn, case_of(plan, state), group.vm, (group.owner,)) is not None
 
 
 def tell_fault(turn: Turn, vm_id: str, key: str) -> Saying:

@@ -2,12 +2,14 @@
 
 from collections.abc import Iterable
 
-from designer.engine.facts import case_of, served_beside, vms_on
+from designer.engine.facts import arrivals, case_of, vms_on
+from designer.engine.safety import ON_A_NODE
 from designer.engine.turn import Turn
 from designer.resilience.admission import can_start
+from designer.resilience.bonds import Claim, Claims
 from designer.resilience.condition import Case
 from designer.resilience.effort import Effort, Option
-from designer.resilience.options import once_checked, options
+from designer.resilience.options import keeps_storage, once_checked, options
 
 
 def open_ways(turn: Turn, case: Case, vm_id: str) -> tuple[Option, ...]:
@@ -21,11 +23,33 @@ def open_ways(turn: Turn, case: Case, vm_id: str) -> tuple[Option, ...]:
     ways = options(case, plan.vms[vm_id], state.quorum.living)
     if state.quorum.forced_by is not None:
         ways = tuple(map(once_checked, ways))
-    return tuple(
-        one
-        for one in ways
-        if one.node not in paused and not any(served_beside(plan, state, vm_id, lun) for lun in one.changes)
-    )
+    return claims_on(turn, case, vm_id).open(vm_id, (one for one in ways if one.node not in paused))
+
+
+def claim_against(turn: Turn, case: Case, vm_id: str, node_ids: tuple[str, ...]) -> Claim | None:
+    """What another VM needs of storage that both use, if it keeps this one from one of these nodes that has room."""
+    claims = claims_on(turn, case, vm_id)
+    if not claims.binds(vm_id):
+        return None
+    ways = with_room(turn, options(case, turn.plan.vms[vm_id], node_ids), vm_id)
+    return next(filter(None, (claims.against(vm_id, one) for one in ways)), None)
+
+
+def claims_on(turn: Turn, case: Case, vm_id: str) -> Claims:
+    """The claims of the VMs that are bound to this one: they run on their storage, or are on their way to it."""
+    plan = turn.plan
+    claims = Claims(plan.design, plan.bonds)
+    for bond in plan.bonds.of.get(vm_id, ()):
+        targets = arrivals(turn.state)
+        for other in (plan.vms[one] for one in plan.bonds.users[bond] if one != vm_id):
+            now = turn.vm(other.id)
+            if now.condition in ON_A_NODE and keeps_storage(case, other, plan.nodes[now.node]):
+                claims.add(other.id)
+                break
+            if other.id in targets and (ways := options(case, other, (targets[other.id],))):
+                claims.add(other.id, ways[0])
+                break
+    return claims
 
 
 def with_room(turn: Turn, ways: Iterable[Option], vm_id: str) -> tuple[Option, ...]:

@@ -11,7 +11,7 @@ from designer.engine.failing import hold_for_want, release, resume_held, roles_o
 from designer.engine.isolation import waited_for
 from designer.engine.machines.resource import ResourceTrigger
 from designer.engine.membership import CLUSTER
-from designer.engine.places import open_ways, with_room
+from designer.engine.places import claim_against, open_ways, with_room
 from designer.engine.replacing import replace
 from designer.engine.resync import bring_up_to_date, lacks_changes
 from designer.engine.stages import restart, retry
@@ -240,9 +240,31 @@ def _wait_for(turn: Turn, vm: VirtualMachine, reason: Waiting, option: Option | 
         return
     turn.put_vm(replace(state, waits_for=reason))
     phase = Phase.MANUAL if reason is Waiting.PERSON else Phase.RESTART
-    is_bare = reason is Waiting.STORAGE and not vm.luns
-    saying = _without_lun_saying(turn, vm) if is_bare else _waiting_saying(turn, vm, reason, option)
+    saying = _storage_saying(turn, vm, reason) or _waiting_saying(turn, vm, reason, option)
     turn.tell(saying, phase=phase, subject=vm.id, before=state.condition.value, after=state.condition.value)
+
+
+def _storage_saying(turn: Turn, vm: VirtualMachine, reason: Waiting) -> Saying | None:
+    """Why the VM finds no place, where that lies in how its disks are laid out."""
+    plan = turn.plan
+    if reason is Waiting.STORAGE and not vm.luns:
+        return _without_lun_saying(turn, vm)
+    if reason not in {Waiting.STORAGE, Waiting.MEMORY} or vm.id not in plan.bonds.of:
+        return None
+    claim = claim_against(turn, case_of(plan, turn.state), vm.id, turn.state.quorum.living)
+    if claim is None:
+        return None
+    return Saying(
+        msg(
+            "{vm} stays off: {other} keeps {storage} at a side where no node can take it",
+            vm=vm.name,
+            other=plan.name(claim.vm),
+            storage=plan.name(claim.bond),
+        ),
+        msg("Both use that storage, and it is writable at one side only. It is assumed that the first VM keeps it."),
+        msg("With storage of its own it could start at the other side."),
+        "ST06, ST10; EJ",
+    )
 
 
 def _without_lun_saying(turn: Turn, vm: VirtualMachine) -> Saying:
@@ -260,12 +282,13 @@ def _waiting_saying(turn: Turn, vm: VirtualMachine, reason: Waiting, option: Opt
     row = "domain 3.6" if option is None or option.decision is None else f"domain 3.6 row {option.decision.row}"
     match reason:
         case Waiting.MEMORY:
+            able = {one.node for one in open_ways(turn, case_of(turn.plan, turn.state), vm.id)}
             return Saying(
                 msg(
                     "{vm} stays off: no survivor has {memory} for it ({rooms})",
                     vm=name,
                     memory=memory_text(needed_mib(vm)),
-                    rooms=tuple(_room_text(turn, turn.plan.nodes[node]) for node in turn.state.quorum.living),
+                    rooms=tuple(_room_text(turn, node) for node in turn.plan.design.nodes if node.id in able),
                 ),
                 msg(
                     "A VM starts only where its startup memory and its overhead are free, and a place for one more VM."

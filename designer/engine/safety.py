@@ -131,7 +131,7 @@ def acknowledged_writes_are_on_both_sides(change: Change) -> Iterator[tuple[str,
             yield "acknowledged-writes-are-on-both-sides", pair.id
     for account in _changed(change.before.writes, change.after.writes):
         pair = change.after.pairs[change.plan.pair_index[account.pair]]
-        if pair.state is PairState.SYNCHRONIZED and account.at_first != account.at_second:
+        if pair.target is not None and pair.state is PairState.SYNCHRONIZED and account.at_first != account.at_second:
             yield "acknowledged-writes-are-on-both-sides", pair.id
         is_first = pair.writable == change.plan.luns[pair.id].r1.array
         if (account.at_first if is_first else account.at_second) + account.lost != account.acknowledged:

@@ -8,7 +8,7 @@ from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
 from designer.engine.compile import Plan, down_of, rate_kib_s
 from designer.engine.machines.volume import PairTrigger
 from designer.engine.replacing import replace
-from designer.engine.state import ClusterState, PairCondition, PairWrites, VmCondition
+from designer.engine.state import ClusterState, PairCondition, PairWrites, ProcedureKind, VmCondition
 from designer.model.array import LunPair, PairState
 from designer.resilience.roles import CopyAge
 from designer.topology.reach import reachable_arrays
@@ -31,19 +31,30 @@ _CAUGHT_UP = frozenset({PairTrigger.SYNCHRONIZED, PairTrigger.CAUGHT_UP, PairTri
 def writing(plan: Plan, state: ClusterState, pair_id: str) -> tuple[str, ...]:
     """The VMs that write to the LUN now.
 
-    One that shares it with a VM that has taken it to the other side runs on for a while, but reaches no writable copy.
+    One that shares a volume with a VM that takes it to the other side is held until the roles have changed.
     """
     running = tuple(
         one for vm in plan.vms_of_lun[pair_id] if (one := state.vms[plan.vm_index[vm]]).condition is VmCondition.RUNNING
     )
     if not running or not plan.shares_luns:
         return tuple(one.id for one in running)
+    if _is_being_turned(state, state.pairs[plan.pair_index[pair_id]]):
+        return ()
     writable = frozenset(state.pairs[plan.pair_index[pair_id]].arrays_writable)
     down = down_of(state)
     return tuple(
         one.id
         for one in running
         if one.through or writable.intersection(reachable_arrays(plan.design, down, plan.nodes[one.node]))
+    )
+
+
+def _is_being_turned(state: ClusterState, pair: PairCondition) -> bool:
+    return pair.state is PairState.FAILED_OVER and any(
+        stage.pair == pair.id and stage.trigger == PairTrigger.SWAP.value
+        for procedure in state.procedures
+        if procedure.kind is ProcedureKind.RESTART
+        for stage in procedure.stages[max(procedure.index, 0) :]
     )
 
 

@@ -9,6 +9,7 @@ from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.active import is_active, open_sides
+from designer.resilience.bonds import Bonds
 from designer.resilience.effort import Option
 from designer.resilience.outcome import VmVerdict
 from designer.resilience.replica import is_replica, resumes_by_itself
@@ -68,6 +69,7 @@ class Ground:
         """Where each VM could start, by the nodes that live outside the partition that goes on."""
         return {}
 
+    bonds: Bonds | None = None
     tenants: "tuple[Tenants, ...] | None" = None
     """The VMs that nobody has to start while their nodes go on."""
 

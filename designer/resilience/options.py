@@ -318,7 +318,9 @@ def is_switched(design: Design, group: ResourceGroup) -> bool:
 def _worse(best: _Way, lun: LunPair, decision: RoleDecision, *, beside: bool) -> _Way:
     effort = Effort.LOCAL if is_active(lun) and decision.action is RoleAction.WAIT else _effort(decision)
     loss = DataLoss.SECONDS if beside and decision.data_loss is DataLoss.NONE else decision.data_loss
-    is_graver = (effort, LOSS_RANK[loss]) > (best.effort, LOSS_RANK[best.data_loss])
+    # One copy that is not whole keeps the whole group waiting, whichever of its LUNs it is.
+    waits, waited = (one is not None and one.action is RoleAction.WAIT for one in (decision, best.decision))
+    is_graver = (effort, waits, LOSS_RANK[loss]) > (best.effort, waited, LOSS_RANK[best.data_loss])
     return _Way(
         effort=max(effort, best.effort),
         data_loss=max(loss, best.data_loss, key=LOSS_RANK.__getitem__),

@@ -41,6 +41,7 @@ class VmVerdict:
     starts it because the restart action of its resources leaves the group where it failed. ``never_ran`` says that the
     VM stood before anything was lost, and stands still: an outage (``O``) that no loss has made. ``through`` is the
     node that carries the I/O of a VM whose own node has lost the way to its Cluster Shared Volumes; else empty.
+    ``bound`` says that another VM keeps storage that both use at a side where this one cannot start.
     """
 
     vm: str
@@ -58,6 +59,7 @@ class VmVerdict:
     by_settings: bool = False
     never_ran: bool = False
     through: str = ""
+    bound: bool = False
 
     @property
     def has_no_room(self) -> bool:

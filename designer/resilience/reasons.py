@@ -147,6 +147,7 @@ def _text_of(design: Design, vm: VmVerdict) -> Callable[[int, Message], Message]
         (by_hand, _started_by_hand),
         (vm.over_limit, _no_failover_left),
         (vm.tied, _no_owner),
+        (vm.bound, _kept_by_another),
         (vm.halted, _stopped_by_domino),
     ):
         if applies:
@@ -363,6 +364,14 @@ def _no_owner(count: int, _where: Message) -> Message:
     return msg_n(
         "{n} VM is down until repair: none of its possible owners is left.",
         "{n} VMs are down until repair: none of their possible owners is left.",
+        count,
+    )
+
+
+def _kept_by_another(count: int, _where: Message) -> Message:
+    return msg_n(
+        "{n} VM is down until repair: another VM keeps the storage that they share at the other side.",
+        "{n} VMs are down until repair: other VMs keep the storage that they share at the other side.",
         count,
     )
 

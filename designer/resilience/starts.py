@@ -1,19 +1,26 @@
 """Where a VM that has lost its place is started: the nodes that are tried, in which turn, and the one that is taken."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
+from itertools import chain
 
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.admission import Loads, in_start_order, needed_mib
+from designer.resilience.bonds import Bonds, Claims
+from designer.resilience.broken import keeps_down
 from designer.resilience.condition import Case
 from designer.resilience.durations import fails_over, is_passed_on
 from designer.resilience.effort import Effort, Option
 from designer.resilience.options import best_apart, by_person, may_pass, options
 from designer.resilience.patience import never_online
+from designer.resilience.roles import RoleAction
 from designer.resilience.votes import Quorum
+
+_AT_ONCE, _AFTER_COPY, _BY_PERSON = range(3)
+_MANUAL = (Effort.MANUAL_SWAP, Effort.MANUAL_TAKE_OVER)
 
 
 def going_on(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tuple[str, ...]:
@@ -32,11 +39,9 @@ def going_on(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tuple[str
     return partitions[0] if len(partitions) == 1 else min(partitions, key=cost, default=())
 
 
-def open_options(case: Case, vm: VirtualMachine, nodes: tuple[str, ...], served: frozenset[str]) -> tuple[Option, ...]:
-    """The VM's options at these nodes, in order, that turn none of the LUNs that are ``served`` to other VMs."""
+def open_options(case: Case, vm: VirtualMachine, nodes: tuple[str, ...]) -> tuple[Option, ...]:
+    """The VM's options at these nodes, in order, but for the node that its group has to leave."""
     found = options(case, vm, nodes)
-    if served:
-        found = tuple(one for one in found if not served.intersection(one.changes) - {*vm.luns})
     if is_passed_on(case, vm):
         found = tuple(one for one in found if one.node != case.before.node_of(vm.id))
     return found
@@ -73,10 +78,44 @@ def _taken_apart(
     return best_apart(design, vm, next(filter(None, fitting), ()), loads.vms)
 
 
+def one_by_one(
+    design: Design,
+    waiting: Iterable[VirtualMachine],
+    turns_of: Callable[[VirtualMachine], Iterable[Iterable[Option]]],
+    *,
+    loads: Loads,
+    claims: Claims,
+    has_quorum: bool,
+) -> Iterator[tuple[VirtualMachine, Option | None]]:
+    """Each VM with the option that it takes, or None; who starts it enters that in loads and claims before the next.
+
+    No memory is kept free for a VM that waits: first come those that the cluster starts at once, then those whose copy
+    has to be completed, then those of a person; each kind in start order. Without quorum a person starts them all.
+    """
+    left = in_start_order(design, waiting)
+    for wave in (_AT_ONCE, _AFTER_COPY, _BY_PERSON) if has_quorum else (_BY_PERSON,):
+        now, left = left, []
+        for vm in now:
+            turns = turns_of(vm)
+            if claims.binds(vm.id):
+                turns = [claims.open(vm.id, turn) for turn in turns]
+            option = taken(design, vm, turns, loads, mib=needed_mib(vm))
+            if option is not None and _wave_of(option) > wave:
+                left.append(vm)
+            else:
+                yield vm, option
+
+
+def _wave_of(option: Option) -> int:
+    if option.effort in _MANUAL:
+        return _BY_PERSON
+    return _AFTER_COPY if option.decision is not None and option.decision.action is RoleAction.WAIT else _AT_ONCE
+
+
 def comes_online(case: Case, quorum: Quorum, vm: VirtualMachine, effort: Effort) -> bool:
     """Whether such a start ends with the VM running: no resource is terminated, and nobody starts what never ran."""
-    if vm.id in case.before.idle:
-        return bool(quorum.winners) and effort < Effort.MANUAL_SWAP
+    if vm.id in case.before.idle and (not quorum.winners or effort in _MANUAL or keeps_down(case, vm) is not None):
+        return False
     return not quorum.winners or never_online(case.design, vm, effort) is None
 
 
@@ -102,7 +141,7 @@ def prospect(case: Case, quorum: Quorum, vm: VirtualMachine, found: tuple[Option
 
 
 def placed(
-    design: Design, specimens: Mapping[str, str], prospects: Mapping[str, Prospect]
+    design: Design, specimens: Mapping[str, str], prospects: Mapping[str, Prospect], *, bonds: Bonds, has_quorum: bool
 ) -> tuple[Mapping[str, list[str]], tuple[str, ...]]:
     """The ids of the VMs that run, by node, and of those that memory keeps off; both in the order of their start.
 
@@ -115,12 +154,14 @@ def placed(
             waiting[vm_id] = ahead
         else:
             staying[ahead.stays].append(vm_id)
-    loads = Loads(design, staying.items())
-    for vm in in_start_order(design, design.vms_by_id(waiting)):
+    loads, claims = Loads(design, staying.items()), Claims(design, bonds, chain(*staying.values()))
+    vms = design.vms_by_id(waiting)
+    starts = one_by_one(design, vms, lambda vm: waiting[vm.id].turns, loads=loads, claims=claims, has_quorum=has_quorum)
+    for vm, option in starts:
         ahead = waiting[vm.id]
-        option = taken(design, vm, ahead.turns, loads, mib=needed_mib(vm))
-        if option is None and ahead.is_missed:
+        if option is None and ahead.is_missed and claims.open(vm.id, chain(*ahead.turns)):
             off.append(vm.id)
         elif option is not None and option.effort not in ahead.in_vain:
             loads.add(vm, option.node)
+            claims.add(vm.id, option)
     return loads.vms, tuple(off)

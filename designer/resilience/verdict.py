@@ -5,7 +5,7 @@ state before the event. Nothing is typed in; the engine must come to the same en
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from designer.base.record import record
@@ -15,7 +15,8 @@ from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
 from designer.resilience.active import is_active
-from designer.resilience.admission import Loads, in_start_order, needed_mib
+from designer.resilience.admission import Loads, needed_mib
+from designer.resilience.bonds import Claims, bonds_in
 from designer.resilience.broken import keeps_down, wandering
 from designer.resilience.chain import VM
 from designer.resilience.condition import (
@@ -55,7 +56,7 @@ from designer.resilience.outcome import AUTOMATIC, MANUAL, RANK, Outcome, VmVerd
 from designer.resilience.patience import is_left_halfway, never_online, patience_ms
 from designer.resilience.reasons import reason
 from designer.resilience.roles import LOSS_RANK, CopyAge, DataLoss
-from designer.resilience.starts import Prospect, comes_online, going_on, in_turns, open_options, prospect, taken
+from designer.resilience.starts import Prospect, comes_online, going_on, in_turns, one_by_one, open_options, prospect
 from designer.resilience.targets import Instant, LossKind, newly_down
 from designer.resilience.votes import Quorum, count_votes, settled_votes
 from designer.resilience.waiting import copied_back_us, copied_us
@@ -115,11 +116,10 @@ def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, P
     :func:`evaluate` gives, without its times and reasons.
     """
     unmoved, _ = _unmoved(case, quorum)
-    served = _served(case.design, unmoved)
     return {
         vm.id: Prospect(unmoved[vm.id].node)
         if vm.id in unmoved
-        else prospect(case, quorum, vm, open_options(case, vm, nodes, served))
+        else prospect(case, quorum, vm, open_options(case, vm, nodes))
         for vm in case.design.vms
     }
 
@@ -237,19 +237,28 @@ def _judge_vms(case: Case, quorum: Quorum) -> tuple[tuple[VmVerdict, ...], dict[
     """
     design, before = case.design, case.before
     verdicts, loads = _unmoved(case, quorum)
-    nodes, served = going_on(case, quorum, {}), _served(design, verdicts)
+    nodes, claims = going_on(case, quorum, {}), _claims(case, verdicts.values())
+    waiting = [vm for vm in design.vms if vm.id not in verdicts]
+    ways = {vm.id: open_options(case, vm, nodes) for vm in waiting}
     chosen: dict[str, Option] = {}
-    for vm in in_start_order(design, [vm for vm in design.vms if vm.id not in verdicts]):
-        found = open_options(case, vm, nodes, served)
-        option = taken(design, vm, in_turns(case, quorum, vm, found), loads, mib=needed_mib(vm))
+
+    def turns_of(vm: VirtualMachine) -> Iterator[Iterable[Option]]:
+        return in_turns(case, quorum, vm, ways[vm.id])
+
+    starts = one_by_one(design, waiting, turns_of, loads=loads, claims=claims, has_quorum=bool(quorum.winners))
+    for vm, option in starts:
+        found = claims.open(vm.id, ways[vm.id])
         if option is not None and comes_online(case, quorum, vm, option.effort):
             loads.add(vm, option.node)
+            claims.add(vm.id, option)
             chosen[vm.id] = option
             verdicts[vm.id] = _vm_verdict(case, quorum, vm, found, option)
         elif vm.id in before.idle:
             verdicts[vm.id] = VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, never_ran=True)
         elif option is not None:
             verdicts[vm.id] = _kept_down(vm, never_online(design, vm, option.effort) or "")
+        elif ways[vm.id] and not found:
+            verdicts[vm.id] = VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, bound=True)
         else:
             verdicts[vm.id] = _vm_verdict(case, quorum, vm, found, None)
     _queue(case, quorum, chosen, verdicts)
@@ -258,11 +267,11 @@ def _judge_vms(case: Case, quorum: Quorum) -> tuple[tuple[VmVerdict, ...], dict[
     return tuple(map(verdicts.__getitem__, before.vm_ids)), chosen
 
 
-def _served(design: Design, verdicts: Mapping[str, VmVerdict]) -> frozenset[str]:
-    """The LUNs of running VMs; nothing without consistency groups, where nobody changes the roles of another's LUN."""
-    if not design.consistency_groups:
-        return frozenset()
-    return frozenset(lun_id for vm in design.vms if vm.id in verdicts and verdicts[vm.id].node for lun_id in vm.luns)
+def _claims(case: Case, verdicts: Iterable[VmVerdict]) -> Claims:
+    """What those of these VMs that run keep at its side."""
+    if case.ground.bonds is None:
+        case.ground.bonds = bonds_in(case.design)
+    return Claims(case.design, case.ground.bonds, (one.vm for one in verdicts if one.node))
 
 
 def _unmoved(case: Case, quorum: Quorum) -> tuple[dict[str, VmVerdict], Loads]:
@@ -354,16 +363,14 @@ def _open_ways(case: Case, quorum: Quorum, vm: VirtualMachine, verdicts: dict[st
     """The ways of a group that passes on while the other VMs stay: where they leave room, and use none of its disks."""
     design = case.design
     others = {one.id: verdicts[one.id].node for one in design.vms if one.id != vm.id and verdicts[one.id].started}
-    served = {lun for one in design.vms if others.get(one.id) is not None for lun in one.luns} - {*vm.luns}
+    claims = _claims(case, map(verdicts.__getitem__, others))
     loads = Loads(design)
     for one in design.vms:
         node_id = others.get(one.id)
         if node_id is not None:
             loads.add(one, node_id)
     return tuple(
-        one
-        for one in options(case, vm, quorum.living)
-        if not served.intersection(one.changes) and loads.has_room(one.node, needed_mib(vm))
+        one for one in claims.open(vm.id, options(case, vm, quorum.living)) if loads.has_room(one.node, needed_mib(vm))
     )
 
 

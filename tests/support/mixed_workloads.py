@@ -65,6 +65,55 @@ def mixed_workloads(chance: Random) -> Design:
     return design
 
 
+def on_volumes(design: Design, count: int, **facts: object) -> Design:
+    """The design with its VMs dealt out over its first LUNs, which become Cluster Shared Volumes with these facts."""
+    luns = tuple(lun.evolve(**{"csv": True, **facts}) for lun in design.luns[:count])
+    vms = tuple(vm.evolve(luns=(luns[place % count].id,)) for place, vm in enumerate(design.vms))
+    return design.evolve(luns=luns, vms=vms)
+
+
+def usual_estate(chance: Random) -> Design:
+    """Up to thirty VMs on a few shared volumes or on two LUNs each, now and then at work at both sites."""
+    count, has_volumes = chance.choice((6, 14, 30)), chance.randint(0, 2) > 0
+    primary, secondary = chance.choice(((1, 1), (2, 1), (2, 2), (3, 3)))
+    blueprint = Blueprint(
+        primary,
+        secondary,
+        WitnessPlace.THIRD,
+        vms=count,
+        node_memory_mib=(8 + 5 * count // chance.choice((1, primary))) * GIB,
+        era=chance.choice((Era.W2016, Era.W2022) if has_volumes else (Era.W2008R2SP1, Era.W2016)),
+    )
+    if has_volumes:
+        technology = chance.choice((ReplicationTechnology.STORAGE_REPLICA, ReplicationTechnology.VPLEX_METRO))
+        design = on_volumes(build(blueprint), chance.randint(1, 3), technology=technology)
+    else:
+        design = _with_data_disks(build(blueprint))
+    return _at_both_sites(design) if chance.randint(0, 2) == 2 else design
+
+
+def _with_data_disks(design: Design) -> Design:
+    """Each VM with a second LUN, and both in a consistency group of their own."""
+    first = tuple(lun.evolve(consistency_group=f"set-{lun.id}") for lun in design.luns)
+    return design.evolve(
+        luns=(*first, *(lun.evolve(id=f"data-{lun.id}", name=f"Data {lun.name}") for lun in first)),
+        consistency_groups=tuple(ConsistencyGroup(id=f"set-{lun.id}", name=f"Set {lun.name}") for lun in first),
+        vms=tuple(vm.evolve(luns=(*vm.luns, f"data-{vm.luns[0]}")) for vm in design.vms),
+    )
+
+
+def _at_both_sites(design: Design) -> Design:
+    """The first VM, and those on its volume, at home at the secondary site."""
+    turned = design.vms[0].luns
+    moved = {vm.id for vm in design.vms if vm.luns == turned}
+    owners = tuple(node.id for site in ("site-s", "site-p") for node in design.nodes_in(site))
+    return design.evolve(
+        luns=tuple(lun.evolve(r1=lun.r2, r2=lun.r1) if lun.id in turned else lun for lun in design.luns),
+        vms=tuple(vm.evolve(node="s1") if vm.id in moved else vm for vm in design.vms),
+        groups=tuple(one.evolve(preferred_owners=owners) if one.vm in moved else one for one in design.groups),
+    )
+
+
 def _memory(chance: Random) -> VmMemory:
     return VmMemory(
         kind=chance.choice(tuple(MemoryKind)),

@@ -17,12 +17,13 @@ from designer.engine.sayings.pair import (
     stopped_saying,
     swap_failed_saying,
 )
-from designer.engine.state import Health, Phase, Procedure, ProcedureKind, Stage
+from designer.engine.state import Act, Health, Phase, Procedure, ProcedureKind, Stage
 from designer.engine.turn import Saying, Turn
 from designer.model.array import PairState, ReplicationMode
 from designer.resilience.active import is_active
 from designer.resilience.condition import R2_WRITABLE
 from designer.resilience.replica import is_replica
+from designer.topology.reach import reachable_arrays
 
 
 def change_if_possible(turn: Turn, procedure: Procedure, stage: Stage) -> None:
@@ -36,6 +37,12 @@ def change_if_possible(turn: Turn, procedure: Procedure, stage: Stage) -> None:
         trigger = PairTrigger.CAUGHT_UP
     if (pair.state, trigger) not in PAIR.moves:
         return
+    if trigger in _TO_OTHER_SIDE and _has_come_already(turn, procedure, pair.id):
+        stages = (
+            Stage(one.phase, Act.WAIT, one.duration_us) if one.pair == pair.id else one for one in procedure.stages
+        )
+        turn.put_procedure(replace(procedure, stages=tuple(stages)))
+        return
     if trigger in _NEEDS_LINK and not replicates(turn.plan, down_of(turn.state), stage.pair):
         return
     if trigger is PairTrigger.SWAP and pair.id in turn.state.no_swap:
@@ -48,6 +55,26 @@ def change_if_possible(turn: Turn, procedure: Procedure, stage: Stage) -> None:
     change_pair(turn, stage.pair, trigger, stage.phase, duration_us=stage.duration_us)
 
 
+def _has_come_already(turn: Turn, procedure: Procedure, pair_id: str) -> bool:
+    """Whether an earlier VM in the queue has brought their common LUN to the side where both start."""
+    plan = turn.plan
+    if procedure.kind is not ProcedureKind.RESTART or not plan.shares_luns:
+        return False
+    return turn.pair(pair_id).writable in reachable_arrays(
+        plan.design, down_of(turn.state), plan.nodes[procedure.target]
+    )
+
+
+_TO_OTHER_SIDE = frozenset(
+    {
+        PairTrigger.FAIL_OVER,
+        PairTrigger.RETURN,
+        PairTrigger.TAKE_OVER,
+        PairTrigger.TAKE_OVER_BESIDE,
+        PairTrigger.TAKE_BACK,
+        PairTrigger.TAKE_BACK_BESIDE,
+    }
+)
 _NEEDS_LINK = frozenset(
     {
         PairTrigger.FAIL_OVER,

@@ -153,17 +153,6 @@ def test_a_broken_count_is_noticed():
         assert {one.promise for one in found} == {"acknowledged-writes-are-on-both-sides"}
 
 
-def test_who_shares_a_lun_that_has_gone_to_the_other_side_writes_nothing_more():
-    """ST06 forbids such designs. VM-02 stays on P1 and reaches no writable copy, so the two copies stay equal."""
-    of = design(1, 1, vms=2)
-    of = of.evolve(vms=tuple(vm.evolve(luns=("lun-01",)) for vm in of.vms))
-
-    timeline = ran(of, None, fails("resource:group-01/vm"))
-
-    steps = {str(step.text).partition(": ")[2]: step.state.writes[0].acknowledged for step in timeline.steps}
-    assert steps["both copies are equal again"] == steps["Array P is write-disabled, Array S becomes writable"] > 0
-
-
 def test_copies_that_differ_are_wholly_stale_in_the_end_and_equal_ones_stay_equal():
     """10 MiB/s for an hour are 36,000 MiB; they count as all 100 GiB of the LUN."""
     of = design(1, 1, vms=2)
