@@ -290,10 +290,10 @@ def port_towards(rect: Rect, point: Point, share: float = 0.5) -> Port:
     if beside >= _STUB:
         side: Side = "right" if point.x > rect.right else "left"
         in_line = rect.y + _INSET <= point.y <= rect.bottom - _INSET
-        return port(rect, side, (point.y - rect.y) / rect.height if in_line else share)
+        return Port(Point(port(rect, side).point.x, point.y), side) if in_line else port(rect, side, share)
     side = "bottom" if point.y > rect.bottom else "top"
     in_line = rect.x + _INSET <= point.x <= rect.right - _INSET
-    return port(rect, side, (point.x - rect.x) / rect.width if in_line else share)
+    return Port(Point(point.x, port(rect, side).point.y), side) if in_line else port(rect, side, share)
 
 
 def facing_ports(first: Rect, second: Rect, share: float = 0.5) -> tuple[Port, Port] | None:

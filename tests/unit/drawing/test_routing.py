@@ -1,6 +1,6 @@
 from itertools import pairwise
 
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from designer.drawing.geometry import Point, Rect, distance
@@ -89,6 +89,7 @@ spots = st.builds(Point, st.integers(-300, 800), st.integers(-300, 400))
 
 
 @given(st.lists(spots, min_size=1, max_size=4), spots)
+@example([Point(14, -28)], Point(0, -1))  # 14 / 100 * 100 is not 14
 def test_a_way_through_any_waypoints_stays_at_right_angles(waypoints, corner):
     """It leaves both symbols straight out, too, and passes every waypoint."""
     other = Rect(corner.x, corner.y, 100, 60)
