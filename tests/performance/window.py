@@ -10,7 +10,6 @@ import sys
 import tempfile
 from collections.abc import Callable, Iterator
 from functools import partial
-from itertools import count
 from pathlib import Path
 from statistics import median
 from time import process_time
@@ -26,7 +25,7 @@ from designer.app.preferences import Preferences
 from designer.app.workspace import Workspace
 from designer.editing.additions import ElementKind
 from designer.editing.command import Command
-from designer.editing.elements import AddElement, AddVms, RemoveElements
+from designer.editing.elements import AddElement, RemoveElements
 from designer.editing.placement import MoveElements
 from designer.editing.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
 from designer.model.blueprint import Blueprint, build
@@ -87,6 +86,8 @@ class Desk:
         yield "drag a node to the other site", FRAME_MS, partial(self._drag, "p1", "array-s", QPoint(3, 2))
         yield "drag a VM to another node", FRAME_MS, partial(self._drag, "vm-01", "p2", QPoint(2, 3))
         yield "select a node", EDIT_MS, partial(_times, lambda step: self.controller.select((f"p{1 + step % 4}",)))
+        kinds = ("p1", "vm-01", "array-p", "link-lan")
+        yield "select another kind", EDIT_MS, partial(_times, lambda step: self.controller.select((kinds[step % 4],)))
         for name, (subject, make) in _edits(self.design).items():
             yield name, EDIT_MS, partial(self._edit, subject, make)
 
@@ -98,20 +99,22 @@ class Desk:
         gc.collect()
 
     def _edit(self, subject: str, make: Callable[[int], Command]) -> list[float]:
-        self.controller.select((subject,))
-        QTest.qWait(200)
-        before, fresh = self.controller.project, count(70_000)
-
-        def take_back() -> None:
-            """Undo, and change a setting: nothing that rules remember of this round serves the next."""
-            nonlocal before
+        """As a person does it: what is removed was selected, and what is added becomes so."""
+        canvas, times = self.space.window.canvas, []
+        for step in range(ROUNDS):
+            command, before = make(step), self.controller.project
+            self.controller.select(command.element_ids if isinstance(command, RemoveElements) else (subject,))
+            _settle()
+            times.append(
+                _time(partial(canvas.commit_new if isinstance(command, AddElement) else canvas.commit, command))
+            )
             assert self.controller.project is not before, "the edit was refused"
             assert not self.controller.judgement.is_stale, "the findings were to be waited for"
             self.controller.undo()
-            self.controller.run(SetClusterSetting(self.design.id, "migration.tcp_tolerance_ms", next(fresh)))
-            before = self.controller.project
-
-        return _times(lambda step: self.space.window.canvas.commit(make(step)), take_back)
+            # Another setting: nothing that rules remember of this round serves the next.
+            self.controller.run(SetClusterSetting(self.design.id, "migration.tcp_tolerance_ms", 70_000 + step))
+            _settle()
+        return sorted(times)
 
     def _drag(self, held: str, over: str, by: QPoint) -> list[float]:
         start, target = self._on(held), self._on(over)
@@ -146,7 +149,7 @@ def _edits(design: Design) -> dict[str, tuple[str, Callable[[int], Command]]]:
         "latency of a line": (line, lambda step: fact(line, "rtt_us", 900 + step)),
         "timing of the cluster": ("p1", lambda step: SetClusterSetting(variant, "timings.vm_boot_ms", 9000 + step)),
         "host of a VM": ("vm-01", lambda step: MoveVms(variant, (f"vm-{17 + 8 * step}",), f"p{2 + step % 7}")),
-        "add a VM": ("p1", lambda step: AddVms(variant, ((f"new-{step}", f"p{1 + step % 8}"),))),
+        "add a VM": ("p1", lambda step: AddElement(variant, ElementKind.VM, inside=f"p{1 + step % 8}")),
         "remove a VM": ("p1", lambda step: RemoveElements(variant, (f"vm-{200 + step}",))),
         "remove a line": ("p1", lambda step: RemoveElements(variant, (design.san_links[step % 16].id,))),
         "add a node": ("p1", lambda step: AddElement(variant, ElementKind.NODE, 40 + 8 * step, 900, inside="site-p")),
@@ -154,13 +157,8 @@ def _edits(design: Design) -> dict[str, tuple[str, Callable[[int], Command]]]:
     }
 
 
-def _times(act: Callable[[int], object], between: Callable[[], object] = lambda: None) -> list[float]:
-    times = []
-    for step in range(ROUNDS):
-        times.append(_time(partial(act, step)))
-        between()
-        _settle()
-    return sorted(times)
+def _times(act: Callable[[int], object]) -> list[float]:
+    return sorted(_time(partial(act, step)) for step in range(ROUNDS))
 
 
 def _time(act: Callable[[], object]) -> float:
