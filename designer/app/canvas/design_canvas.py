@@ -302,11 +302,12 @@ class DesignCanvas(QWidget):
 
     def commit_new(self, command: Creating) -> bool:
         """Carry out a command that makes an element, and select what it made."""
+        command = worded(command, self._context.wording)
         try:
             new_id = command.new_id(self._controller.project)
         except DesignerError:
             return self._controller.run(command)
-        done = self.commit(worded(command, self._context.wording))
+        done = self.commit(command)
         if done:
             self._controller.select((new_id,))
             self.reveal((new_id,))

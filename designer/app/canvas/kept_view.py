@@ -30,7 +30,7 @@ class KeptView:
         """Let these areas of the picture be painted anew."""
         self._spoiled.extend(areas)
         if len(self._spoiled) > _MOST_PARTS:
-            self._spoiled = [reduce(QRectF.united, self._spoiled)]
+            self._spoiled = _outermost(self._spoiled)
 
     def forget(self) -> None:
         """Let everything be painted anew."""
@@ -90,6 +90,17 @@ class KeptView:
         painter.drawPixmap(covered, pixels)
         painter.setWorldTransform(wanted)
         _paint_parts(painter, wanted, _uncovered(pixels.rect(), covered), paint)
+
+
+def _outermost(areas: list[QRectF]) -> list[QRectF]:
+    """Those that lie in no other, as the chips of a card do; one around all where they are too many still."""
+    outer: list[QRectF] = []
+    for area in areas:
+        if not any(one.contains(area) for one in reversed(outer)):
+            outer.append(area)
+        if len(outer) > _MOST_PARTS:
+            return [reduce(QRectF.united, areas)]
+    return outer
 
 
 def _paint_parts(painter: QPainter, seen_from: QTransform, parts: Iterable[QRect], paint: Paint) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
+from typing import TypeVar
 
 from designer.app.presets import Preset, PresetShelf
 from designer.base.errors import EditRefused
@@ -164,7 +165,10 @@ PLACEABLES: tuple[Placeable, ...] = (
 )
 
 
-def worded(command: Command, wording: Wording) -> Command:
+_Command = TypeVar("_Command", bound=Command)
+
+
+def worded(command: _Command, wording: Wording) -> _Command:
     """The command with names of this wording for what it adds."""
     if isinstance(command, AddElement):
         return replace(command, wording=wording)
