@@ -101,7 +101,7 @@ def test_the_sites_swap_their_roles_in_one_step_that_says_what_has_moved(
     controller.noticed.connect(lambda notice: told.append(notice.hint))
 
     controller.select(("site-s",))
-    QTest.mouseClick(window.each.inspector.findChild(QPushButton, "swapSites"), Qt.MouseButton.LeftButton)
+    QTest.mouseClick(window.each.inspector.form.findChild(QPushButton, "swapSites"), Qt.MouseButton.LeftButton)
 
     assert {vm.node for vm in controller.design.vms} == {"s1"}
     assert [str(hint) for hint in told] == ["6 VMs have changed sites, with their R1."]

@@ -56,9 +56,10 @@ class AfterLoss(QWidget):
         self.refresh()
 
     def show_node(self, node_id: str) -> None:
-        """Tell it of another node."""
+        """Tell it of another node; of none for an empty id."""
         if node_id != self._node_id:
             self._node_id = node_id
+            self._context.tasks.forget(_CHANNEL)
             self._text.clear()
             self._bar.show_shares((), 0)
             self.refresh()
@@ -76,7 +77,8 @@ class AfterLoss(QWidget):
         self.show()
         head = msg("After the loss of {site}", site=design.name_of(lost))
         self._head.setText(self._context.text(head).upper())
-        self._context.tasks.submit(_CHANNEL, partial(_carried, design, node, lost), self._show)
+        if not self._controller.judgement.is_stale:  # else it would hold up the picture and the findings
+            self._context.tasks.submit(_CHANNEL, partial(_carried, design, node, lost), self._show)
 
     def _follow(self, judgement: Judgement) -> None:
         """Findings go first, and come after every edit that can matter here."""

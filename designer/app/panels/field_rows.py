@@ -58,6 +58,7 @@ class FieldRow(QObject):
         self.spec = spec
         self._context = context
         self._value: object = None
+        self._offered = "", ""
         text = context.text(spec.text)
         self.label = _Explained(context.text(spec.short))
         self.label.setProperty("role", "field")
@@ -80,9 +81,12 @@ class FieldRow(QObject):
         self.editor = self._build_editor()
         self.editor.setAccessibleName(text)
         self.label.setBuddy(self.editor)
-        if spec.look is Look.LONG_TEXT:
+        self._enter(grid, line)
+
+    def _enter(self, grid: QGridLayout, line: int) -> None:
+        if self.spec.look is Look.LONG_TEXT:
             grid.addWidget(self.editor, line, 0, 1, 3)
-        elif spec.look is Look.YES_NO:
+        elif self.spec.look is Look.YES_NO:
             grid.addWidget(self.editor, line, 0, 1, 2)
             grid.addLayout(self._origin_cell(), line, 2)
         elif self._needs_a_line():
@@ -124,6 +128,9 @@ class FieldRow(QObject):
 
     def offer_reset(self, tip: str, origin_tip: str) -> None:
         """Offer the way back to the preset, saying to what; an empty ``tip`` takes it away."""
+        if (tip, origin_tip) == self._offered:
+            return
+        self._offered = tip, origin_tip
         self.reset.setVisible(bool(tip))
         self.reset.setToolTip(tip)
         self.origin.setToolTip(origin_tip)

@@ -1,64 +1,23 @@
 """The inspector: every fact of what is selected, typed in place; the cluster's settings when nothing is selected."""
 
-from collections.abc import Callable
-from functools import partial
-from typing import TYPE_CHECKING
-
-from PySide6.QtCore import QEvent, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import (
-    QFrame,
-    QGridLayout,
-    QLabel,
-    QPushButton,
-    QScrollArea,
-    QStackedLayout,
-    QToolButton,
-    QVBoxLayout,
     QWidget,
 )
 
 from designer.app.context import AppContext
 from designer.app.document_controller import Change, DocumentController
-from designer.app.palette import PADDING
-from designer.app.panels.describing import count_of, kind_of, place_of, title_of, titles_of
-from designer.app.panels.field_help import FieldCard, help_for, meaning_of
-from designer.app.panels.field_rows import LINES_OF_A_ROW, NAME_WIDTH, ROWS, FieldRow
-from designer.app.panels.field_table import (
-    FieldSpec,
-    Look,
-    SectionSpec,
-    cluster_sections,
-    command_for,
-    default_at,
-    sections_of,
-    value_at,
-)
-from designer.app.panels.preset_bar import PresetBar
-from designer.app.presets import Preset, is_same
+from designer.app.panels.field_rows import FieldRow
+from designer.app.panels.inspector_form import InspectorForm, sections_for, selected
 from designer.app.widgets.parts import EmptyState
-from designer.base.errors import DesignerError
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences
-from designer.drawing.ink import Role
-from designer.editing.command import Command
-from designer.editing.together import Together
-from designer.model.array import Array
+from designer.base.texts import msg
 from designer.model.design import Design, Element
-from designer.model.node import Node
-from designer.model.policy import ClusterSettings
-from designer.model.site import Site, SiteRole
-from designer.model.workload import ResourceGroup, VirtualMachine
-
-if TYPE_CHECKING:
-    from designer.app.panels.after_loss import AfterLoss
+from designer.model.note import Note
 
 _Shape = tuple[object, ...]
-_ORIGIN_WIDTH = 52
-_NAMED = 12
-"""So many of the selected elements are named."""
-_USUAL_WIDTH, _NARROW_NAMES = 320, 92
-_ASSUMED = ("times.", "migration.", "dirty_mib_s", "hot_set_mib")
-"""Fields whose defaults are assumptions of the program, not choices of the product."""
+_FORMS_KEPT = 12
+"""Building a form takes longer than a click may, and a person goes to and fro between a few kinds of element."""
 
 
 class Inspector(QWidget):
@@ -76,27 +35,14 @@ class Inspector(QWidget):
         super().__init__(parent)
         self._controller = controller
         self._context = context
-        self._shape: _Shape = ()
-        self._folds: list[_Fold] = []
-        self._grids: list[QGridLayout] = []
+        self._forms: dict[_Shape, InspectorForm] = {}
+        """The one that was shown longest ago first."""
         self._shut: dict[str, bool] = {}
-        self._preset_bar: PresetBar | None = None
-        self._after_loss: AfterLoss | None = None
-        self._ways = QVBoxLayout()
         self._shown: tuple[str, ...] = ()
-        self._heading = QLabel()
-        self._area = QScrollArea()
-        self._area.setAccessibleName(context.text(msg("Inspector")))
-        self._area.setWidgetResizable(True)
-        self._area.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self._area.setFrameShape(QFrame.Shape.NoFrame)
+        self.form: InspectorForm | None = None
+        """The form in front; None without a variant."""
         self._empty = EmptyState(context, "sitemap", msg("No variant is shown"))
-        layout = QVBoxLayout(self)
-        layout.setContentsMargins(0, 0, 0, 0)
-        self._stack = QStackedLayout()
-        layout.addLayout(self._stack)  # first: a stack without a home shows its pages as windows
-        self._stack.addWidget(self._area)
-        self._stack.addWidget(self._empty)
+        self._empty.setParent(self)
         controller.document_changed.connect(self._follow)
         controller.document_opened.connect(self.refresh)
         controller.design_shown.connect(self.refresh)
@@ -106,9 +52,7 @@ class Inspector(QWidget):
     @property
     def rows(self) -> tuple[FieldRow, ...]:
         """The rows shown now, folded sections included."""
-        for fold in self._folds:
-            fold.build()
-        return self._built
+        return () if self.form is None else self.form.rows
 
     def row(self, path: str) -> FieldRow:
         """The row of a field's path; raises ``StopIteration`` where it is not shown."""
@@ -116,446 +60,74 @@ class Inspector(QWidget):
 
     def take_keyboard(self) -> None:
         """Put the keyboard into the first field."""
-        first = next((row for row in self._built if row.editor.isVisibleTo(self)), None)
-        if first is not None:
-            first.editor.setFocus(Qt.FocusReason.ShortcutFocusReason)
-
-    def show_help(self, path: str) -> None:
-        """Say what the field means, what it takes, and where its default and its preset come from."""
-        owner, row = self._owner(), next((one for one in self._built if one.spec.path == path), None)
-        if owner is None or row is None:
-            return
-        preset = None if isinstance(owner, ClusterSettings) else self._context.presets.preset_of(owner)
-        told = help_for(self._context, owner, row.spec, preset)
-        if told is not None:
-            FieldCard(self._context, told, row.editor).show_beside(row.label if row.label.isVisible() else row.editor)
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Leave the values room in a narrow window."""
-        super().resizeEvent(event)
-        for grid in self._grids:
-            grid.setColumnMinimumWidth(0, self._name_width)
-
-    @property
-    def _name_width(self) -> int:
-        return NAME_WIDTH if self.width() >= _USUAL_WIDTH else _NARROW_NAMES
-
-    def event(self, event: QEvent) -> bool:
-        """Take the key of help while a field has the keyboard; elsewhere it is the window's."""
-        asks = isinstance(event, QKeyEvent) and event.type() is QEvent.Type.ShortcutOverride
-        if asks and _is_help(event) and self._row_with_keyboard() is not None:
-            event.accept()
-            return True
-        return super().event(event)
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """F1, also with Shift, explains the field that has the keyboard."""
-        row = self._row_with_keyboard()
-        if _is_help(event) and row is not None:
-            row.ask_help()
-            return
-        super().keyPressEvent(event)
-
-    def _row_with_keyboard(self) -> FieldRow | None:
-        return next((row for row in self._built if row.editor.hasFocus()), None)
+        if self.form is not None:
+            self.form.take_keyboard()
 
     def keep_preset(self, name: str) -> None:
         """Keep the hardware of what is shown as a preset of one's own."""
-        if self._preset_bar is not None:
-            self._preset_bar.keep_as(name)
+        if self.form is not None and self.form.preset_bar is not None:
+            self.form.preset_bar.keep_as(name)
 
     def refresh(self) -> None:
         """Show what is selected now."""
-        design = self._controller.design
+        design, elements, former = self._controller.design, selected(self._controller), self.form
         if design is None:
-            self._shape, self._folds = (), []
-            self._stack.setCurrentWidget(self._empty)
+            self._bring(None)
             return
-        elements = self._elements(design)
-        shape, shown = self._shape_of(design, elements), tuple(element.id for element in elements)
-        typed_in, scrolled = None, 0
-        if shape != self._shape:
-            if shown == self._shown:  # an edit has brought other fields, and a person is in the middle of them
-                typed_in, scrolled = self._row_with_keyboard(), self._area.verticalScrollBar().value()
-            self._shape = shape
-            self._build(design, elements)
-        elif shown != self._shown:
-            self._turn_to(design, elements[0])
-        self._shown = shown
-        self._show_values(design, elements)
-        self._stack.setCurrentWidget(self._area)
-        if typed_in is not None:
-            self._return_to(typed_in.spec.path, scrolled)
+        form, shown = self._form_for(_shape_of(design, elements)), (design.id, *(one.id for one in elements))
+        # An edit may bring other fields while a person is in the middle of them.
+        typed_in = former.row_with_keyboard() if former and former is not form and shown == self._shown else None
+        if (form, shown) != (former, self._shown):
+            self._shown = shown
+            self._bring(form)
+            form.turn_to(design, elements)
+        form.show_values(design, elements)
+        if former is not None and typed_in is not None:
+            form.return_to(typed_in.spec.path, former.verticalScrollBar().value())
 
-    def _return_to(self, path: str, scrolled: int) -> None:
-        """Put the keyboard back into the field and the panel to where it was scrolled."""
-        row = next((row for row in self._built if row.spec.path == path), None)
-        if row is not None:
-            row.editor.setFocus(Qt.FocusReason.OtherFocusReason)
-        if (body := self._area.widget()) is not None:
-            body.adjustSize()
-        self._area.verticalScrollBar().setValue(scrolled)
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """What is in front fills the panel."""
+        super().resizeEvent(event)
+        self._page.resize(self.size())
 
     def _follow(self, change: Change) -> None:
         self.refresh()
 
-    def _elements(self, design: Design) -> tuple[Element, ...]:
-        return tuple(design.by_id[one] for one in self._controller.selection if one in design.by_id)
-
-    def _owner(self) -> Element | ClusterSettings | None:
-        """Whose facts are shown; of several elements the first."""
-        design = self._controller.design
-        return None if design is None else next(iter(self._elements(design)), design.cluster)
-
-    def _shape_of(self, design: Design, elements: tuple[Element, ...]) -> _Shape:
-        """What decides which rows there are; while it stays, rows and keyboard stay.
-
-        One node after the other, or one VM, is shown in the same rows: building them takes longer than a click.
-        """
-        sections = self._sections(design, elements)
-        fields = tuple((spec.path, spec.brief) for section in sections for spec in section.fields)
-        alike = len(elements) == 1 and isinstance(elements[0], Node | VirtualMachine)
-        return (design.id, type(elements[0]) if alike else tuple(element.id for element in elements), fields)
-
-    def _turn_to(self, design: Design, element: Element) -> None:
-        """Let the rows, and what stands around them, be about another element of the same kind."""
-        for row in self._built:
-            row.let_go()
-        self._fill_ways(design, element)
-        if self._after_loss is not None:
-            self._after_loss.show_node(element.id)
-
-    def _sections(self, design: Design, elements: tuple[Element, ...]) -> tuple[SectionSpec, ...]:
-        if not elements:
-            return cluster_sections()
-        if len({type(element) for element in elements}) > 1:
-            return ()
-        if len(elements) == 1:
-            return sections_of(design, elements[0])
-        paths = [{spec.path for part in sections_of(design, one) for spec in part.fields} for one in elements]
-        shared = set.intersection(*paths) - {"name"}
-        parts = (
-            SectionSpec(part.title, tuple(spec for spec in part.fields if spec.path in shared), part.is_open)
-            for part in sections_of(design, elements[0])
-        )
-        return tuple(part for part in parts if part.fields)
-
-    # Building
-
-    def _build(self, design: Design, elements: tuple[Element, ...]) -> None:
-        self._folds, self._grids = [], []
-        body = QWidget()
-        body.setObjectName("inspector-body")
-        column = QVBoxLayout(body)
-        column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        column.setSpacing(4)
-        self._heading = QLabel()
-        self._heading.setTextFormat(Qt.TextFormat.RichText)
-        self._heading.setWordWrap(True)
-        column.addWidget(self._heading)
-        if len(elements) > 1:
-            column.addWidget(self._names_of(design, elements))
-        self._preset_bar, self._after_loss = None, None
-        self._ways = QVBoxLayout()
-        column.addLayout(self._ways)
-        if len(elements) == 1:
-            self._fill_ways(design, elements[0])
-        elif len({type(one) for one in elements}) > 1:
-            from designer.app.panels.kind_choice import KindChoice  # noqa: PLC0415 - only for a mixed selection
-
-            kinds = KindChoice(self._context, elements)
-            kinds.chosen.connect(self._controller.select)
-            column.addWidget(kinds)
-        self._add_preset_bar(elements, column)
-        for section in self._sections(design, elements):
-            self._add_section(section, column)
-        if len(elements) == 1 and isinstance(elements[0], Node):
-            from designer.app.panels.after_loss import AfterLoss  # noqa: PLC0415 - the start shows the cluster
-
-            self._after_loss = AfterLoss(self._controller, self._context, elements[0].id, body)
-            column.addWidget(self._after_loss)
-        column.addStretch(1)
-        old = self._area.takeWidget()
-        if old is not None:
-            old.deleteLater()
-        self._area.setWidget(body)
-
-    def _title(self, design: Design, elements: tuple[Element, ...]) -> str:
-        text = self._context.text
-        if not elements:
-            name, note = design.cluster.name, text(msg("settings of the cluster"))
-        elif len(elements) == 1:
-            name = text(title_of(design, elements[0].id))
-            note = text(kind_of(elements[0]))
-            place = text(place_of(design, elements[0]))
-            note = f"{note} · {place}" if place else note
-        else:
-            are_alike = len({type(element) for element in elements}) == 1
-            name = text(count_of(elements) if are_alike else msg_n("{n} element", "{n} elements", len(elements)))
-            note = ""
-        dim = self._context.colour(Role.DIM).name()
-        return (
-            f"<span style='font-size:11pt; font-weight:600'>{_plain(name)}</span>"
-            f"&nbsp; <span style='color:{dim}; font-size:9pt'>{_plain(note)}</span>"
-        )
-
-    def _fill_ways(self, design: Design, element: Element) -> None:
-        """Links to what belongs to the element but has facts of its own."""
-        while (former := self._ways.takeAt(0)) is not None:
-            link = former.widget()
-            if link is not None:
-                link.hide()
-                link.deleteLater()
-        ways: list[tuple[Message, str]] = []
-        if isinstance(element, VirtualMachine) and (group := design.group_of(element.id)) is not None:
-            ways.append((msg("Resource group: owners and failover"), group.id))
-        if isinstance(element, Array):
-            luns = [lun for lun in design.luns if any(copy.array == element.id for copy in lun.copies)]
-            ways += [(msg("LUN pair {name}", name=lun.name), lun.id) for lun in luns[:1]]
-        for message, target in ways:
-            button = QPushButton(self._context.text(message))
-            button.setProperty("kind", "link")
-            button.setObjectName(f"way:{target}")
-            button.clicked.connect(self._go)
-            self._ways.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
-        if isinstance(element, Site) and _has_counterpart(design, element):
-            button = QPushButton(self._context.text(msg("Swap primary and secondary site")))
-            button.setProperty("kind", "link")
-            button.setObjectName("swapSites")
-            button.clicked.connect(self.roles_asked)
-            self._ways.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
-        if isinstance(element, ResourceGroup):
-            button = QPushButton(self._context.text(msg("Resources and what they require…")))
-            button.setProperty("kind", "link")
-            button.setObjectName("resourcesOfGroup")
-            button.clicked.connect(partial(self._show_resources, element.id))
-            self._ways.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
-
-    def _add_preset_bar(self, elements: tuple[Element, ...], column: QVBoxLayout) -> None:
-        shown = [one for one in elements if isinstance(one, Node | Array)]
-        if shown and len(shown) == len(elements) and len({type(one) for one in shown}) == 1:
-            self._preset_bar = PresetBar(self._controller, self._context, shown)
-            self._preset_bar.shelf_changed.connect(self.shelf_changed)
-            self._preset_bar.name_asked.connect(self.preset_name_asked)
-            column.addWidget(self._preset_bar)
-
-    def _show_resources(self, group_id: str) -> None:
-        from designer.app.panels.resources_dialog import ResourcesDialog  # noqa: PLC0415 - only when asked for
-
-        dialog = ResourcesDialog(self._controller, self._context, group_id, self)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.open()
-
-    def _go(self) -> None:
-        name = self.sender().objectName()
-        self._controller.select((name.removeprefix("way:"),))
-
-    def _add_section(self, section: SectionSpec, column: QVBoxLayout) -> None:
-        title = self._context.text(section.title)
-        head = QToolButton()
-        head.setProperty("kind", "section")
-        head.setText(title.upper())
-        head.setAccessibleName(title)
-        head.setCheckable(True)
-        head.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextBesideIcon)
-        body = QWidget(column.parentWidget())  # without a parent it would be shown as a window of its own
-        grid = QGridLayout(body)
-        grid.setContentsMargins(0, 0, 0, 4)
-        grid.setHorizontalSpacing(8)
-        grid.setVerticalSpacing(3)
-        grid.setColumnMinimumWidth(0, self._name_width)
-        self._grids.append(grid)
-        grid.setColumnStretch(1, 1)
-        grid.setColumnMinimumWidth(2, _ORIGIN_WIDTH)
-        is_open = not self._shut.get(section.title.text, not section.is_open)
-        head.setChecked(is_open)
-        body.setVisible(is_open)
-        make = partial(self._make_rows, section, grid)
-        fold = _Fold(head, body, self._context, key=section.title.text, shut=self._shut, make=make)
-        fold.setParent(head)
-        self._folds.append(fold)
-        if is_open:
-            fold.build()
-        fold.made.connect(self._show_made)
-        column.addSpacing(4)
-        column.addWidget(head)
-        column.addWidget(body)
-
-    def _make_rows(self, section: SectionSpec, grid: QGridLayout) -> tuple[FieldRow, ...]:
-        made = []
-        owner = self._owner()
-        for number, spec in enumerate(section.fields):
-            row = ROWS[spec.look](spec, self._context, grid, LINES_OF_A_ROW * number)
-            row.committed.connect(self._commit)
-            row.reset_wanted.connect(self._reset)
-            row.help_wanted.connect(self.show_help)
-            meaning = None if owner is None or spec.look is Look.COMPUTED else meaning_of(owner, spec.path)
-            if meaning is not None:
-                row.describe(self._context.text(meaning.text))
-            row.left.connect(self._controller.break_merging)
-            made.append(row)
-        return tuple(made)
+    def _bring(self, form: InspectorForm | None) -> None:
+        """Show the form. No layout does that: it would have the whole window laid out and the form painted twice."""
+        former = self._page
+        if self.form is not None:
+            self.form.rest()
+        self.form = form
+        if self._page is not former:
+            self._page.resize(self.size())
+            self._page.show()
+            if former.isAncestorOf(self.window().focusWidget()):
+                self._page.setFocus(Qt.FocusReason.OtherFocusReason)
+            former.hide()
 
     @property
-    def _built(self) -> tuple[FieldRow, ...]:
-        """The rows of the sections that are open or were."""
-        return tuple(row for fold in self._folds for row in fold.rows)
+    def _page(self) -> QWidget:
+        return self._empty if self.form is None else self.form
 
-    def _names_of(self, design: Design, elements: tuple[Element, ...]) -> QLabel:
-        """Who is meant, below the count: the first names, and how many more there are."""
-        names = titles_of(design, (element.id for element in elements[:_NAMED]))
-        more = len(elements) - _NAMED
-        label = QLabel(
-            self._context.translator.listing((*names, msg_n("{n} more", "{n} more", more)) if more > 0 else names)
-        )
-        label.setObjectName("names-of-selected")
-        label.setProperty("role", "field")
-        label.setTextFormat(Qt.TextFormat.PlainText)
-        label.setWordWrap(True)
-        return label
+    def _form_for(self, shape: _Shape) -> InspectorForm:
+        form = self._forms[shape] = self._forms.pop(shape) if shape in self._forms else self._new_form()
+        if len(self._forms) > _FORMS_KEPT:
+            self._forms.pop(next(iter(self._forms))).deleteLater()
+        return form
 
-    # Values
-
-    def _show_values(self, design: Design, elements: tuple[Element, ...]) -> None:
-        self._heading.setText(self._title(design, elements))
-        if self._preset_bar is not None:
-            self._preset_bar.show_elements(elements)
-        self._show_rows(self._built, design, elements)
-
-    def _show_rows(self, rows: tuple[FieldRow, ...], design: Design, elements: tuple[Element, ...]) -> None:
-        owners: tuple[object, ...] = elements or (design.cluster,)
-        presets = tuple(self._context.presets.preset_of(element) for element in elements)
-        for row in rows:
-            if row.spec.look is Look.COMPUTED and row.spec.computed is not None:
-                values: list[object] = [row.spec.computed(design, element) for element in elements]
-                origin: Message | str = msg_in("origin of a value", "computed")
-            else:
-                values = [value_at(owner, row.spec.path) for owner in owners]
-                origin = _origin(owners[0], row.spec, values[0], presets[0] if presets else None)
-            self._offer_reset(row, values[0], presets)
-            row.show_values(design, values, elements, origin)
-
-    def _offer_reset(self, row: FieldRow, value: object, presets: tuple[Preset | None, ...]) -> None:
-        """The way back to the preset, for one element whose value differs from it."""
-        preset = presets[0] if len(presets) == 1 else None
-        wanted = ... if preset is None else preset.value(row.spec.path)
-        if preset is None or wanted is ...:
-            row.offer_reset("", "")
-            return
-        differs = not is_same(value, wanted)
-        tip = self._context.text(msg("Back to the value of {name}", name=preset.title)) if differs else ""
-        row.offer_reset(tip, self._context.text(preset.told_of(row.spec.path)))
-
-    def _reset(self, path: str) -> None:
-        design, row = self._controller.design, self.sender()
-        elements = () if design is None else self._elements(design)
-        preset = self._context.presets.preset_of(elements[0]) if len(elements) == 1 else None
-        if design is None or preset is None or not isinstance(row, FieldRow):
-            return
-        self._controller.run(command_for(design, elements[0], path, preset.value(path)))
-
-    def _commit(self, path: str, value: object) -> None:
-        design, row = self._controller.design, self.sender()
-        if design is None or not isinstance(row, FieldRow):
-            return
-        elements = self._elements(design)
-        commands = [command_for(design, element, path, value) for element in elements]
-        command: Command = commands[0] if commands else command_for(design, None, path, value)
-        if len(commands) > 1:
-            what = msg_n("{n} element", "{n} elements", len(commands))
-            command = Together(tuple(commands), msg("Set {field} of {what}", field=row.spec.text, what=what))
-        try:
-            self._controller.attempt(command, self)
-        except DesignerError as refusal:
-            row.refuse(sentences(refusal.message, msg("F1 tells what the field takes, and why.")))
-        else:
-            row.refuse(None)
-            self._refresh_quietly()
-
-    def _show_made(self, rows: tuple[FieldRow, ...]) -> None:
-        """Fill the rows of a section that was just opened."""
-        design = self._controller.design
-        if design is not None:
-            self._show_rows(rows, design, self._elements(design))
-
-    def _refresh_quietly(self) -> None:
-        design = self._controller.design
-        if design is not None and self._shape == self._shape_of(design, self._elements(design)):
-            self._show_values(design, self._elements(design))
+    def _new_form(self) -> InspectorForm:
+        form = InspectorForm(self._controller, self._context, self._shut, self)
+        form.shelf_changed.connect(self.shelf_changed)
+        form.roles_asked.connect(self.roles_asked)
+        form.preset_name_asked.connect(self.preset_name_asked)
+        return form
 
 
-class _Fold(QWidget):
-    """Opens and shuts one section and remembers it. Its rows are made when it is first open."""
-
-    made = Signal(object)
-    """The rows, which show nothing yet."""
-
-    def __init__(
-        self,
-        head: QToolButton,
-        body: QWidget,
-        context: AppContext,
-        *,
-        key: str,
-        shut: dict[str, bool],
-        make: Callable[[], tuple[FieldRow, ...]],
-    ) -> None:
-        super().__init__()
-        self.rows: tuple[FieldRow, ...] = ()
-        self._make = make
-        self._head, self._body, self._context, self._key, self._shut = head, body, context, key, shut
-        head.toggled.connect(self._fold)
-        self._show_arrow()
-        self.hide()
-
-    def build(self) -> None:
-        """Make the rows, once."""
-        if not self.rows:
-            self.rows = self._make()
-            self._take_tab_order()
-            self.made.emit(self.rows)
-
-    def _take_tab_order(self) -> None:
-        """Rows made late come after their own section's head, not after the last one."""
-        before: QWidget = self._head
-        for one in self._body.findChildren(QWidget):
-            if one.focusPolicy() is not Qt.FocusPolicy.NoFocus and one.window() is before.window():
-                QWidget.setTabOrder(before, one)
-                before = one
-
-    def _fold(self, is_open: bool) -> None:
-        if is_open:
-            self.build()
-        self._body.setVisible(is_open)
-        self._shut[self._key] = not is_open
-        self._show_arrow()
-
-    def _show_arrow(self) -> None:
-        self._head.setIcon(self._context.icon("chevron-down" if self._head.isChecked() else "chevron-right"))
-
-
-def _has_counterpart(design: Design, site: Site) -> bool:
-    other = {SiteRole.PRIMARY: SiteRole.SECONDARY, SiteRole.SECONDARY: SiteRole.PRIMARY}.get(site.role)
-    return other is not None and design.site_with_role(other) is not None
-
-
-def _origin(owner: object, spec: FieldSpec, value: object, preset: Preset | None) -> Message | str:
-    """Where the value comes from: typed, preset, assumed, the model's default, or computed for want of one."""
-    if value is None:
-        return msg_in("origin of a value", "computed") if spec.computed is not None else ""
-    if spec.look is Look.LONG_TEXT:
-        return ""
-    if preset is not None and is_same(value, preset.value(spec.path)):
-        return msg_in("origin of a value", "preset")
-    if default_at(owner, spec.path) == value:
-        is_assumed = spec.path.startswith(_ASSUMED)
-        return msg_in("origin of a value", "assumed") if is_assumed else msg_in("origin of a value", "default")
-    return msg_in("origin of a value", "typed")
-
-
-def _is_help(event: QEvent) -> bool:
-    return isinstance(event, QKeyEvent) and event.key() == Qt.Key.Key_F1
-
-
-def _plain(text: str) -> str:
-    return text.replace("&", "&amp;").replace("<", "&lt;")
+def _shape_of(design: Design, elements: tuple[Element, ...]) -> _Shape:
+    """What decides which rows there are; while it stays, rows and keyboard stay."""
+    fields = tuple((spec.path, spec.brief) for section in sections_for(design, elements) for spec in section.fields)
+    kinds = frozenset(map(type, elements))
+    if len(kinds) > 1 or Note in kinds:  # the choice among kinds knows its elements, and a note's text its own history
+        return tuple((type(one), one.id) for one in elements), design.id, fields
+    return kinds, len(elements) > 1, fields

@@ -10,6 +10,8 @@ from designer.app.document_controller import DocumentController
 from designer.app.notices import Notice, Severity
 from designer.app.presets import kind_of
 from designer.base.texts import msg
+from designer.editing.properties import SetProperty
+from designer.editing.together import Together
 from designer.model.array import Array
 from designer.model.design import Element
 from designer.model.node import Node
@@ -35,6 +37,8 @@ class PresetBar(QWidget):
         self._controller = controller
         self._context = context
         self._elements = tuple(elements)
+        self._listed: object = None
+        """What the choice was last filled for: most edits change nothing of it."""
         name = QLabel(context.text(msg("Preset")))
         name.setProperty("role", "field")
         name.setMinimumWidth(96)
@@ -73,6 +77,10 @@ class PresetBar(QWidget):
             return
         self._elements = shown
         followed = {one.preset for one in shown}
+        listed = frozenset(followed), len(shown), self._context.presets.of(kind)
+        if listed == self._listed:
+            return
+        self._listed = listed
         with QSignalBlocker(self.choice):
             self.choice.clear()
             self.choice.addItem("–" if len(followed) > 1 else self._context.text(msg("none")), "")
@@ -125,8 +133,14 @@ class PresetBar(QWidget):
         if kind is None:
             return
         preset = next((one for one in self._context.presets.of(kind) if one.name == wanted), None)
+        design_id, element_ids = self._controller.design_id, [one.id for one in self._elements]
         if preset is not None:
-            self._controller.run(preset.command(self._controller.design_id, *(one.id for one in self._elements)))
+            self._controller.run(preset.command(design_id, *element_ids))
+        elif not wanted and len({one.preset for one in self._elements}) == 1:
+            loosening = tuple(SetProperty(design_id, one, "preset", "") for one in element_ids)
+            self._controller.run(Together(loosening, msg("Use no preset")))
+        self._listed = None  # the choice shows what was asked for, also where that was refused
+        self.show_elements(self._elements)
 
     def _ask_name(self) -> None:
         self.name_asked.emit(self._elements[0].name)

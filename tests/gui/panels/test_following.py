@@ -146,7 +146,7 @@ def test_the_problems_keep_the_keyboard_through_an_edit(window: MainWindow, work
 
 def test_what_a_node_carries_after_a_loss_follows_its_memory(window: MainWindow, workspace: Workspace) -> None:
     workspace.controller.select(("s1",))
-    told = window.each.inspector.findChild(AfterLoss).findChildren(QLabel)[-1]
+    told = window.each.inspector.form.findChild(AfterLoss).findChildren(QLabel)[-1]
     assert told.text().startswith("40 VMs run here")
 
     workspace.controller.run(SetProperty(DESIGN, "s1", "memory_mib", 12 * 1024))

@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButton, QScrollArea, QToolButton
+from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButton, QToolButton
 from pytestqt.qtbot import QtBot
 
 from designer.app.context import AppContext
@@ -355,7 +355,7 @@ def test_limits_are_told_in_the_unit_of_the_field(inspector: Inspector, controll
 
 def test_a_section_opened_late_takes_the_keyboard_after_its_own_head(inspector: Inspector) -> None:
     """Rows are made when their section is first open; Tab must go on inside it, not behind the last section."""
-    heads = [one for one in inspector.findChildren(QToolButton) if one.property("kind") == "section"]
+    heads = [one for one in inspector.form.findChildren(QToolButton) if one.property("kind") == "section"]
     shut = next(head for head in heads if not head.isChecked())
 
     shut.setChecked(True)
@@ -384,13 +384,12 @@ def test_a_choice_that_brings_more_fields_leaves_the_keyboard_in_its_field(inspe
     controller.select(chosen)
     inspector.resize(340, 300)
     inspector.row("memory.kind").editor.setFocus()
-    bar = inspector.findChild(QScrollArea).verticalScrollBar()
-    bar.setValue(120)
+    inspector.form.verticalScrollBar().setValue(120)
 
     QTest.keyClick(inspector.row("memory.kind").editor, Qt.Key.Key_Down)
 
     assert inspector.row("memory.kind").editor.hasFocus()
-    assert bar.value() == 120
+    assert inspector.form.verticalScrollBar().value() == 120
     QTest.keyClick(inspector.row("memory.kind").editor, Qt.Key.Key_Tab)
     assert line(inspector, "memory.startup_mib").hasFocus()
 
@@ -412,10 +411,66 @@ def test_what_is_half_typed_for_one_element_is_not_given_to_the_next(
     assert (design.node("p1").name, design.node("s1").name) == ("P1", "S1")
 
 
+@pytest.mark.parametrize(("first", "path"), [("p1", "name"), ("note-1", "text")])
+def test_what_is_half_typed_is_not_given_to_another_kind_either(inspector, controller, first, path) -> None:
+    before = controller.project
+    controller.select((first,))
+    row = inspector.row(path)
+    row.editor.setFocus()
+    QTest.keyClicks(row.editor, "Half")
+
+    controller.select(("array-p",))
+
+    assert controller.project is before
+    assert row.refusal.isHidden()
+    assert inspector.form.hasFocus()
+
+
+def test_a_kind_comes_back_where_it_was_scrolled_to_with_the_facts_of_now(inspector, controller) -> None:
+    inspector.resize(340, 200)
+    controller.select(("array-p",))
+    inspector.form.verticalScrollBar().setValue(80)
+    controller.select(("p1",))
+    controller.run(SetProperty(DESIGN, "array-s", "name", "Brno"))
+    inspector.resize(400, 200)
+
+    controller.select(("array-s",))
+
+    assert inspector.form.verticalScrollBar().value() == 80
+    assert inspector.form.width() == 400
+    assert line(inspector, "name").text() == "Brno"
+
+
+def test_a_section_shut_for_one_kind_is_shut_for_one_seen_before(inspector, controller) -> None:
+    controller.select(("p1",))
+    controller.select(("array-p",))
+    next(one for one in inspector.form.findChildren(QToolButton) if one.text() == "IDENTITY").click()
+
+    controller.select(("p1",))
+
+    assert not line(inspector, "name").isVisible()
+
+
+def test_other_elements_of_a_kind_are_named_as_they_are_called_now(inspector, controller) -> None:
+    controller.select(("p1", "p2"))
+    controller.select(("p1", "s1"))
+
+    controller.run(SetProperty(DESIGN, "s1", "name", "Brno"))
+
+    assert inspector.form.findChild(QLabel, "names-of-selected").text() == "P1 and Brno"
+
+
+def test_forms_do_not_pile_up(inspector, controller, qtbot) -> None:
+    for one in controller.design.by_id:
+        controller.select((one, "site-p"))
+
+    qtbot.waitUntil(lambda: len(inspector.findChildren(type(inspector.form))) <= 12)
+
+
 def test_the_way_to_the_group_is_that_of_the_vm_shown(inspector: Inspector, controller: DocumentController) -> None:
     for vm in ("vm-01", "vm-02"):
         controller.select((vm,))
-        way = inspector.findChild(QPushButton, f"way:group-{vm.removeprefix('vm-')}")
+        way = inspector.form.findChild(QPushButton, f"way:group-{vm.removeprefix('vm-')}")
         assert way is not None
 
     QTest.mouseClick(way, Qt.MouseButton.LeftButton)
@@ -435,7 +490,7 @@ def test_nothing_flashes_on_the_screen_while_the_selection_changes(
 def test_sites_of_different_roles_are_sites(inspector, controller) -> None:
     controller.select(("site-p", "site-s", "p1"))
 
-    assert [one.text() for one in inspector.findChild(KindChoice).buttons] == ["2 sites", "1 node"]
+    assert [one.text() for one in inspector.form.findChild(KindChoice).buttons] == ["2 sites", "1 node"]
 
 
 @pytest.mark.parametrize(
@@ -445,14 +500,14 @@ def test_sites_of_different_roles_are_sites(inspector, controller) -> None:
 def test_several_elements_are_counted_by_their_kind_and_named(inspector, controller, chosen, head, names) -> None:
     controller.select(chosen)
 
-    labels = inspector.findChildren(QLabel)
+    labels = inspector.form.findChildren(QLabel)
     assert any(f">{head}<" in label.text() for label in labels)
     assert names in [label.text() for label in labels]
 
 
 def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot) -> None:
     controller.select(("p1", "vm-01", "p2"))
-    choice = inspector.findChild(KindChoice)
+    choice = inspector.form.findChild(KindChoice)
     assert [button.text() for button in choice.buttons] == ["2 nodes", "1 virtual machine"]
 
     qtbot.mouseClick(choice.buttons[0], Qt.MouseButton.LeftButton)

@@ -6,7 +6,7 @@ from itertools import pairwise
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QScrollArea
+from PySide6.QtWidgets import QApplication, QLabel, QLineEdit
 from pytestqt.qtbot import QtBot
 
 from designer.analysis.run import analyse
@@ -136,7 +136,7 @@ def test_in_a_window_of_1280_pixels_the_canvas_has_three_fifths_and_the_inspecto
 
     for one in ("node-p1", "array-p", "vm-01"):
         workspace.controller.select((one,))
-        area = window.each.inspector.findChild(QScrollArea)
+        area = window.each.inspector.form
         assert area.widget().minimumSizeHint().width() <= area.viewport().width()
 
 

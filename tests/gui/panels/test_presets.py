@@ -23,7 +23,7 @@ def inspector(controller, context, qtbot) -> Inspector:
 
 
 def _use(inspector: Inspector, name: str) -> None:
-    choice = inspector._preset_bar.choice
+    choice = inspector.form.preset_bar.choice
     choice.setCurrentIndex(choice.findData(name))
     choice.activated.emit(choice.currentIndex())
 
@@ -41,10 +41,20 @@ def test_choosing_a_preset_is_one_step_and_its_values_say_so(inspector, controll
     assert controller.project is before
 
 
+def test_choosing_none_keeps_the_values_and_lets_go_of_the_preset(inspector, controller) -> None:
+    _use(inspector, "4 × 8 cores, 256 GiB")
+
+    _use(inspector, "")
+
+    node = controller.design.node("p1")
+    assert (node.preset, node.sockets) == ("", 4)
+    assert inspector.row("memory_mib").origin.text() == "typed"
+
+
 def test_arrays_that_are_selected_together_take_a_preset_in_one_step(inspector, controller) -> None:
     before = controller.project
     controller.select(("array-p", "array-s"))
-    name = inspector._preset_bar.choice.itemData(2)
+    name = inspector.form.preset_bar.choice.itemData(2)
 
     _use(inspector, name)
 
@@ -73,12 +83,12 @@ def test_ones_own_preset_is_kept_for_other_projects_and_forgotten_again(
 ) -> None:
     inspector.row("memory_mib").committed.emit("memory_mib", 384 * 1024)
 
-    inspector._preset_bar.keep_as("Our blade")
+    inspector.form.preset_bar.keep_as("Our blade")
 
     assert controller.design.node("p1").preset == "Our blade"
     again = PresetShelf(Path(context.preferences.folder) / "presets.json").of(ElementKind.NODE)[-1]
     assert (again.name, again.value("memory_mib"), again.is_own) == ("Our blade", 384 * 1024, True)
-    inspector._preset_bar.forget()
+    inspector.form.preset_bar.forget()
     assert load_own(Path(context.preferences.folder) / "presets.json") == ()
     assert controller.design.node("p1").memory_mib == 384 * 1024
 

@@ -114,8 +114,8 @@ def test_the_inspector_of_a_group_leads_there(controller, context, qtbot):
     controller.select((GROUP,))
     inspector.refresh()
 
-    QTest.mouseClick(inspector.findChild(QPushButton, "resourcesOfGroup"), Qt.MouseButton.LeftButton)
+    QTest.mouseClick(inspector.form.findChild(QPushButton, "resourcesOfGroup"), Qt.MouseButton.LeftButton)
 
-    opened = inspector.findChild(ResourcesDialog)
+    opened = inspector.form.findChild(ResourcesDialog)
     assert opened.isVisible()
     opened.reject()
