@@ -107,6 +107,8 @@ def migration_section(evidence: Evidence, *, briefly: bool = False) -> Section:
     if timeline.outcome is not Outcome.COMPLETED:
         why = timeline.steps[-1].text if timeline.steps else msg("The run has no steps.")
         blocks.append(Callout(msg("The migration does not complete"), why, Tone.BAD))
+        if not timeline.rounds:  # it never began: the time of its checks is no duration of a movement
+            return Section(title, (blocks[-1],))
     spans = phases_of(timeline)
     if spans:
         blocks.append(timing_table(studied.design, timeline, spans))

@@ -377,6 +377,15 @@ def test_a_design_that_cannot_run_has_a_document_that_says_why() -> None:
     assert any("No migration to show" in shown(text) for text in texts_of(document))
 
 
+def test_a_migration_that_its_checks_stop_has_a_reason_and_no_times() -> None:
+    design = build(Blueprint(1, 1, vms=2))
+    design = design.evolve(vms=tuple(vm.evolve(luns=("lun-01",)) for vm in design.vms))
+
+    (told,) = migration_section(gather(Project(designs=(design,)), ENGLISH, RULER)).blocks
+
+    assert "VM-02 runs on LUN-01 as well" in shown(told.text)
+
+
 def test_a_project_without_designs_is_refused() -> None:
     with pytest.raises(ReportFailed) as refused:
         gather(Project(), ENGLISH, RULER)
