@@ -6,8 +6,9 @@ from designer.model.array import ConsistencyGroup, LunCopy, PairState, Replicati
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.policy import EnablerProduct
 from designer.model.workload import MemoryKind, ResourceSettings, RestartAction, StartPriority, VmMemory
-from tests.support.designs import changed
+from tests.support.designs import changed, with_settings
 
 GIB = 1024
 _ODDITIES: tuple[tuple[str, dict[str, object]], ...] = (
@@ -87,6 +88,7 @@ def usual_estate(chance: Random) -> Design:
     if has_volumes:
         technology = chance.choice((ReplicationTechnology.STORAGE_REPLICA, ReplicationTechnology.VPLEX_METRO))
         design = on_volumes(build(blueprint), chance.randint(1, 3), technology=technology)
+        design = with_settings(design, "enabler", product=EnablerProduct.NONE)
     else:
         design = _with_data_disks(build(blueprint))
     return _at_both_sites(design) if chance.randint(0, 2) == 2 else design
