@@ -20,6 +20,7 @@ from designer.model.node import Node
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.active import is_active
 from designer.resilience.admission import needed_mib
+from designer.resilience.bonds import bonds_in
 from designer.resilience.condition import Case, Condition, at_start
 from designer.resilience.effort import Effort
 from designer.resilience.options import failovers_of, has_enabler, has_own_way, moved_together, options
@@ -454,12 +455,13 @@ def is_plain(design: Design) -> bool:
     """Whether every node could carry all VMs at once and every group may fail over as often as losses can ask for it.
 
     A lost disk costs a failover for a vain try on a neighbour; whoever has two left always has one for the rest.
+    Nor does any VM keep storage from another.
     """
     needed = sum(needed_mib(vm) for vm in design.vms)
     roomy = all(
         node.available_mib >= needed and len(design.vms) <= facts(node.os).max_vms_per_host for node in design.nodes
     )
-    return roomy and all(_may_fail_over(design, group) for group in design.groups)
+    return roomy and not bonds_in(design).users and all(_may_fail_over(design, group) for group in design.groups)
 
 
 def _may_fail_over(design: Design, group: ResourceGroup) -> bool:

@@ -25,6 +25,7 @@ from designer.model.policy import FailoverPolicy
 from designer.persistence.codec import decode
 from designer.resilience.targets import parse_target
 from tests.support.designs import changed, changed_all, with_settings
+from tests.support.scripts import with_share
 
 SHIPPED = [
     pytest.param(design, id=f"{name}-{design.id}")
@@ -269,3 +270,13 @@ def test_products_of_states_cover_all():
         struck = frozenset(at for at, is_down in enumerate(bits) if is_down)
         values = [derived.diagram.value(one, struck.__contains__) for one in (derived.stopped, negated)]
         assert sorted(values) == [0, 1]
+
+
+def test_a_vm_is_out_where_another_keeps_their_lun_from_its_only_other_owner():
+    of = changed_all(with_share(2, 2), "vms", luns=("lun-01",))
+    found = structure_of(changed(of, "groups", "group-01", possible_owners=("p1", "s1")))
+
+    for state in small_states(len(found.wiring.variables), 1):
+        is_down = state.__contains__
+        unrolled = {vm: Level(found.diagram.value(root, is_down)) for root, vms in found.levels for vm in vms}
+        assert unrolled == found.judge.levels(found.judge.verdict(found.losses(is_down)))
