@@ -346,7 +346,7 @@ class YesNoRow(FieldRow):
             self._check.setCheckState(Qt.CheckState.PartiallyChecked)
         else:
             self._check.setTristate(False)
-            self._check.setChecked(bool(self._value))
+            self._check.setCheckState(Qt.CheckState.Checked if self._value else Qt.CheckState.Unchecked)
 
     def _take(self, checked: bool) -> None:
         self._commit(checked)

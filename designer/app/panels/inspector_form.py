@@ -119,6 +119,7 @@ class InspectorForm(QScrollArea):
         first = next((row for row in self._built if row.editor.isVisibleTo(self)), None)
         if first is not None:
             first.editor.setFocus(Qt.FocusReason.ShortcutFocusReason)
+            self.ensureWidgetVisible(first.editor, 0, self.height() // 2)
 
     def show_help(self, path: str) -> None:
         """Say what the field means, what it takes, and where its default and its preset come from."""
@@ -232,30 +233,23 @@ class InspectorForm(QScrollArea):
             if link is not None:
                 link.hide()
                 link.deleteLater()
-        ways: list[tuple[Message, str]] = []
         if isinstance(element, VirtualMachine) and (group := design.group_of(element.id)) is not None:
-            ways.append((msg("Resource group: owners and failover"), group.id))
-        if isinstance(element, Array):
-            luns = [lun for lun in design.luns if any(copy.array == element.id for copy in lun.copies)]
-            ways += [(msg("LUN pair {name}", name=lun.name), lun.id) for lun in luns[:1]]
-        for message, target in ways:
-            button = QPushButton(self._context.text(message))
-            button.setProperty("kind", "link")
-            button.setObjectName(f"way:{target}")
-            button.clicked.connect(self._go)
-            self._ways.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
-        if isinstance(element, Site) and _has_counterpart(design, element):
-            button = QPushButton(self._context.text(msg("Swap primary and secondary site")))
-            button.setProperty("kind", "link")
-            button.setObjectName("swapSites")
-            button.clicked.connect(self.roles_asked)
-            self._ways.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
-        if isinstance(element, ResourceGroup):
-            button = QPushButton(self._context.text(msg("Resources and what they require…")))
-            button.setProperty("kind", "link")
-            button.setObjectName("resourcesOfGroup")
-            button.clicked.connect(partial(self._show_resources, element.id))
-            self._ways.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+            self._add_way(msg("Resource group: owners and failover"), f"way:{group.id}").clicked.connect(self._go)
+        elif isinstance(element, Array) and (luns := design.luns_on(element.id)):
+            self._add_way(msg("LUN pair {name}", name=luns[0].name), f"way:{luns[0].id}").clicked.connect(self._go)
+        elif isinstance(element, Site) and _has_counterpart(design, element):
+            self._add_way(msg("Swap primary and secondary site"), "swapSites").clicked.connect(self.roles_asked)
+        elif isinstance(element, ResourceGroup):
+            way = self._add_way(msg("Resources and what they require…"), "resourcesOfGroup")
+            way.clicked.connect(partial(self._show_resources, element.id))
+
+    def _add_way(self, text: Message, name: str) -> QPushButton:
+        button = QPushButton(self._context.text(text))
+        button.setProperty("kind", "link")
+        button.setObjectName(name)
+        self._ways.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+        QWidget.setTabOrder(self, button)  # it is made after the rows that stand below it
+        return button
 
     def _add_preset_bar(self, elements: tuple[Element, ...], column: QVBoxLayout) -> None:
         shown = [one for one in elements if isinstance(one, Node | Array)]

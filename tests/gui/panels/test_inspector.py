@@ -460,6 +460,44 @@ def test_other_elements_of_a_kind_are_named_as_they_are_called_now(inspector, co
     assert inspector.form.findChild(QLabel, "names-of-selected").text() == "P1 and Brno"
 
 
+def test_the_field_that_gets_the_keyboard_is_scrolled_into_sight(inspector, controller) -> None:
+    inspector.resize(340, 200)
+    controller.select(("p1",))
+    inspector.form.verticalScrollBar().setValue(500)
+
+    inspector.take_keyboard()
+
+    assert not line(inspector, "name").visibleRegion().isEmpty()
+
+
+def test_tab_comes_to_the_link_under_the_heading_first(inspector, controller, qapp) -> None:
+    for vm in ("vm-01", "vm-02"):
+        controller.select((vm,))
+    qapp.processEvents()
+    inspector.form.setFocus()
+
+    QTest.keyClick(inspector.form, Qt.Key.Key_Tab)
+
+    assert qapp.focusWidget().objectName() == "way:group-02"
+
+
+def test_a_box_that_was_mixed_is_painted_as_checked_for_those_that_agree(inspector, controller, qtbot) -> None:
+    controller.run(SetProperty(DESIGN, "group-01", "cluster_enabler_resource", False))
+    controller.select(("group-01", "group-02"))
+    box = inspector.row("cluster_enabler_resource").editor
+
+    def on_screen() -> object:
+        qtbot.wait(1)
+        whole = inspector.screen().grabWindow(inspector.winId()).toImage()
+        return whole.copy(box.rect().translated(box.mapTo(inspector, box.rect().topLeft())))
+
+    qtbot.wait(20)
+    mixed = on_screen()
+    controller.select(("group-03", "group-02"))
+
+    qtbot.waitUntil(lambda: on_screen() != mixed)
+
+
 def test_forms_do_not_pile_up(inspector, controller, qtbot) -> None:
     for one in controller.design.by_id:
         controller.select((one, "site-p"))
