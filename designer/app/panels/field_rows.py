@@ -58,7 +58,6 @@ class FieldRow(QObject):
         self.spec = spec
         self._context = context
         self._value: object = None
-        self._offered = "", ""
         text = context.text(spec.text)
         self.label = _Explained(context.text(spec.short))
         self.label.setProperty("role", "field")
@@ -128,9 +127,8 @@ class FieldRow(QObject):
 
     def offer_reset(self, tip: str, origin_tip: str) -> None:
         """Offer the way back to the preset, saying to what; an empty ``tip`` takes it away."""
-        if (tip, origin_tip) == self._offered:
+        if (tip, origin_tip) == (self.reset.toolTip(), self.origin.toolTip()):
             return
-        self._offered = tip, origin_tip
         self.reset.setVisible(bool(tip))
         self.reset.setToolTip(tip)
         self.origin.setToolTip(origin_tip)

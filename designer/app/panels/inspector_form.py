@@ -55,7 +55,7 @@ _ORIGIN_WIDTH = 52
 _NAMED = 12
 """So many of the selected elements are named."""
 _USUAL_WIDTH, _NARROW_NAMES = 320, 92
-_ASSUMED = ("times.", "migration.", "dirty_mib_s", "hot_set_mib")
+_ASSUMED = ("timings.", "migration.", "dirty_mib_s", "hot_set_mib")
 """Fields whose defaults are assumptions of the program, not choices of the product."""
 
 

@@ -552,3 +552,7 @@ def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot)
 
     assert controller.selection == ("p1", "p2")
     assert inspector.row("memory_mib") is not None
+
+
+def test_a_time_that_nobody_has_typed_is_called_assumed(inspector: Inspector) -> None:
+    assert inspector.row("timings.vm_boot_ms").origin.text() == "assumed"
