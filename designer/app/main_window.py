@@ -26,6 +26,7 @@ from designer.app.pages import Pages
 from designer.app.panel_names import PANELS
 from designer.app.presenter import Presenter
 from designer.app.project_tabs import ProjectTabs
+from designer.app.screens import room_around
 from designer.app.side_panels import SIDES, SidePanels
 from designer.app.situation import situation_of
 from designer.app.speaking import Speaking
@@ -96,7 +97,7 @@ class MainWindow(QMainWindow):
         self._bind_actions()
         self._connect()
         self.setAcceptDrops(True)
-        self.setMinimumSize(QSize(1024, 640).boundedTo(self.screen().availableSize()))
+        self.setMinimumSize(QSize(1024, 640).boundedTo(room_around(self).size()))
         if controller.is_open:
             self.show_mode()
         self.panels.count_problems()

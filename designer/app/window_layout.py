@@ -5,6 +5,7 @@ from PySide6.QtWidgets import QMainWindow
 
 from designer.app.document_controller import DocumentController, Mode
 from designer.app.preferences import Preferences, default_window_size
+from designer.app.screens import room_around
 from designer.app.side_panels import SidePanels
 
 STATE_VERSION = 1
@@ -25,7 +26,7 @@ class WindowLayout:
     def restore(self) -> None:
         """Take size, place and docks as they were left, or the usual ones."""
         if not self._window.restoreGeometry(self._preferences.geometry):
-            self._window.resize(default_window_size(self._window.screen().availableSize()))
+            self._window.resize(default_window_size(room_around(self._window).size()))
         if self._window.restoreState(self._preferences.window_state(Mode.DESIGN.value), STATE_VERSION):
             self._wants_usual_sizes = False
         for tabs in self._panels.tabs.values():

@@ -10,6 +10,7 @@ from designer.analysis.sources import titled
 from designer.app.context import AppContext
 from designer.app.panels.field_table import FieldSpec, Look, default_at, holder_of
 from designer.app.presets import GRADES, Preset
+from designer.app.screens import room_around
 from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
@@ -89,7 +90,7 @@ class FieldCard(QFrame):
     def show_beside(self, field: QWidget) -> None:
         """Open left of the field, where it covers no other one; within the screen."""
         self.adjustSize()
-        room = field.screen().availableGeometry()
+        room = room_around(field)
         corner = field.mapToGlobal(QPoint(0, 0))
         x = max(room.left(), min(corner.x() - self.width() - 12, room.right() - self.width()))
         y = max(room.top(), min(corner.y() - 8, room.bottom() - self.height()))

@@ -18,6 +18,7 @@ from PySide6.QtWidgets import (
 )
 
 from designer.app.mnemonics import chosen_letters, marked, read
+from designer.app.screens import room_around
 
 _FRAME = QSize(8, 36)
 """What the window manager draws around a dialog, about."""
@@ -28,7 +29,7 @@ class Dialog(QDialog):
 
     def showEvent(self, event: QShowEvent) -> None:
         """Take no more than there is."""
-        self.resize(self.size().boundedTo(self.screen().availableSize() - _FRAME))
+        self.resize(self.size().boundedTo(room_around(self).size() - _FRAME))
         with_letters(self)
         super().showEvent(event)
 

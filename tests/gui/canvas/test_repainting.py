@@ -155,7 +155,7 @@ def test_the_screen_gets_all_that_an_edit_changes(qtbot: QtBot, scale: float) ->
         view.show_scene(drawn(project.designs[0]))
         QApplication.processEvents()
 
-        assert _differing(view.screen().grabWindow(view.winId()).toImage(), _seen(view)) == 0, edit
+        assert _differing(QApplication.primaryScreen().grabWindow(view.winId()).toImage(), _seen(view)) == 0, edit
 
 
 def test_a_vote_repaints_the_head_of_its_site_and_not_the_ground(canvas: DesignCanvas, qtbot: QtBot) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButton, QToolButton
+from PySide6.QtWidgets import QApplication, QCheckBox, QComboBox, QLabel, QLineEdit, QPushButton, QToolButton
 from pytestqt.qtbot import QtBot
 
 from designer.app.context import AppContext
@@ -488,7 +488,7 @@ def test_a_box_that_was_mixed_is_painted_as_checked_for_those_that_agree(inspect
 
     def on_screen() -> object:
         qtbot.wait(1)
-        whole = inspector.screen().grabWindow(inspector.winId()).toImage()
+        whole = QApplication.primaryScreen().grabWindow(inspector.winId()).toImage()
         return whole.copy(box.rect().translated(box.mapTo(inspector, box.rect().topLeft())))
 
     qtbot.wait(20)

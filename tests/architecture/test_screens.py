@@ -1,0 +1,12 @@
+"""No widget is asked for its screen: the bindings may destroy that with the widget, and the next window crashes."""
+
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+def test_screens_are_asked_of_the_application() -> None:
+    sources = [*(ROOT / "designer").rglob("*.py"), *(ROOT / "tests").rglob("*.py")]
+
+    assert [one.name for one in sources if re.search(r"\.screen\(\)", one.read_text(encoding="utf-8"))] == []
