@@ -7,6 +7,7 @@ surface receives the same numbers.
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from math import ceil, floor, fsum, hypot
+from operator import sub
 from typing import NamedTuple
 
 from designer.base.record import record
@@ -16,6 +17,8 @@ ROUND = 0.5522847498307936
 
 _COORDINATES = {"M": 2, "L": 2, "C": 6, "Z": 0}
 _FLAT_STEPS = 12
+_CORNER_REACH = 16.0
+"""A cubic that gets no further from its start, as a rounded corner, has one box around it."""
 
 
 class Point(NamedTuple):
@@ -277,7 +280,7 @@ def circle(centre: Point, radius: float) -> Curve:
 
 
 def boxes_along(curve: Curve) -> tuple[tuple[float, float, float, float], ...]:
-    """Small boxes (left, top, right, bottom) that the curve never leaves: one a straight piece, eight a cubic.
+    """Small boxes (left, top, right, bottom) that the curve never leaves: one a straight piece, up to eight a cubic.
 
     A part of a cubic lies within its own control points, which halving by de Casteljau's rule gives.
     """
@@ -297,6 +300,8 @@ def boxes_along(curve: Curve) -> tuple[tuple[float, float, float, float], ...]:
 
 def _eighths(cubic: tuple[float, ...]) -> list[tuple[float, ...]]:
     parts = [cubic]
+    if max(map(abs, map(sub, cubic, cubic[:2] * 4))) <= _CORNER_REACH:
+        return parts
     for _ in range(3):
         parts = [half for part in parts for half in _halves(part)]
     return parts

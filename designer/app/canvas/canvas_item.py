@@ -6,6 +6,7 @@ drag costs next to nothing. In a large picture it is also kept as pixels of the 
 
 from collections import OrderedDict
 from functools import lru_cache
+from itertools import chain
 from math import ceil, floor
 
 from PySide6.QtCore import QPointF, QRectF, Qt
@@ -32,6 +33,8 @@ _SMALL_Z = frozenset({SYMBOL_Z, BADGE_Z})
 """Heights of what comes in hundreds and is small enough to be kept as pixels."""
 _OVERHANG = 3.0
 """Points by which a mitred corner or an accent may stand out of the bounds of its mark."""
+_MOST_BRANCHES = 200
+"""A LAN with more marks is painted wherever its rectangle is seen: it comes nearly everywhere."""
 _ORIGIN = Point(0.0, 0.0)
 
 Edges = tuple[float, float, float, float]
@@ -56,14 +59,15 @@ class Sight:
 class CanvasItem:
     """Draws one :class:`SceneItem`; never moved by a tool, only given another value."""
 
-    __slots__ = ("_at", "_far", "_fine", "_marks", "_palette", "_plain", "edges", "value")
+    __slots__ = ("_at", "_course", "_far", "_fine", "_marks", "_palette", "_plain", "edges", "value")
 
     def __init__(self, value: SceneItem, palette: Palette) -> None:
         self._palette = palette
         self._marks: tuple[Mark, ...] = ()
         self._fine: tuple[Prepared, ...] | None = None
         self._far: tuple[float, tuple[Prepared, ...]] | None = None
-        self._plain: _PlainLine | None = None
+        self._plain: list[tuple[QPen, QPainterPath]] | None = None
+        self._course: tuple[Edges, ...] | None = None
         self.value = value
         self.become(value)
 
@@ -72,7 +76,7 @@ class CanvasItem:
         marks, self._at = _local(value)
         if marks is not self._marks or value.title != self.value.title:
             self._marks = marks
-            self._fine = self._far = self._plain = None
+            self._fine = self._far = self._plain = self._course = None
             _KEPT.drop(self)
         self.value = value
         box = value.bounds
@@ -108,25 +112,40 @@ class CanvasItem:
     def draw(self, painter: QPainter, sight: Sight) -> None:
         """Draw the marks; from far away the name instead of what cannot be read."""
         is_line = self.value.is_line
+        if is_line and self._passes_by(sight.area):
+            return
         if is_line and sight.plain_lines:
-            self._paint_plainly(painter, sight.area)
+            self._paint_plainly(painter)
         elif is_line or not (sight.keeps_pixels and self.value.z in _SMALL_Z and self._paint_kept(painter, sight)):
             painter.save()
             painter.translate(*self._at)
             paint(painter, self._seen_at(sight.scale))
             painter.restore()
 
-    def _paint_plainly(self, painter: QPainter, area: Edges) -> None:
-        """Draw a line as one among hundreds: thin and without dashes, which would take longest of all.
-
-        The rectangle around a long line meets many views that the line itself passes by: there nothing is drawn.
-        """
-        if self._plain is None:
-            self._plain = _PlainLine(self._marks, self._palette)
+    def _passes_by(self, area: Edges) -> bool:
+        """Whether nothing of a line shows there. Its rectangle meets many such areas, and Qt would dash all of it."""
+        left, top, right, bottom = area
+        x, y, x2, y2 = self.edges
+        if len(self._marks) > _MOST_BRANCHES or (left <= x and top <= y and x2 <= right and y2 <= bottom):
+            return False
+        if self._course is None:
+            self._course = tuple(chain.from_iterable(map(_boxes_of, self._marks)))
         x, y = self._at
-        if self._plain.meets(area[0] - x, area[1] - y, area[2] - x, area[3] - y):
-            for pen, path in self._plain.strokes:
-                painter.strokePath(path.translated(x, y) if x or y else path, pen)
+        left, top = left - x - _OVERHANG, top - y - _OVERHANG
+        right, bottom = right - x + _OVERHANG, bottom - y + _OVERHANG
+        return not any(x <= right and x2 >= left and y <= bottom and y2 >= top for x, y, x2, y2 in self._course)
+
+    def _paint_plainly(self, painter: QPainter) -> None:
+        """Draw a line as one among hundreds: thin and without dashes, which would take longest of all."""
+        if self._plain is None:
+            self._plain = [
+                (_thin(self._palette[mark.stroke.role]), painter_path(mark.curve))
+                for mark in self._marks
+                if isinstance(mark, Path) and mark.stroke is not None
+            ]
+        x, y = self._at
+        for pen, path in self._plain:
+            painter.strokePath(path.translated(x, y) if x or y else path, pen)
 
     def _seen_at(self, scale: float) -> tuple[Prepared, ...]:
         if scale >= FAR_SCALE:
@@ -180,26 +199,12 @@ class CanvasItem:
         return self._fine
 
 
-class _PlainLine:
-    """A line as it is painted among hundreds, and where it runs."""
-
-    __slots__ = ("_boxes", "strokes")
-
-    def __init__(self, marks: tuple[Mark, ...], palette: Palette) -> None:
-        self.strokes = [
-            (_thin(palette[mark.stroke.role]), painter_path(mark.curve))
-            for mark in marks
-            if isinstance(mark, Path) and mark.stroke is not None
-        ]
-        only = marks[0] if len(marks) == 1 else None
-        # A line with branches or arrows is one of a few, and painted wherever its rectangle is seen.
-        self._boxes = boxes_along(only.curve) if isinstance(only, Path) else None
-
-    def meets(self, left: float, top: float, right: float, bottom: float) -> bool:
-        """Whether any of it may show between these edges."""
-        if self._boxes is None:
-            return True
-        return any(x <= right and x2 >= left and y <= bottom and y2 >= top for x, y, x2, y2 in self._boxes)
+def _boxes_of(mark: Mark) -> tuple[Edges, ...]:
+    """Boxes that hold the mark; of a mere stroke they hold the middle."""
+    if isinstance(mark, Path) and mark.fill is None and mark.stroke and mark.stroke.width <= _OVERHANG:
+        return boxes_along(mark.curve)
+    box = bounds_of((mark,))
+    return ((box.x, box.y, box.right, box.bottom),)
 
 
 class _Kept:

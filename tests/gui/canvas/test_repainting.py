@@ -1,10 +1,12 @@
 """A picture looks the same however little of it is painted anew."""
 
+from itertools import product
+
 import numpy as np
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from PySide6.QtCore import QPoint, QPointF, Qt
+from PySide6.QtCore import QPoint, QPointF, QRect, Qt
 from PySide6.QtGui import QImage, QWheelEvent
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
@@ -156,6 +158,20 @@ def test_the_screen_gets_all_that_an_edit_changes(qtbot: QtBot, scale: float) ->
         QApplication.processEvents()
 
         assert _differing(QApplication.primaryScreen().grabWindow(view.winId()).toImage(), _seen(view)) == 0, edit
+
+
+@pytest.mark.usefixtures("qapp")
+@pytest.mark.parametrize("scale", [0.4, 1.0, 3.0])
+def test_a_picture_painted_in_small_tiles_lacks_no_piece_of_a_line(scale: float) -> None:
+    view = _view_of(drawn(build(Blueprint(4, 1))), scale)
+    view.centerOn(*view.canvas.value.by_key["array-p"].bounds.centre)
+    whole = _seen(view)
+
+    for x, y in product(range(0, 900, 31), range(0, 700, 31)):
+        view.canvas.spoiled.emit([view.mapToScene(x, y, 27, 27).boundingRect()])
+        view.viewport().grab(QRect(0, 0, 1, 1))
+
+    assert _differing(_seen(view), whole) <= FEW
 
 
 def test_a_vote_repaints_the_head_of_its_site_and_not_the_ground(canvas: DesignCanvas, qtbot: QtBot) -> None:
