@@ -11,6 +11,7 @@ from collections import Counter
 from typing import Any, NoReturn
 
 from pydantic import ValidationError
+from pydantic_core import to_json
 
 from designer.base.errors import DesignerError, ProjectUnreadable
 from designer.base.texts import Message, msg
@@ -24,7 +25,7 @@ PRODUCER = "Geocluster Designer"
 MAX_BYTES = 64 * 1024 * 1024
 MAX_DEPTH = 32
 _MOST_WITH_FULL_BASELINES = 8 * 1024 * 1024
-_ENVELOPE = ("format", "schema", "producer")
+_ENVELOPE = {"format": FORMAT, "schema": SCHEMA, "producer": PRODUCER}
 _LONGEST = 40
 # Possessive, and content with a missing end: the time stays proportional to the length, whatever the text.
 _STRINGS = re.compile(r'"(?:[^"\\]++|\\.)*+"?+', re.DOTALL)
@@ -45,10 +46,13 @@ def encode(project: Project) -> bytes:
 
 
 def encode_on_one_line(project: Project) -> bytes:
-    """The same document for the program alone, shorter and faster to make; :func:`decode` reads it too."""
-    document = shortened(_plain(project))
-    text = json.dumps(document, ensure_ascii=False, allow_nan=False, separators=(",", ":"), sort_keys=True)
-    return text.encode()
+    """The same document for the program alone, shorter and faster to make; :func:`decode` reads it too.
+
+    Keys are not sorted, and values go to bytes without a detour: the journal asks for this between two edits.
+    """
+    if project.kept_baselines:
+        return to_json(shortened(_plain(project)))
+    return to_json({name: getattr(project, name) for name in Project.model_fields} | _ENVELOPE)
 
 
 def decode(data: bytes, name: str) -> Project:
@@ -90,7 +94,7 @@ def damaged(name: str) -> ProjectUnreadable:
 
 
 def _plain(project: Project) -> dict[str, Any]:
-    return {**project.model_dump(mode="json"), "format": FORMAT, "schema": SCHEMA, "producer": PRODUCER}
+    return project.model_dump(mode="json") | _ENVELOPE
 
 
 def _lines(document: dict[str, Any]) -> bytes:
