@@ -316,11 +316,12 @@ class ResourceGroup(Frozen):
         )
 
 
+_BESIDE_MAKE = ("id", "name", "vm", "anti_affinity")
 _SETTINGS = attrgetter(
     *(
         f"{name}.make" if field.annotation is ResourceSettings else name
         for name, field in ResourceGroup.model_fields.items()
-        if name not in {"id", "name", "vm", "anti_affinity"}
+        if name not in _BESIDE_MAKE
     )
 )
 
@@ -345,8 +346,6 @@ def changed_alike(
             patterns[group.make] = None if first is group else first
             return first
         pattern = patterns[group.make]
-        if pattern is None:
-            return group
-        return pattern.evolve(id=group.id, name=group.name, vm=group.vm, anti_affinity=group.anti_affinity)
+        return group if pattern is None else pattern.with_fields_of(group, _BESIDE_MAKE)
 
     return tuple(map(changed, groups))

@@ -3,7 +3,7 @@
 from functools import cached_property
 
 import pytest
-from pydantic import Field, ValidationError
+from pydantic import Field, ValidationError, model_validator
 
 from designer.base.frozen import Frozen
 
@@ -67,3 +67,32 @@ def test_what_a_value_has_worked_out_is_neither_compared_nor_copied():
     assert {asked} == {Laced()}
     assert asked != Wheel()
     assert asked.evolve(spokes=36).pairs == 18
+
+
+def test_a_value_with_fields_of_another_is_like_any_other_and_remembers_nothing():
+    class Labelled(Bicycle):
+        @cached_property
+        def label(self) -> str:
+            return self.name.upper()
+
+    first, wanted = Labelled(wheels=(Wheel(spokes=3),)), Labelled(name="Eska", wheels=(Wheel(spokes=3),))
+    assert first.label == "FAVORIT"
+
+    mixed = first.with_fields_of(Labelled(name="Eska"), ("name",))
+
+    assert (mixed, mixed.label, mixed.model_dump_json()) == (wanted, "ESKA", wanted.model_dump_json())
+    assert first.name == "Favorit"
+
+
+def test_fields_of_another_value_are_refused_where_they_break_a_rule_across_fields():
+    class Span(Frozen):
+        low: int
+        high: int
+
+        @model_validator(mode="after")
+        def _is_in_order(self) -> "Span":
+            assert self.low <= self.high
+            return self
+
+    with pytest.raises(ValidationError):
+        Span(low=1, high=2).with_fields_of(Span(low=5, high=6), ("low",))
