@@ -120,9 +120,9 @@ class Router:
         """
         best: tuple[float, tuple[Point, ...]] | None = None
         for start, end in choices:
-            found = self._best(start, end, room)
-            if best is None or found < best:
-                best = found
+            if best is None or best[0] >= _least_cost(start, end):
+                found = self._best(start, end, room)
+                best = found if best is None else min(best, found)
             if best[0] <= distance(start.point, end.point) + 0.01:
                 break
         if best is not None and best[0] >= _HIT_COST and room:
@@ -242,7 +242,7 @@ class Router:
         return cost
 
     def _piece_cost(self, a: Point, b: Point) -> float:
-        cost, box = 0.0, _box(a, b)
+        cost, box, is_upright, is_level = 0.0, _box(a, b), a.x == b.x, a.y == b.y
         left, top, right, bottom = box[0] - _CLOSE, box[1] - _CLOSE, box[2] + _CLOSE, box[3] + _CLOSE
         for frame, pieces in self._taken:
             if left > frame[2] or right < frame[0] or top > frame[3] or bottom < frame[1]:
@@ -251,7 +251,10 @@ class Router:
                 x, y, x2, y2 = other
                 if left > x2 or right < x or top > y2 or bottom < y:
                     continue
-                if (apart := _apart(box, other)) < _CLOSE:
+                if (is_upright and y == y2) or (is_level and x == x2):  # at right angles their boxes tell
+                    if box[0] < x2 and box[2] > x and box[1] < y2 and box[3] > y:
+                        cost += _CROSSING_COST
+                elif (apart := _apart(box, other)) < _CLOSE:
                     cost += _SHARED_COST if apart < _NEAR else _CLOSE_COST
                 elif box[0] < x2 and box[2] > x and box[1] < y2 and box[3] > y and _cross(a, b, c, d):
                     cost += _CROSSING_COST
@@ -365,6 +368,12 @@ def _box(a: Point, b: Point) -> _Piece:
 
 def _plain_cost(points: tuple[Point, ...]) -> float:
     return length_of(points) + _BEND_COST * (len(points) - 2)
+
+
+def _least_cost(start: Port, end: Port) -> float:
+    """No path between the ports is cheaper; a point is allowed for a straight one that is not quite level."""
+    bends = (start.side in LEVEL_SIDES) != (end.side in LEVEL_SIDES)
+    return abs(start.point.x - end.point.x) + abs(start.point.y - end.point.y) + _BEND_COST * bends - 1
 
 
 def _stub(start: Port, reach: float) -> Point:
