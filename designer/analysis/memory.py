@@ -8,7 +8,7 @@ from designer.analysis.memory_figures import memory_figures
 from designer.analysis.once import once
 from designer.analysis.places import ids, oldest_era, owners, specimens_of
 from designer.analysis.rule import MEMORY, PROCESSORS, VOTES, Observation, Rule, eras_before
-from designer.analysis.survivors import Placement, after_drains, after_losses, settled
+from designer.analysis.survivors import Placement, after_drains, after_losses, distinct_loads, settled
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import memory_text, percent_text
 from designer.model import limits
@@ -275,9 +275,8 @@ def crowded_processors(design: Design) -> Iterator[Observation]:
 def _most_vcpus(design: Design) -> dict[str, int]:
     """The most virtual processors that each node runs, before or after a planned loss."""
     carried = dict.fromkeys(design.node_ids, 0)
-    for placement in (settled(design), *after_losses(design)):
-        for node, load in placement.loads:
-            carried[node.id] = max(carried[node.id], sum(map(attrgetter("vcpus"), load)))
+    for node, load in distinct_loads(design):
+        carried[node.id] = max(carried[node.id], sum(map(attrgetter("vcpus"), load)))
     return carried
 
 

@@ -6,6 +6,7 @@ started by a person, because the machines must fit in any case.
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
+from itertools import chain
 
 from designer.analysis.once import once, once_ignoring
 from designer.analysis.places import cluster_sites, ids, specimens_of
@@ -81,6 +82,14 @@ def after_losses(design: Design) -> tuple[Placement, ...]:
     VMs that an event leaves without storage are in no list: memory is not what keeps them off.
     """
     return _placements(design, _after_losses(design))
+
+
+@once
+def distinct_loads(design: Design) -> tuple[tuple[Node, tuple[VirtualMachine, ...]], ...]:
+    """Each node with each load that it has before or after a planned loss, once: most losses leave it as it was."""
+    start = ((node.id, ids(load)) for node, load in settled(design).loads)
+    loads = dict.fromkeys(chain(start, *(found.loads for found in _after_losses(design))))
+    return tuple((design.node(node_id), design.vms_by_id(vm_ids)) for node_id, vm_ids in loads)
 
 
 def after_site_loss(design: Design, site_id: str) -> Placement:

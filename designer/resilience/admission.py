@@ -37,7 +37,7 @@ def in_start_order(design: Design, vms: Iterable[VirtualMachine]) -> list[Virtua
 
 def floor_mib(memory: VmMemory, era: Era) -> int:
     """The least a running VM can be squeezed to: startup up to 2008 R2 SP1, the minimum from 2012 on (S51, S53)."""
-    if memory.is_dynamic and facts(era).minimum_memory and memory.minimum_mib is not None:
+    if memory.minimum_mib is not None and memory.is_dynamic and facts(era).minimum_memory:
         return min(memory.minimum_mib, memory.startup_mib)
     return memory.startup_mib
 
@@ -80,7 +80,8 @@ class _Room:
 
     def give_to(self, vm: VirtualMachine) -> None:
         """Take off what one more VM holds at least."""
-        self.mib -= floor_mib(vm.memory, self._era) + vm.memory.overhead_mib
+        memory = vm.memory
+        self.mib -= floor_mib(memory, self._era) + memory.overhead_mib
         self.vms -= 1
 
 

@@ -21,11 +21,13 @@ def never_online(design: Design, vm: VirtualMachine, effort: Effort) -> str | No
     group = design.group_of(vm.id)
     if group is None:
         return None
-    timings, times = design.cluster.timings, {"vm": VM, "configuration": CONFIGURATION, "disk": DISK}
-    takes = {"vm": timings.vm_boot_ms, "configuration": timings.config_online_ms, "disk": timings.disk_online_ms}
-    for word, name in times.items():
-        if takes[word] > patience_ms(group.settings[word]) and (word != "disk" or not _is_shared(design, vm)):
-            return name
+    timings = design.cluster.timings
+    if timings.vm_boot_ms > patience_ms(group.vm_resource):
+        return VM
+    if timings.config_online_ms > patience_ms(group.configuration_resource):
+        return CONFIGURATION
+    if timings.disk_online_ms > patience_ms(group.disk_resource) and not _is_shared(design, vm):
+        return DISK
     enabler = group.enabler_resource
     if effort is Effort.LOCAL or not has_enabler(design, group):
         return None

@@ -5,6 +5,7 @@ those of pairs that both sides write to (SRDF/Metro, S28): they answer as soon a
 """
 
 from enum import StrEnum
+from functools import cache
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -107,6 +108,7 @@ _JUST_PARTED = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT, PairStat
 _NO_SIDE = frozenset({PairState.MIXED, PairState.INVALID})
 
 
+@cache  # a table of few rows, asked for every LUN after every loss
 def decide(
     situation: Situation, request: Request, policy: FailoverPolicy, *, alone_by_itself: bool = True
 ) -> RoleDecision:
