@@ -200,21 +200,30 @@ class DocumentController(QObject):
 
     # Editing
 
-    def run(self, command: Command, initiator: object | None = None) -> bool:
-        """Carry out an edit; whether it could be done. A refusal becomes a notice."""
+    def run(self, command: Command, initiator: object | None = None, *, makes: str | None = None) -> bool:
+        """Carry out an edit; whether it could be done. A refusal becomes a notice.
+
+        ``makes`` is the id of a new element, which is selected with the edit.
+        """
         try:
-            self.attempt(command, initiator)
+            self.attempt(command, initiator, makes=makes)
         except DesignerError as refusal:
             self.noticed.emit(notice_of(refusal))
             return False
         return True
 
-    def attempt(self, command: Command, initiator: object | None = None) -> None:
+    def attempt(self, command: Command, initiator: object | None = None, *, makes: str | None = None) -> None:
         """Carry out an edit; raises the refusal (a :class:`DesignerError`) for a form that shows it itself."""
         self.let_go()
         before = self.project
         self._session.run(command)
+        design = self.design
+        if makes is None or design is None or makes not in design.by_id:
+            self._announce(before, initiator)
+            return
+        self._selection = (makes,)  # first, so that nobody shows the former one anew; told once its symbol is drawn
         self._announce(before, initiator)
+        self.selection_changed.emit(self._selection)
 
     def preview(self, command: Command) -> Project:
         """The document as the edit would make it, without making it; the present one where it is refused."""

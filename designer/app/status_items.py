@@ -11,6 +11,7 @@ from designer.app.actions import ActionSet
 from designer.app.context import AppContext
 from designer.app.document_controller import DocumentController, Mode
 from designer.app.panels.describing import title_of
+from designer.app.widgets.steady_label import SteadyLabel
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import percent_text
 from designer.drawing.geometry import Point
@@ -38,10 +39,8 @@ class StatusItems(QStatusBar):
         self._context = context
         self._actions = actions
         self.setSizeGripEnabled(False)
-        self.selected = QLabel()
-        self.selected.setMinimumWidth(self._usual_width())
-        self.pointer = QLabel()
-        self.pointer.setMinimumWidth(self.pointer.fontMetrics().horizontalAdvance("-0000, -0000"))
+        self.selected = SteadyLabel(self._usual_width())
+        self.pointer = SteadyLabel(self.fontMetrics().horizontalAdvance("-0000, -0000"))
         self.grid = self._button(msg("Grid and snap: switch snapping on or off"))
         self.zoom = self._button(msg("Zoom"))
         self.zoom.setMenu(self._build_zooms())
@@ -94,7 +93,7 @@ class StatusItems(QStatusBar):
         self._say_whether_saved()
         if design is None:
             return
-        self.selected.setText(self._text(self._selection_text()))
+        self.selected.say(self._text(self._selection_text()))
         snaps = self._context.preferences.snap
         self.grid.setText(self._text(msg("Grid 8 · Snap") if snaps else msg("Grid 8 · no snap")))
         self._show_lock(is_firm=ground.is_firm(design))
@@ -145,7 +144,7 @@ class StatusItems(QStatusBar):
 
     def show_pointer(self, point: Point | None) -> None:
         """Say where in the picture the pointer is, in points; None: it is elsewhere."""
-        self.pointer.setText("" if point is None else f"{point.x:.0f}, {point.y:.0f}")
+        self.pointer.say("" if point is None else f"{point.x:.0f}, {point.y:.0f}")
 
     def show_task(self, name: Message | None) -> None:
         """Say what is being computed."""

@@ -285,10 +285,10 @@ class DesignCanvas(QWidget):
             self.previewing_changed.emit()
         return refusal
 
-    def commit(self, command: Command) -> bool:
-        """Carry the command out as a step of its own."""
+    def commit(self, command: Command, *, makes: str | None = None) -> bool:
+        """Carry the command out as a step of its own, and select the element that it ``makes``."""
         self._controller.break_merging()
-        done = self._controller.run(command)
+        done = self._controller.run(command, makes=makes)
         self._controller.break_merging()
         self._last_nudge.invalidate()
         return done
@@ -307,9 +307,8 @@ class DesignCanvas(QWidget):
             new_id = command.new_id(self._controller.project)
         except DesignerError:
             return self._controller.run(command)
-        done = self.commit(command)
+        done = self.commit(command, makes=new_id)
         if done:
-            self._controller.select((new_id,))
             self.reveal((new_id,))
         return done
 

@@ -60,6 +60,8 @@ class AfterLoss(QWidget):
         if node_id != self._node_id:
             self._node_id = node_id
             self._context.tasks.forget(_CHANNEL)
+            # Its room is kept for the next text: else the whole form shrinks and grows again, and jumps where scrolled.
+            self._text.setMinimumHeight(self._text.height() if self._text.text() else self._text.minimumHeight())
             self._text.clear()
             self._bar.show_shares((), 0)
             self.refresh()
@@ -89,6 +91,7 @@ class AfterLoss(QWidget):
         if (carried := outcome.value) is not None:
             self._bar.show_shares(carried.shares, carried.available_mib)
             self._text.setText(" ".join(self._context.text(one) for one in carried.sentences))
+            self._text.setMinimumHeight(0)
 
 
 def _carried(design: Design, node: Node, lost: str) -> _Carried:

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import (
 )
 
 from designer.app.context import AppContext
-from designer.app.document_controller import Change, DocumentController
+from designer.app.document_controller import DocumentController
 from designer.app.panels.field_rows import FieldRow
 from designer.app.panels.inspector_form import InspectorForm, sections_for, selected
 from designer.app.widgets.parts import EmptyState
@@ -23,7 +23,6 @@ _FORMS_KEPT = 12
 class Inspector(QWidget):
     """Follows the selection. Its own edits come back to it without disturbing what is being typed."""
 
-    selection_wanted = Signal(object)
     shelf_changed = Signal()
     """A person's own presets have changed."""
     roles_asked = Signal()
@@ -39,6 +38,7 @@ class Inspector(QWidget):
         """The one that was shown longest ago first."""
         self._shut: dict[str, bool] = {}
         self._shown: tuple[str, ...] = ()
+        self._design: Design | None = None
         self.form: InspectorForm | None = None
         """The form in front; None without a variant."""
         self._empty = EmptyState(context, "sitemap", msg("No variant is shown"))
@@ -46,7 +46,7 @@ class Inspector(QWidget):
         controller.document_changed.connect(self._follow)
         controller.document_opened.connect(self.refresh)
         controller.design_shown.connect(self.refresh)
-        controller.selection_changed.connect(self.refresh)
+        controller.selection_changed.connect(self._follow)
         self.refresh()
 
     @property
@@ -71,6 +71,7 @@ class Inspector(QWidget):
     def refresh(self) -> None:
         """Show what is selected now."""
         design, elements, former = self._controller.design, selected(self._controller), self.form
+        self._design = design
         if design is None:
             self._bring(None)
             return
@@ -90,8 +91,10 @@ class Inspector(QWidget):
         super().resizeEvent(event)
         self._page.resize(self.size())
 
-    def _follow(self, change: Change) -> None:
-        self.refresh()
+    def _follow(self) -> None:
+        """An edit that changes the selection is told twice, and shown once."""
+        if self._controller.design is not self._design or self._controller.selection != self._shown[1:]:
+            self.refresh()
 
     def _bring(self, form: InspectorForm | None) -> None:
         """Show the form. No layout does that: it would have the whole window laid out and the form painted twice."""

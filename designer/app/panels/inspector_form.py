@@ -180,6 +180,7 @@ class InspectorForm(QScrollArea):
     def _build(self, design: Design, elements: tuple[Element, ...]) -> None:
         body = QWidget()
         body.setObjectName("inspector-body")
+        body.setAttribute(Qt.WidgetAttribute.WA_StaticContents)  # a line more at its end repaints no field
         column = QVBoxLayout(body)
         column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
         column.setSpacing(4)

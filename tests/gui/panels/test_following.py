@@ -17,7 +17,8 @@ from designer.app.panels.after_loss import AfterLoss
 from designer.app.panels.model_tree import ModelTree
 from designer.app.panels.problems import ProblemsPanel
 from designer.app.workspace import Workspace
-from designer.editing.elements import RemoveElements, RenameElement
+from designer.editing.additions import ElementKind
+from designer.editing.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.properties import SetProperty
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
@@ -154,6 +155,53 @@ def test_what_a_node_carries_after_a_loss_follows_its_memory(window: MainWindow,
 
     assert told.text().startswith("2 VMs run here"), "12 GiB less the parent's hold two VMs of 4 GiB"
     assert told.text().endswith(" more."), "the 38 that wait are not all named"
+
+
+def test_the_inspector_does_not_jump_while_a_new_node_is_judged(
+    window: MainWindow, workspace: Workspace, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    workspace.controller.select(("s1",))
+    workspace.checks.check_now()
+    qtbot.wait(20)
+    bar = window.each.inspector.form.verticalScrollBar()
+    bar.setValue(end := bar.maximum())
+    monkeypatch.setattr(workspace.context.tasks, "submit", lambda *_: None)
+
+    window.canvas.commit_new(AddElement(DESIGN, ElementKind.NODE, inside="site-s"))
+    qtbot.wait(20)
+
+    assert window.each.inspector.row("name").editor.text() == "S2"
+    assert bar.value() == end > 0
+
+
+def test_what_is_added_is_selected_with_the_edit_and_told_once_it_is_drawn(
+    window: MainWindow, workspace: Workspace
+) -> None:
+    controller, heard = workspace.controller, []
+    controller.select(("s1",))
+    controller.document_changed.connect(lambda _: heard.append(controller.selection))
+    controller.selection_changed.connect(lambda chosen: heard.append(chosen[0] in window.canvas.picture.by_key))
+
+    controller.run(AddElement(DESIGN, ElementKind.NODE, inside="nowhere"), makes="s2")
+    assert controller.selection == ("s1",), "a refused edit selects nothing"
+    controller.run(AddElement(DESIGN, ElementKind.NODE, inside="site-s"), makes="s2")
+
+    assert heard == [("s2",), True]
+
+
+def test_the_status_bar_gives_a_long_name_its_room_and_takes_it_back(
+    window: MainWindow, workspace: Workspace, qtbot: QtBot
+) -> None:
+    label, widths = window.status.selected, []
+    workspace.controller.run(RenameElement(DESIGN, "s1", "hv-ostrava-poruba-07"))
+
+    for node_id in ("p1", "s1", "p2"):
+        workspace.controller.select((node_id,))
+        qtbot.wait(10)
+        widths.append(label.width())
+        assert label.width() >= label.sizeHint().width()
+
+    assert widths[0] == widths[2] < widths[1]
 
 
 def test_problems_are_dimmed_only_when_new_ones_keep_one_waiting(
