@@ -2,9 +2,10 @@
 
 Run: ``QT_QPA_PLATFORM=offscreen python -m tests.performance.window [WORD...]``; with words only the rows that hold one
 of them. Processor time from the input until nothing is left to do: picture, panels and findings stand. The median and
-the slowest but one in twenty, and the median beside its aim.
+the slowest but one in twenty, and the median beside its aim. ``--panel NAME`` brings another panel to the front.
 """
 
+import argparse
 import gc
 import sys
 import tempfile
@@ -21,6 +22,7 @@ from PySide6.QtWidgets import QApplication
 
 from designer.app.background import TaskRunner
 from designer.app.bindings import leave_sources_unread
+from designer.app.panel_names import PANELS
 from designer.app.preferences import Preferences
 from designer.app.workspace import Workspace
 from designer.editing.additions import ElementKind
@@ -173,16 +175,22 @@ def _settle() -> None:
         QApplication.processEvents()
 
 
-def main(words: list[str]) -> None:
+def main(arguments: list[str]) -> None:
     """Print the table."""
+    sides = {name: side for side, names in PANELS.items() for name in names}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("words", nargs="*")
+    parser.add_argument("--panel", choices=sides, default="problems")
+    asked = parser.parse_args(arguments)
     application = QApplication(["geocluster", "-style", "fusion"])
     leave_sources_unread()
     gc.disable()  # as in the program, which collects between events
     with tempfile.TemporaryDirectory() as folder:
         desk = Desk(application, Path(folder))
+        desk.space.window.panels.bring(sides[asked.panel], asked.panel)
         print(f"{sum(1 for _ in desk.design.elements())} elements; ms: median / 95 of 100")
         for name, aim, measure in desk.rows():
-            if not words or any(word in name for word in words):
+            if not asked.words or any(word in name for word in asked.words):
                 desk.tidy()
                 times = measure()
                 usual, slow = median(times), times[int(len(times) * 0.95)]
