@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import chain
 
+from designer.analysis.first_choices import FirstChoices
 from designer.analysis.once import once, once_ignoring
 from designer.analysis.places import cluster_sites, ids, specimens_of
 from designer.analysis.rule import MEMORY
@@ -87,8 +88,7 @@ def after_losses(design: Design) -> tuple[Placement, ...]:
 @once
 def distinct_loads(design: Design) -> tuple[tuple[Node, tuple[VirtualMachine, ...]], ...]:
     """Each node with each load that it has before or after a planned loss, once: most losses leave it as it was."""
-    start = ((node.id, ids(load)) for node, load in settled(design).loads)
-    loads = dict.fromkeys(chain(start, *(found.loads for found in _after_losses(design))))
+    loads = dict.fromkeys(chain(_at_home(design).items(), *(found.loads for found in _after_losses(design))))
     return tuple((design.node(node_id), design.vms_by_id(vm_ids)) for node_id, vm_ids in loads)
 
 
@@ -174,8 +174,7 @@ def _placements(design: Design, found: tuple[_Found, ...]) -> tuple[Placement, .
 
 @once_ignoring(*DESCRIPTIVE)
 def _after_losses(design: Design) -> tuple[_Found, ...]:
-    start = {node.id: ids(load) for node, load in settled(design).loads}
-    found = []
+    start, found = _at_home(design), []
     for lost, rest, instant in losses(design):
         loads = tuple((node.id, start[node.id]) for node in rest)
         # Where nobody has to move, whether the cluster keeps its quorum is no question of memory.
@@ -189,11 +188,46 @@ def _found(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) 
     if lost not in known:
         makes = specimens_of(design)
         ahead, has_quorum = _outlook(makes.design).after(instant, makes.counts)
-        running, off = placed(design, makes.of, ahead, bonds=_bonds(design), has_quorum=has_quorum)
-        rank = _ranks(design).__getitem__
-        loads = tuple((node.id, tuple(sorted(running.get(node.id, ()), key=rank))) for node in rest)
-        known[lost] = _Found(lost, loads, off)
+        places = _at_first_choice(design, ahead) or _one_by_one(design, ahead, has_quorum=has_quorum)
+        known[lost] = _of_places(lost, rest, places)
     return known[lost]
+
+
+_Places = tuple[Mapping[str, tuple[str, ...]], tuple[str, ...]]
+"""The ids of the VMs that run, by node and in the design's order, and of those that memory keeps off."""
+
+
+def _at_first_choice(design: Design, ahead: Mapping[str, Prospect]) -> _Places | None:
+    if _bonds(design).of or any(one.in_vain for one in ahead.values()):
+        return None
+    firsts = ((vm_id, one.stays or next((way.node for way in chain(*one.turns)), "")) for vm_id, one in ahead.items())
+    running = _first_choices(design).granted({vm_id: node_id for vm_id, node_id in firsts if node_id})
+    return None if running is None else (running, ())
+
+
+def _one_by_one(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) -> _Places:
+    running, off = placed(design, specimens_of(design).of, ahead, bonds=_bonds(design), has_quorum=has_quorum)
+    return _in_order(design, running), off
+
+
+def _in_order(design: Design, running: Mapping[str, Sequence[str]]) -> dict[str, tuple[str, ...]]:
+    rank = _ranks(design).__getitem__
+    return {node_id: tuple(sorted(vm_ids, key=rank)) for node_id, vm_ids in running.items()}
+
+
+def _of_places(lost: str, rest: tuple[Node, ...], places: _Places) -> _Found:
+    running, off = places
+    return _Found(lost, tuple((node.id, running.get(node.id, ())) for node in rest), off)
+
+
+@once
+def _at_home(design: Design) -> dict[str, tuple[str, ...]]:
+    return {node.id: ids(load) for node, load in settled(design).loads}
+
+
+@once
+def _first_choices(design: Design) -> FirstChoices:
+    return FirstChoices(design, needed_mib)
 
 
 @once_ignoring(*DESCRIPTIVE)
@@ -243,22 +277,30 @@ def _outlook(specimens: Design) -> _Outlook:
 
 @once_ignoring(*DESCRIPTIVE)
 def _after_drains(design: Design) -> tuple[_Found, ...]:
-    makes, start, held = specimens_of(design), settled(design), held_mib(design)
-    ways, running = _outlook(makes.design).unharmed, {node.id: ids(load) for node, load in start.loads}
-    order = in_start_order(design, (vm for vm in design.vms if design.group_of(vm.id) is not None))
-    homes = [(vm.node, vm, max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib) for vm in order]
+    held, specimens = held_mib(design), specimens_of(design).design
+    brought = {vm.id: max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib for vm in design.vms}
+    ways, choices = _outlook(specimens).unharmed, FirstChoices(design, lambda vm: brought[vm.id])
+    homes, found = {vm.id: vm.node for vm in specimens.vms}, []
+    for lost, rest, _ in losses(design):
+        left = frozenset(ids(rest))
+        away = {one: [way for way in ways[one] if way.node in left] for one, home in homes.items() if home not in left}
+        running = None
+        if all(away.values()) and not settled(design).left_out:
+            running = choices.granted(homes | {one: open_ways[0].node for one, open_ways in away.items()})
+        found.append(_of_places(lost, rest, _drained(design, away, brought) if running is None else (running, ())))
+    return tuple(found)
 
-    def drained(lost: str, rest: tuple[str, ...]) -> _Found:
-        loads, emptied = Loads(design, running.items()), design.node_ids.difference(rest)
-        left_out = [vm.id for vm in start.left_out if vm.node not in emptied]
-        leaving = [vm.id for vm in makes.design.vms if vm.node in emptied]
-        away = {vm_id: ([one for one in ways[vm_id] if one.node not in emptied],) for vm_id in leaving}
-        for _, vm, brought in [one for one in homes if one[0] in emptied] if leaving else ():
-            way = taken(design, vm, away[makes.of[vm.id]], loads, mib=brought)
-            if way is None:
-                left_out.append(vm.id)
-            else:
-                loads.add(vm, way.node)
-        return _Found(lost, tuple((node_id, tuple(loads.vms[node_id])) for node_id in rest), tuple(left_out))
 
-    return tuple(drained(lost, ids(rest)) for lost, rest, _ in losses(design))
+def _drained(design: Design, away: Mapping[str, Sequence[Option]], brought: Mapping[str, int]) -> _Places:
+    """The VMs whose specimens are ``away`` moved one by one, each with the MiB that it has ``brought``."""
+    start, specimen_of = settled(design), specimens_of(design).of
+    loads = Loads(design, _at_home(design).items())
+    refused = [vm.id for vm in start.left_out if specimen_of[vm.id] not in away]
+    leaving = (vm_id for vm_id, specimen in specimen_of.items() if specimen in away and design.group_of(vm_id))
+    for vm in in_start_order(design, design.vms_by_id(leaving)):
+        way = taken(design, vm, (away[specimen_of[vm.id]],), loads, mib=brought[vm.id])
+        if way is None:
+            refused.append(vm.id)
+        else:
+            loads.add(vm, way.node)
+    return _in_order(design, loads.vms), tuple(refused)

@@ -108,6 +108,14 @@ def test_a_vm_that_never_ran_takes_no_room_from_one_that_a_person_starts():
     assert evaluate(design, parse_target("node:p1", design)).not_started == ()
 
 
+def test_a_node_with_memory_for_all_takes_no_more_vms_than_its_windows_runs():
+    """384 in Windows Server 2008 R2 (S55)."""
+    design = build(Blueprint(2, 1, vms=390, node_memory_mib=4096 * GIB))
+
+    assert len(after(design, "site-p").left_out) == 6
+    assert len(next(one for one in after_drains(design) if one.lost == "site-p").left_out) == 6
+
+
 def test_emptying_by_migration_needs_what_the_vms_hold():
     memory = VmMemory(kind=MemoryKind.DYNAMIC, startup_mib=1024, maximum_mib=16 * GIB, demand_mib=10_000)
     design = changed_all(two_plus_one(node_memory_mib=64 * GIB, secondary_memory_mib=12 * GIB), "vms", memory=memory)
