@@ -1,7 +1,6 @@
 """How the window shows the severity of a finding: letter, tone, badge and word."""
 
 from PySide6.QtGui import QPixmap
-from PySide6.QtWidgets import QLabel
 
 from designer.analysis.finding import Severity
 from designer.app.canvas.qt_marks import marks_image
@@ -35,11 +34,3 @@ def severity_name(severity: Severity) -> Message:
             return msg_in("severity", "Warning")
         case Severity.INFO:
             return msg_in("severity", "Information")
-
-
-def severity_label(context: AppContext, severity: Severity) -> QLabel:
-    """A label that shows the badge."""
-    label = QLabel()
-    label.setPixmap(severity_pixmap(context, severity))
-    label.setToolTip(context.text(severity_name(severity)))
-    return label

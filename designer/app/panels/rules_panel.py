@@ -1,6 +1,9 @@
 """The rules that speak about what is selected: what is so, what helps, where it comes from, who accepted it."""
 
-from PySide6.QtCore import Qt, Signal
+from itertools import zip_longest
+
+from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QPushButton, QScrollArea, QVBoxLayout, QWidget
 
 from designer.analysis.eras import pack_of
@@ -9,11 +12,16 @@ from designer.app.context import AppContext
 from designer.app.document_controller import DocumentController
 from designer.app.palette import PADDING
 from designer.app.panels.describing import title_of
-from designer.app.severities import severity_label
+from designer.app.severities import severity_name, severity_pixmap
 from designer.app.widgets.parts import section_head
 from designer.app.widgets.when_seen import WhenSeen
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
+
+_FIRST_CARDS = 8
+"""So many cards are filled at once, and as many more whenever their end comes near: there may be hundreds."""
+_NEAR = 60
+"""Pixels before the end of the cards."""
 
 
 class RulesPanel(QWidget):
@@ -29,6 +37,9 @@ class RulesPanel(QWidget):
         self._controller = controller
         self._context = context
         self._findings: tuple[Finding, ...] = ()
+        self._about: tuple[str, ...] = ()
+        self._cards: list[_Card] = []
+        self._wanted = _FIRST_CARDS
         self._area = QScrollArea()
         self._area.setWidgetResizable(True)
         self._area.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -36,6 +47,11 @@ class RulesPanel(QWidget):
         layout = QVBoxLayout(self)
         layout.setContentsMargins(0, 0, 0, 0)
         layout.addWidget(self._area)
+        self._build_head()
+        self._look = QTimer(self, singleShot=True, interval=0)
+        self._look.timeout.connect(self._show_more)
+        bar = self._area.verticalScrollBar()
+        bar.valueChanged.connect(self._show_more)
         self._when_seen = WhenSeen(self)
         self._when_seen.due.connect(self.refresh)
         for signal in (controller.findings_changed, controller.selection_changed, controller.document_opened):
@@ -54,25 +70,42 @@ class RulesPanel(QWidget):
             return
         chosen = set(self._controller.selection)
         self._findings = tuple(one for one in judgement.findings if not chosen or chosen & set(one.subjects))
-        body = QWidget()
-        column = QVBoxLayout(body)
-        column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        column.setSpacing(10)
-        if design is not None:
-            column.addWidget(self._heading(design))
-            if not chosen:
-                self._add_pack(column, design)
-            if not self._findings and not judgement.is_stale:
-                column.addWidget(self._checked())
-            for number, finding in enumerate(self._findings):
-                column.addWidget(self._card(design, finding, number))
-        column.addStretch(1)
-        old = self._area.takeWidget()
-        if old is not None:
-            old.deleteLater()
-        self._area.setWidget(body)
+        about = (self._controller.design_id, *self._controller.selection)
+        if about != self._about:
+            self._about, self._wanted = about, _FIRST_CARDS
+            self._area.verticalScrollBar().setValue(0)
+        self._show_head(design, is_faultless=not self._findings and not judgement.is_stale)
+        self._show_cards()
 
-    def _heading(self, design: Design) -> QLabel:
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """A higher panel has room for more cards."""
+        super().resizeEvent(event)
+        self._look.start()
+
+    def _build_head(self) -> None:
+        self._body = QWidget()
+        self._area.setWidget(self._body)  # before it is filled: whatever gets another parent is styled anew
+        self._column = QVBoxLayout(self._body)
+        self._column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
+        self._column.setSpacing(10)
+        self._heading, self._pack = _add_label(self._column, "title"), _add_label(self._column, "dim")
+        self._era = _add_link(self._column)
+        self._era.setText(self._context.text(msg("What another Windows version would change…")))
+        self._era.setObjectName("anotherEra")
+        self._era.clicked.connect(self.era_asked)
+        self._checked = _add_label(self._column, "dim")
+        self._column.addStretch(1)
+
+    def _show_head(self, design: Design | None, *, is_faultless: bool) -> None:
+        """Of the whole variant, by which rules it is judged. Nothing found is a result, too: how much was looked at."""
+        text = self._context.text
+        pack = None if design is None or self._controller.selection else pack_of(design)
+        _say(self._heading, "" if design is None else text(self._title(design)))
+        _say(self._pack, "" if pack is None else text(msg("Judged by the rules for {pack}.", pack=pack.title)))
+        self._era.setVisible(pack is not None)
+        _say(self._checked, text(_checked()) if design is not None and is_faultless else "")
+
+    def _title(self, design: Design) -> Message:
         chosen = self._controller.selection
         about: Message | str = design.label
         if len(chosen) == 1:
@@ -80,74 +113,108 @@ class RulesPanel(QWidget):
         elif chosen:
             about = msg_n("{n} element", "{n} elements", len(chosen))
         count = msg_n("{n} finding", "{n} findings", len(self._findings))
-        label = QLabel(self._context.text(msg("{what}: {findings}", what=about, findings=count)))
-        label.setProperty("role", "title")
-        label.setWordWrap(True)
-        return label
+        return msg("{what}: {findings}", what=about, findings=count)
 
-    def _checked(self) -> QLabel:
-        """Nothing found is a result, too: how much was looked at."""
-        from designer.analysis.run import RULES  # noqa: PLC0415 - loaded by then on the thread that judges
+    def _show_cards(self) -> None:
+        shown = self._findings[: self._wanted]
+        while len(self._cards) < len(shown):
+            card = _Card(self._context, self._body)
+            card.decided.connect(self._decide)
+            QWidget.setTabOrder(self._cards[-1].button if self._cards else self._era, card.button)
+            self._column.insertWidget(self._column.count() - 1, card)
+            self._cards.append(card)
+        for card, finding in zip_longest(self._cards, shown):
+            card.show_finding(finding)
+        self._look.start()
 
-        label = QLabel(self._context.text(msg_n("{n} rule was checked.", "{n} rules were checked.", len(RULES))))
-        label.setProperty("role", "dim")
-        return label
-
-    def _add_pack(self, column: QVBoxLayout, design: Design) -> None:
-        """By which rules it is judged, and the way to what others would say."""
-        pack = pack_of(design)
-        if pack is None:
+    def _show_more(self) -> None:
+        if self._wanted >= len(self._findings) or not self.isVisible():
             return
-        label = QLabel(self._context.text(msg("Judged by the rules for {pack}.", pack=pack.title)))
-        label.setProperty("role", "dim")
-        label.setWordWrap(True)
-        column.addWidget(label)
-        button = QPushButton(self._context.text(msg("What another Windows version would change…")))
-        button.setProperty("kind", "link")
-        button.setObjectName("anotherEra")
-        button.clicked.connect(self.era_asked)
-        column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+        view = self._area.viewport()
+        if self._area.verticalScrollBar().value() + view.height() + _NEAR >= self._body.heightForWidth(view.width()):
+            self._wanted += _FIRST_CARDS
+            self._show_cards()
 
-    def _card(self, design: Design, finding: Finding, number: int) -> QWidget:
-        card = QFrame()
-        card.setObjectName("card")
-        column = QVBoxLayout(card)
+    def _decide(self, finding: Finding) -> None:
+        (self.unwaive_asked if finding.waived else self.waive_asked).emit(finding)
+
+
+class _Card(QFrame):
+    """One finding after another: making a card takes longer than filling all that are in sight."""
+
+    decided = Signal(object)
+    """The :class:`Finding` that is to be accepted, or no longer."""
+
+    def __init__(self, context: AppContext, parent: QWidget) -> None:
+        super().__init__(parent)
+        self._context = context
+        self._finding: Finding | None = None
+        self.setObjectName("card")
+        column = QVBoxLayout(self)
         column.setContentsMargins(10, 8, 10, 8)
         column.setSpacing(5)
+        self._severity, self._rule = QLabel(self), QLabel(self)
+        self._rule.setStyleSheet("font-weight: 600;")
         head = QHBoxLayout()
         head.setSpacing(6)
-        head.addWidget(severity_label(self._context, finding.severity))
-        rule = QLabel(finding.rule)
-        rule.setStyleSheet("font-weight: 600;")
-        head.addWidget(rule, 1)
+        head.addWidget(self._severity)
+        head.addWidget(self._rule, 1)
         column.addLayout(head)
-        for text, role in (
-            (self._context.text(finding.message), ""),
-            (self._context.text(finding.remedy), "dim"),
-            (self._context.text(msg("Source: {source}", source=finding.source_text)), "faint"),
-        ):
-            label = QLabel(text)
-            label.setWordWrap(True)
-            label.setProperty("role", role)
+        self._texts = [_add_label(column, role) for role in ("", "dim", "faint")]
+        for label in self._texts:
             label.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
-            column.addWidget(label)
-        waiver = next((one for one in design.waivers if one.rule == finding.rule), None) if finding.waived else None
-        if waiver is not None:
-            column.addWidget(section_head(self._context, msg("Accepted")))
-            said = QLabel(f"{waiver.reason} – {waiver.owner}" if waiver.owner else waiver.reason)
-            said.setWordWrap(True)
-            column.addWidget(said)
-        button = QPushButton(
-            self._context.text(msg("No longer accept") if finding.waived else msg("Accept with a reason…"))
-        )
-        button.setProperty("kind", "link")
-        button.setObjectName(f"finding:{number}")
-        button.clicked.connect(self._decide)
-        column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
-        return card
+        self._accepted = section_head(context, msg("Accepted"))
+        column.addWidget(self._accepted)
+        self._reason = _add_label(column, "")
+        self.button = _add_link(column)
+        self.button.clicked.connect(self._decide)
+
+    def show_finding(self, finding: Finding | None) -> None:
+        """Tell this one; be hidden for none."""
+        if finding is not None and finding != self._finding:
+            self._finding = finding
+            self._fill(finding)
+        self.setVisible(finding is not None)
+
+    def _fill(self, finding: Finding) -> None:
+        text = self._context.text
+        self._severity.setPixmap(severity_pixmap(self._context, finding.severity))
+        self._severity.setToolTip(text(severity_name(finding.severity)))
+        self._rule.setText(finding.rule)
+        told = (finding.message, finding.remedy, msg("Source: {source}", source=finding.source_text))
+        for label, message in zip(self._texts, told, strict=True):
+            label.setText(text(message))
+        waiver = finding.waiver if finding.waived else None
+        self._accepted.setVisible(waiver is not None)
+        _say(self._reason, "" if waiver is None else " – ".join(filter(None, (waiver.reason, waiver.owner))))
+        self.button.setText(text(msg("No longer accept") if finding.waived else msg("Accept with a reason…")))
 
     def _decide(self) -> None:
-        number = int(self.sender().objectName().removeprefix("finding:"))
-        if number < len(self._findings):
-            finding = self._findings[number]
-            (self.unwaive_asked if finding.waived else self.waive_asked).emit(finding)
+        self.decided.emit(self._finding)
+
+
+def _checked() -> Message:
+    from designer.analysis.run import RULES  # noqa: PLC0415 - loaded by then on the thread that judges
+
+    return msg_n("{n} rule was checked.", "{n} rules were checked.", len(RULES))
+
+
+def _add_label(column: QVBoxLayout, role: str) -> QLabel:
+    label = QLabel(column.parentWidget())
+    label.setTextFormat(Qt.TextFormat.PlainText)
+    label.setWordWrap(True)
+    label.setProperty("role", role)
+    column.addWidget(label)
+    return label
+
+
+def _add_link(column: QVBoxLayout) -> QPushButton:
+    button = QPushButton(column.parentWidget())
+    button.setProperty("kind", "link")
+    column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+    return button
+
+
+def _say(label: QLabel, text: str) -> None:
+    label.setText(text)
+    label.setVisible(bool(text))
