@@ -2,14 +2,22 @@
 
 from collections.abc import Callable
 
+from hypothesis import HealthCheck, given, settings
+from hypothesis import strategies as st
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QComboBox
 
+from designer.app.context import AppContext
+from designer.app.document_controller import DocumentController
 from designer.app.main_window import MainWindow
+from designer.app.panels.connections import ConnectionsPanel
+from designer.app.panels.end_choice import EndChoice
 from designer.app.workspace import Workspace
-from designer.editing.elements import RemoveElements
+from designer.editing.additions import ElementKind
+from designer.editing.elements import AddElement, RemoveElements
 from designer.model.project import Project
+from tests.support.builders import commands, full_project
 
 
 def _choose(box: QComboBox, words: str) -> None:
@@ -36,7 +44,48 @@ def test_two_elements_are_joined_and_parted_by_keys(
 
     (link,) = controller.design.replication_links
     assert {link.a, link.b} == {"array-p", "array-s"}
-    row = next(at for at in range(panel.table.rowCount()) if panel.table.item(at, 1).text().endswith("Array P"))
+    row = next(at for at in range(panel.joints.rowCount()) if panel.joints.index(at, 1).data().endswith("Array P"))
     panel.table.selectRow(row)
     QTest.keyClick(panel.part, Qt.Key.Key_Space)
     assert len(controller.design.links()) == len(project.designs[0].links()) - 1
+
+
+@settings(max_examples=settings().max_examples // 4, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@given(data=st.data())
+def test_after_any_edits_the_panel_reads_like_a_new_one(context: AppContext, data: st.DataObject) -> None:
+    controller = DocumentController(full_project())
+    kept = ConnectionsPanel(controller, context)
+    kept.show()
+    try:
+        for _ in range(4):
+            kept.first.setCurrentIndex(data.draw(st.integers(0, max(0, kept.first.count() - 1))))
+            controller.run(data.draw(commands(controller.project)))
+    finally:
+        kept.close()
+
+    fresh = ConnectionsPanel(controller, context)
+    fresh.refresh()
+    fresh.first.setCurrentIndex(kept.first.currentIndex())
+    assert _read(kept) == _read(fresh)
+
+
+def test_a_vm_is_offered_nodes_and_luns_and_a_node_arrays_and_notes(
+    controller: DocumentController, context: AppContext
+) -> None:
+    controller.run(AddElement(controller.design_id, ElementKind.NOTE, name="Rack 4"))
+    panel = ConnectionsPanel(controller, context)
+    panel.refresh()
+
+    _choose(panel.first, "VM-01")
+    assert _entries(panel.second)[:3] == [("P1", False), ("P2", True), ("S1", True)]
+    _choose(panel.first, "P1")
+    assert [name for name, _ in _entries(panel.second)] == ["Array P", "Array S", "Rack 4"]
+
+
+def _read(panel: ConnectionsPanel) -> tuple[object, ...]:
+    cells = [panel.joints.index(row, column).data() for row in range(panel.joints.rowCount()) for column in range(3)]
+    return cells, panel.table.verticalHeader().count(), _entries(panel.first), _entries(panel.second)
+
+
+def _entries(box: EndChoice) -> list[tuple[str, bool]]:
+    return [(box.itemText(place), box.is_free(place)) for place in range(box.count())]
