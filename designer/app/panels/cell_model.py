@@ -1,5 +1,7 @@
 """The elements of the shown variant as cells: what stands in each, and the command that typing into one means."""
 
+from itertools import groupby
+
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelIndex, Qt
 
 from designer.app.context import AppContext
@@ -16,6 +18,9 @@ from designer.model.choices import name_of_choice
 from designer.model.design import Design, Element
 
 Index = QModelIndex | QPersistentModelIndex
+_ROLE = Qt.ItemDataRole
+_ANSWERED = {_ROLE.DisplayRole, _ROLE.EditRole, _ROLE.ForegroundRole, _ROLE.TextAlignmentRole, _ROLE.AccessibleTextRole}
+"""Qt asks each cell for four more whenever it is painted."""
 
 
 class CellModel(QAbstractTableModel):
@@ -50,6 +55,15 @@ class CellModel(QAbstractTableModel):
         self.beginInsertRows(QModelIndex(), len(self.elements), len(fresh) - 1)
         self._design, self.elements = design, fresh
         self.endInsertRows()
+
+    def shrink(self, design: Design) -> None:
+        """Take away the rows of elements that have gone; widths, scrolling and the keyboard's place stay."""
+        runs = groupby(enumerate(self.elements), key=lambda entry: entry[1].id in design.by_id)
+        for rows in reversed([[row for row, _ in run] for stays, run in runs if not stays]):
+            self.beginRemoveRows(QModelIndex(), rows[0], rows[-1])
+            self.elements = (*self.elements[: rows[0]], *self.elements[rows[-1] + 1 :])
+            self.endRemoveRows()
+        self.change(design)
 
     def title(self, column: int) -> str:
         """The heading of a column."""
@@ -103,6 +117,8 @@ class CellModel(QAbstractTableModel):
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> object:
         """Text, alignment and what a screen reader says."""
+        if role not in _ANSWERED:
+            return None
         row, column = index.row(), index.column()
         if role in {Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.EditRole}:
             text = self.text_at(row, column)

@@ -20,6 +20,7 @@ from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.site import Site
+from designer.model.workload import ResourceGroup
 
 _ID = Qt.ItemDataRole.UserRole
 _ROOT = ""
@@ -254,8 +255,11 @@ def _ids(elements: Iterable[Element]) -> list[str]:
 def _retold(before: Design, after: Design) -> Iterable[Element]:
     """The elements whose rows may read differently: the altered ones, or all where a name that others use is new."""
     altered = [one for one in after.elements() if one is not before.by_id.get(one.id, one)]
-    renamed = (one for one in altered if before.name_of(one.id) != after.name_of(one.id))
-    return after.elements() if any(isinstance(one, Site | Node | Array) for one in renamed) else altered
+    renamed = {one.id for one in altered if before.name_of(one.id) != after.name_of(one.id)}
+    if any(isinstance(after.by_id[one], Site | Node | Array) for one in renamed):
+        return after.elements()
+    # A group's row tells only its name, and a node that comes or goes alters every group.
+    return [one for one in altered if one.id in renamed or not isinstance(one, ResourceGroup)]
 
 
 def _near(item: QTreeWidgetItem | None) -> tuple[str, ...]:

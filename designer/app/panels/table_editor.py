@@ -310,14 +310,19 @@ class TableEditor(QWidget):
             return
         design = self._controller.design
         known = [one.id for one in self.model.elements]
-        if design is not None and known == [one.id for one in elements_of(design, self.model.rows)]:
+        wanted = [] if design is None else [one.id for one in elements_of(design, self.model.rows)]
+        if design is not None and known == wanted:
             self.model.change(design)
-            self._widen(change)
-        elif design is not None and known == [one.id for one in elements_of(design, self.model.rows)][: len(known)]:
+        elif design is not None and known == wanted[: len(known)]:
             self.model.grow(design)
-            self._widen(change)
+        elif design is not None and wanted == [one for one in known if one in design.by_id]:
+            self._is_filling = True
+            self.model.shrink(design)
+            self._is_filling = False
         else:
             self._fill()
+            return
+        self._widen(change)
 
     def _widen(self, change: Change) -> None:
         """Columns grow with what was written into them, but for those a person has set."""

@@ -12,7 +12,7 @@ from designer.app.panels.table_cells import Rows, table_text
 from designer.app.panels.table_editor import TableEditor
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
-from designer.editing.elements import RenameElement
+from designer.editing.elements import RemoveElements, RenameElement
 from designer.model.blueprint import Blueprint, build
 from designer.model.fields import field_label
 from designer.model.project import Project
@@ -220,3 +220,12 @@ def test_selected_elements_go_to_a_spreadsheet_and_come_back_changed():
     )
     after = plan.command.apply(project).designs[0]
     assert [node.memory_mib // 1024 for node in after.nodes] == [128, 128, design.node("s1").memory_mib // 1024]
+
+
+def test_rows_that_are_removed_leave_the_keyboard_in_its_cell(editor: TableEditor, controller) -> None:
+    editor.table.setCurrentIndex(editor.model.index(1, 2))
+
+    controller.run(RemoveElements(controller.design_id, ("p1", "s1")))
+
+    assert [editor.model.text_at(row, 0) for row in range(editor.model.rowCount())] == ["P2", ""]
+    assert editor.table.currentIndex() == editor.model.index(0, 2)
