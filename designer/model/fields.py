@@ -257,7 +257,7 @@ _LABELS: dict[str, Message] = {
     "subjects": msg("Subjects"),
     "subnet": msg("Subnet"),
     "summary": msg("Summary"),
-    "takeover_link_down": msg("Takes over with the link down by itself"),
+    "takeover_link_down": msg("Auto takeover with link down"),
     "takeover_link_down_ms": msg("Takeover with the link down"),
     "takeover_link_up_ms": msg("Takeover with the link up"),
     "target": msg("Target"),

@@ -237,7 +237,7 @@ class InspectorForm(QScrollArea):
         if isinstance(element, VirtualMachine) and (group := design.group_of(element.id)) is not None:
             self._add_way(msg("Resource group: owners and failover"), f"way:{group.id}").clicked.connect(self._go)
         elif isinstance(element, Array) and (luns := design.luns_on(element.id)):
-            self._add_way(msg("LUN pair {name}", name=luns[0].name), f"way:{luns[0].id}").clicked.connect(self._go)
+            self._add_way(msg("LUN pair: {name}", name=luns[0].name), f"way:{luns[0].id}").clicked.connect(self._go)
         elif isinstance(element, Site) and _has_counterpart(design, element):
             self._add_way(msg("Swap primary and secondary site"), "swapSites").clicked.connect(self.roles_asked)
         elif isinstance(element, ResourceGroup):
