@@ -40,8 +40,8 @@ def _without_names(value: object) -> object:
     return [_without_names(one) for one in value] if isinstance(value, list) else value
 
 
-def row(name: str, found: Findings, seconds: float) -> str:
-    counts = (len(found.states), found.transitions, found.runs, len(found.violations), len(found.dead_ends))
+def row(name: str, states: int, found: Findings, seconds: float) -> str:
+    counts = (states, found.transitions, found.runs, len(found.violations), len(found.dead_ends))
     return ROW.format(name, *(f"{count:,}" for count in counts), f"{seconds / 60:.1f}")
 
 
@@ -71,14 +71,14 @@ def main() -> int:
         if number + 1 == len(work) or work[number + 1][0] != name:
             now = time.perf_counter()
             print("\r", end="", file=sys.stderr, flush=True)
-            print(row(name, part, now - since), flush=True)
+            print(row(name, len(part.states), part, now - since), flush=True)
             for line in (*part.violations[:5], *part.dead_ends[:5]):
                 print(f"    {line}", flush=True)
             states += len(part.states)
             whole = whole.plus(Findings(frozenset(), *_counts(part)))
             part, since = Findings(), now
-    print(row("all", whole, time.perf_counter() - began))
-    print(f"{states:,} states in all; a state of two designs counts in each. Ends: {dict(whole.outcomes)}")
+    print(row("all", states, whole, time.perf_counter() - began))
+    print(f"A state of two designs counts in each. Ends: {dict(whole.outcomes)}")
     return 1 if whole.violations or whole.dead_ends else 0
 
 
