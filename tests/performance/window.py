@@ -43,9 +43,11 @@ _NONE, _LEFT = Qt.MouseButton.NoButton, Qt.MouseButton.LeftButton
 _NO_KEY = Qt.KeyboardModifier.NoModifier
 
 
-def large_cluster() -> Design:
+def large_cluster(node_gib: int | None = None) -> Design:
     """Eight nodes at each site and 320 VMs, no two of them of one size or load; every third has Dynamic Memory."""
     design = build(Blueprint(8, 8, vms=320))
+    if node_gib is not None:
+        design = design.evolve(nodes=tuple(node.evolve(memory_mib=node_gib * 1024) for node in design.nodes))
     static = VmMemory()
     dynamic = VmMemory(kind=MemoryKind.DYNAMIC, maximum_mib=8192, demand_mib=4000)
     vms = (
@@ -58,8 +60,8 @@ def large_cluster() -> Design:
 class Desk:
     """A window of 1920 by 1080 pixels with the large cluster."""
 
-    def __init__(self, application: QApplication, folder: Path) -> None:
-        self.design = large_cluster()
+    def __init__(self, application: QApplication, folder: Path, design: Design) -> None:
+        self.design = design
         path = folder / "large.geocluster"
         save(Project(designs=(self.design,)), path)
         preferences = Preferences(QSettings(str(folder / "settings.ini"), QSettings.Format.IniFormat))
@@ -181,12 +183,13 @@ def main(arguments: list[str]) -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("words", nargs="*")
     parser.add_argument("--panel", choices=sides, default="problems")
+    parser.add_argument("--node-gib", type=int, help="memory of each node; by default one could carry all VMs")
     asked = parser.parse_args(arguments)
     application = QApplication(["geocluster", "-style", "fusion"])
     leave_sources_unread()
     gc.disable()  # as in the program, which collects between events
     with tempfile.TemporaryDirectory() as folder:
-        desk = Desk(application, Path(folder))
+        desk = Desk(application, Path(folder), large_cluster(asked.node_gib))
         desk.space.window.panels.bring(sides[asked.panel], asked.panel)
         print(f"{sum(1 for _ in desk.design.elements())} elements; ms: median / 95 of 100")
         for name, aim, measure in desk.rows():
