@@ -123,8 +123,12 @@ class RulesPanel(QWidget):
             QWidget.setTabOrder(self._cards[-1].button if self._cards else self._era, card.button)
             self._column.insertWidget(self._column.count() - 1, card)
             self._cards.append(card)
+        held = next((card.key for card in self._cards if card.button.hasFocus()), None)
         for card, finding in zip_longest(self._cards, shown):
             card.show_finding(finding)
+        if held is not None and not any(card.key == held and card.button.hasFocus() for card in self._cards):
+            # The keyboard stays with its finding: the next key must not decide about another.
+            next((card.button for card in self._cards[: len(shown)] if card.key == held), self._area).setFocus()
         self._look.start()
 
     def _show_more(self) -> None:
@@ -168,6 +172,11 @@ class _Card(QFrame):
         self._reason = _add_label(column, "")
         self.button = _add_link(column)
         self.button.clicked.connect(self._decide)
+
+    @property
+    def key(self) -> tuple[str, tuple[str, ...]] | None:
+        """Rule and subjects of the finding that it was given last."""
+        return None if self._finding is None else (self._finding.rule, self._finding.subjects)
 
     def show_finding(self, finding: Finding | None) -> None:
         """Tell this one; be hidden for none."""

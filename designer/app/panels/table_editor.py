@@ -7,6 +7,7 @@ from functools import partial
 from PySide6.QtCore import (
     QItemSelectionModel,
     QModelIndex,
+    QPersistentModelIndex,
     QPoint,
     Qt,
 )
@@ -44,6 +45,7 @@ from designer.app.panels.table_cells import Rows, elements_of, heading
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.elements import AddElement, RemoveElements
+from designer.model.design import Design
 
 _ROW, _NARROWEST, _WIDEST = 24, 56, 320
 _MOST_MEASURED = 50
@@ -316,13 +318,23 @@ class TableEditor(QWidget):
         elif design is not None and known == wanted[: len(known)]:
             self.model.grow(design)
         elif design is not None and wanted == [one for one in known if one in design.by_id]:
-            self._is_filling = True
-            self.model.shrink(design)
-            self._is_filling = False
+            self._shrink(design)
         else:
             self._fill()
             return
         self._widen(change)
+
+    def _shrink(self, design: Design) -> None:
+        """Where the present cell goes there is none: Qt would take the one above, and a paste would overwrite that."""
+        present = QPersistentModelIndex(self.table.currentIndex())
+        had_keyboard = self.table.isAncestorOf(self.window().focusWidget())
+        self._is_filling = True
+        self.model.shrink(design)
+        if not present.isValid():
+            if had_keyboard:
+                self.table.setFocus(Qt.FocusReason.OtherFocusReason)
+            self.table.selectionModel().clear()
+        self._is_filling = False
 
     def _widen(self, change: Change) -> None:
         """Columns grow with what was written into them, but for those a person has set."""

@@ -60,6 +60,18 @@ def test_tab_leads_through_all_findings_in_order(panel, qtbot) -> None:
     assert tuple(asked) == panel.findings
 
 
+def test_the_keyboard_stays_with_its_finding_and_never_passes_to_another(panel, controller) -> None:
+    asked, (_, second, *rest) = [], panel.findings
+    panel.waive_asked.connect(asked.append)
+    _seen(panel, QFrame, "card")[1].findChild(QPushButton).setFocus()
+
+    for findings in ((second, *rest), tuple(rest)):
+        controller.set_judgement(Judgement(controller.design_id, findings))
+        QTest.keyClick(panel.focusWidget(), Qt.Key.Key_Space)
+
+    assert asked == [second]
+
+
 def test_a_high_panel_is_filled_without_scrolling(panel, qtbot) -> None:
     panel.resize(320, 6000)
 

@@ -229,3 +229,13 @@ def test_rows_that_are_removed_leave_the_keyboard_in_its_cell(editor: TableEdito
 
     assert [editor.model.text_at(row, 0) for row in range(editor.model.rowCount())] == ["P2", ""]
     assert editor.table.currentIndex() == editor.model.index(0, 2)
+
+
+def test_a_row_that_is_cut_and_pasted_comes_back_and_overwrites_nobody(editor: TableEditor, controller) -> None:
+    editor.table.selectRow(2)
+
+    QTest.keyClick(editor.table, Qt.Key.Key_X, Qt.KeyboardModifier.ControlModifier)
+    assert len(controller.design.nodes) == 2
+    QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+
+    assert [node.name for node in controller.design.nodes] == ["P1", "P2", "S1"]
