@@ -49,9 +49,9 @@ class RecordingController(DocumentController):
         super().__init__(project)
         self.commands: list[Command] = []
 
-    def attempt(self, command: Command, initiator: object | None = None) -> None:
+    def attempt(self, command: Command, initiator: object | None = None, *, makes: str | None = None) -> None:
         self.commands.append(command)
-        super().attempt(command, initiator)
+        super().attempt(command, initiator, makes=makes)
 
 
 class Hand:
