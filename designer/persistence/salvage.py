@@ -20,12 +20,16 @@ from designer.model.project import Project
 from designer.persistence.codec import MAX_BYTES, too_large
 from designer.persistence.likeness import completed
 from designer.persistence.migrations.chain import SCHEMA, upgraded
+from designer.persistence.pieces import whole_pieces
 
 _ENVELOPE = ("format", "schema", "producer")
 _MOST_MENDS = 40
 _MOST_DROPS = 2000
 _LONGEST = 60
 _COMMA_BEFORE_END = re.compile(r",(\s*[}\]])")
+_NO_TEXT = re.compile(r"[\x00-\x08\ufffd]")
+_FIELD = re.compile(r'\n (?:  )?"(\w+)"')
+"""Where a field of the project or of a variant begins."""
 _CLOSES = {"{": "}", "[": "]"}
 
 _Document = dict[str, Any]
@@ -55,7 +59,10 @@ def salvage(data: bytes, name: str) -> Salvaged:
     document = _in_todays_schema(_with_baselines(document, dropped), name, dropped)
     kept: list[Design] = []
     for raw in document.pop("designs"):
+        told = len(dropped)
         design = _design(raw, dropped)
+        if design is not None and not design.sites and len(dropped) > told:
+            dropped.insert(told, msg("All sites of {design}, and with them all that stood there", design=design.label))
         if design is not None and design.id not in {one.id for one in kept}:
             kept.append(design)
         else:
@@ -81,7 +88,7 @@ def _text(data: bytes, dropped: list[Message]) -> str:
 
 
 def _parsed(text: str, dropped: list[Message]) -> _Document | None:
-    """The document, mended line by line, else up to where it breaks off."""
+    """The document, mended line by line, else piece by piece or up to where it breaks off."""
     cut_lines: list[str] = []
     mended = text
     for _ in range(_MOST_MENDS):
@@ -93,11 +100,13 @@ def _parsed(text: str, dropped: list[Message]) -> _Document | None:
             line = mended[start : end if end >= 0 else len(mended)]
             if not line.strip() or line.strip(" ,\r\t") in {"{", "}", "[", "]"} or end < 0:
                 break
+            if _NO_TEXT.search(line):  # it may stand for many lines: without it two elements would become one
+                break
             cut_lines.append(line.strip())
             mended = _COMMA_BEFORE_END.sub(r"\1", mended[:start] + mended[end + 1 :])
         except RecursionError:
             return None
-    return _up_to_the_break(text, dropped)
+    return _around_the_break(text, dropped)
 
 
 def _as_document(text: str, dropped: list[Message], cut_lines: list[str]) -> _Document | None:
@@ -106,8 +115,8 @@ def _as_document(text: str, dropped: list[Message], cut_lines: list[str]) -> _Do
     return found if isinstance(found, dict) else None
 
 
-def _up_to_the_break(text: str, dropped: list[Message]) -> _Document | None:
-    """The document as far as it can be read, every bracket that is open there being closed."""
+def _around_the_break(text: str, dropped: list[Message]) -> _Document | None:
+    """The document without its holes; where nothing follows, with every bracket closed that is open at the break."""
     limit = 0
     try:
         json.loads(text)
@@ -115,6 +124,10 @@ def _up_to_the_break(text: str, dropped: list[Message]) -> _Document | None:
         limit = error.pos
     except RecursionError:
         return None
+    if _FIELD.search(text, limit) and (pieces := whole_pieces(text)) is not None:
+        line, part = text.count("\n", 0, limit) + 1, field_label(("designs", *_FIELD.findall(text, 0, limit))[-1])
+        dropped.append(msg("What is damaged from line {line} on, beginning in “{part}”", line=line, part=part))
+        return _with_gaps_named(pieces, dropped)
     for cut, closing in reversed(_cuts(text, limit)[-200:]):
         try:
             found = json.loads(text[:cut] + closing, parse_constant=_no_number)
@@ -124,6 +137,17 @@ def _up_to_the_break(text: str, dropped: list[Message]) -> _Document | None:
         dropped.append(msg("Everything from line {line} on, {n} characters", line=text.count("\n", 0, cut) + 1, n=rest))
         return found if isinstance(found, dict) else None
     return None
+
+
+def _with_gaps_named(pieces: _Document, dropped: list[Message]) -> _Document:
+    """The document, each variant with an id and a label; the fields that are gone as a whole are told."""
+    for number, design in enumerate(pieces["designs"], 1):
+        gone = [name for name in Design.model_fields if name not in design]
+        where = design.setdefault("label", design.setdefault("id", f"variant-{number}"))
+        dropped += [msg("{what} in {where}", what=field_label(name), where=_short(str(where))) for name in gone]
+    gone = [name for name in Project.model_fields if name not in pieces]
+    dropped += [msg("{what} in {where}", what=field_label(name), where=msg("the project")) for name in gone]
+    return pieces
 
 
 def _cuts(text: str, limit: int) -> list[tuple[int, str]]:

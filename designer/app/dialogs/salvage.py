@@ -89,6 +89,7 @@ class SalvageDialog(Dialog):
         self.accept_rest = QPushButton(self._context.text(msg("Open what is left")))
         self.accept_rest.setProperty("kind", "primary")
         self.accept_rest.setEnabled(has_project)
+        self.accept_rest.setDefault(has_project)
         self.accept_rest.clicked.connect(self.accept)
         self.take_backup = QPushButton(self._context.text(msg("Open the backup")))
         self.take_backup.setVisible(has_backups)

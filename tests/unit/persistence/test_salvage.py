@@ -1,6 +1,9 @@
 """Salvage: what is whole comes back, what is not is named, and nothing else is lost."""
 
 import json
+import re
+from itertools import pairwise
+from random import Random
 
 import pytest
 
@@ -10,6 +13,7 @@ from designer.model.project import Project
 from designer.persistence.codec import decode, encode
 from designer.persistence.salvage import salvage
 from tests.support.builders import full_project
+from tests.support.sample_projects import article
 
 
 def _document(project: Project) -> dict:
@@ -152,3 +156,30 @@ def test_every_single_cut_byte_range_still_gives_a_project_that_holds_together()
     for start in range(len(data) // 4, len(data) - 40, step):
         saved = salvage(data[:start] + data[start + 40 :], "a.geocluster")
         assert decode(encode(saved.project), "again") == saved.project
+
+
+@pytest.mark.parametrize("hole", [bytes(512), Random(1).randbytes(4096)], ids=["sector of zeros", "page of noise"])
+def test_a_hole_costs_no_variant_that_it_does_not_touch_and_mixes_no_two_nodes(hole: bytes) -> None:
+    project = article()
+    data = encode(project)
+    edges = [*(found.start() for found in re.finditer(rb'\n  \{\n   "arrays"', data)), data.index(b'\n "document"')]
+
+    for start in range(0, len(data) - len(hole), 2048):
+        saved = salvage(data[:start] + hole + data[start + len(hole) :], "a.geocluster")
+
+        spans = zip(project.designs, pairwise(edges), strict=True)
+        whole = [design for design, (first, last) in spans if last < start or start + len(hole) < first]
+        assert all(design in saved.project.designs for design in whole), start
+        nodes = [node for design in saved.project.designs for node in design.nodes]
+        assert all(node.name.lower() == node.id for node in nodes), start
+        assert saved.dropped
+
+
+def test_a_hole_in_one_group_costs_that_group() -> None:
+    project = article()
+    data, first = encode(project), project.designs[0]
+    start = data.index(b'"disk_resource"')
+
+    saved = salvage(data[:start] + bytes(512) + data[start + 512 :], "a.geocluster")
+
+    assert saved.project == project.evolve(designs=(first.evolve(groups=first.groups[1:]), *project.designs[1:]))
