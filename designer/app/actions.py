@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 
-from PySide6.QtCore import QObject, Qt
+from PySide6.QtCore import QObject
 from PySide6.QtGui import QAction, QKeySequence
 
 from designer.app.context import AppContext
@@ -528,25 +528,3 @@ def with_own_keys(own: Mapping[str, str]) -> tuple[ActionSpec, ...]:
     return tuple(
         spec if spec.id not in own else replace(spec, keys=(own[spec.id],) if own[spec.id] else ()) for spec in _TABLE
     )
-
-
-def key_refusal(action_id: str, keys: str, own: Mapping[str, str]) -> Message | None:
-    """Why the keys cannot be given to the action, or None: another action has them, or they would be typed as text."""
-    wanted = QKeySequence(keys)
-    if wanted.isEmpty():
-        return None
-    for spec in with_own_keys(own):
-        if spec.id != action_id and any(QKeySequence(one) == wanted for one in spec.keys):
-            return msg("{keys} belongs to “{action}” already.", keys=_native(keys), action=spec.text)
-    first = wanted[0]  # type: ignore[index]  # the stubs of PySide6 lack it
-    held = first.keyboardModifiers() & ~Qt.KeyboardModifier.ShiftModifier
-    is_function_key = Qt.Key.Key_F1 <= first.key() <= Qt.Key.Key_F35
-    if held == Qt.KeyboardModifier.NoModifier and not is_function_key:
-        return msg("{keys} is typed as text. Add Ctrl or Alt, or take a function key.", keys=_native(keys))
-    if held == Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier:
-        return msg("Ctrl+Alt types signs on many keyboards. Take other keys.")
-    return None
-
-
-def _native(keys: str) -> str:
-    return QKeySequence(keys).toString(QKeySequence.SequenceFormat.NativeText)

@@ -2,7 +2,8 @@
 
 from collections.abc import Mapping
 
-from designer.app.actions import ActionSpec, key_refusal, key_text, with_own_keys
+from designer.app.actions import ActionSpec, key_text, with_own_keys
+from designer.app.key_conflicts import key_refusal
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 

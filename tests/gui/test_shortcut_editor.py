@@ -6,8 +6,9 @@ from pathlib import Path
 import pypdfium2
 import pytest
 
-from designer.app.actions import ActionSet, key_refusal
+from designer.app.actions import ActionSet
 from designer.app.dialogs.shortcuts import ShortcutsDialog
+from designer.app.key_conflicts import key_refusal
 from designer.app.key_lists import without_conflicts
 
 
@@ -41,12 +42,18 @@ def test_keys_that_type_signs_are_refused(dialog, keys: str) -> None:
     assert not dialog.give("arrange.left", keys)
 
 
+@pytest.mark.parametrize("keys", ["Ctrl+Right", "Alt+Left", "Ctrl+Shift+Down", "Alt+F", "Alt+F4", "F10", "Shift+F10"])
+def test_keys_of_the_canvas_and_of_menus_are_refused(dialog, keys: str) -> None:
+    assert not dialog.give("arrange.left", keys)
+
+
 def test_keys_that_were_taken_away_are_free_for_another_action(dialog, context) -> None:
     assert dialog.give("file.export_pdf", "")
     assert dialog.give("arrange.left", "Ctrl+E")
 
     assert (_keys(context, "file.export_pdf"), _keys(context, "arrange.left")) == ([], ["Ctrl+E"])
     assert not dialog.give("file.export_pdf", "Ctrl+E")
+    assert not dialog.give("file.export_pdf", None)
     assert dialog.give("arrange.left", None)
     assert dialog.give("file.export_pdf", None)
     assert _keys(context, "file.export_pdf") == ["Ctrl+E"]

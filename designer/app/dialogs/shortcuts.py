@@ -16,10 +16,11 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from designer.app.actions import key_refusal, with_own_keys
+from designer.app.actions import with_own_keys
 from designer.app.command_palette import folded
 from designer.app.context import AppContext
 from designer.app.dialogs.key_files import KeyFiles
+from designer.app.key_conflicts import key_refusal, usual_keys_refusal
 from designer.app.key_lists import KeyGroup, key_groups
 from designer.app.widgets.dialog import Dialog
 from designer.base.texts import Message, msg
@@ -71,7 +72,8 @@ class ShortcutsDialog(Dialog):
 
     def give(self, action_id: str, keys: str | None) -> bool:
         """Give an action these keys (None: the usual ones); False with a reason shown where they are taken."""
-        reason = None if keys is None else key_refusal(action_id, keys, self._context.preferences.own_keys)
+        own = self._context.preferences.own_keys
+        reason = usual_keys_refusal(action_id, own) if keys is None else key_refusal(action_id, keys, own)
         self._say(reason)
         if reason is not None:
             return False
@@ -126,6 +128,7 @@ class ShortcutsDialog(Dialog):
         self.tree.clear()
         for group in key_groups(self._context.preferences.own_keys):
             self._add_group(group)
+        self._narrow(self._filter.text())
         self._go_to(kept)
 
     def _add_group(self, group: KeyGroup) -> None:
