@@ -32,6 +32,8 @@ from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.witness import Witness
 
+_MOST_SPREADS = 24
+
 
 @record
 class MoveElements:
@@ -229,7 +231,8 @@ class AlignElements:
 class DistributeElements:
     """Make the gaps between symbols, or the steps between their middles, equal; the outermost two stay.
 
-    Points that do not divide go to the first gaps.
+    Points that do not divide go to the first gaps. Where a site grows by it and pushes another aside, the symbols are
+    spread again over the new width.
     """
 
     design_id: str
@@ -256,7 +259,11 @@ class DistributeElements:
             even = _even_gaps if self.by is Spread.GAPS else _even_centres
             return shifted(design, even(found, horizontal=horizontal))
 
-        return in_design(project, self.design_id, distributed)
+        for _ in range(_MOST_SPREADS):
+            before, project = project, in_design(project, self.design_id, distributed)
+            if project is before:
+                break
+        return project
 
 
 @record

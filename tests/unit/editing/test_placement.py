@@ -265,3 +265,10 @@ def test_the_site_under_a_point():
 
 def test_a_box_around_two():
     assert Box(0, 0, 10, 10).around(Box(5, -5, 10, 10)) == Box(0, -5, 15, 15)
+
+
+def test_gaps_are_equal_also_where_a_site_grows_by_it_and_pushes_the_other_aside():
+    after = _after(DistributeElements(D, ("p1", "p2", "s1"), Axis.HORIZONTAL), two_plus_one())
+
+    first, second, third = (boxes(after)[one] for one in ("p1", "p2", "s1"))
+    assert second.x - first.right == pytest.approx(third.x - second.right, abs=1)
