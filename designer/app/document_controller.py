@@ -11,6 +11,7 @@ from PySide6.QtCore import QObject, Signal
 from designer.analysis.finding import Finding
 from designer.app.layer_choice import LayerChoice
 from designer.app.notices import Notice, notice_of
+from designer.app.open_field import OpenField
 from designer.base.errors import DesignerError, EditRefused
 from designer.base.record import record
 from designer.base.texts import Message
@@ -116,6 +117,7 @@ class DocumentController(QObject):
         self._release: WeakMethod[Callable[[], bool]] | None = None
         self.layers = LayerChoice(self)
         """Which layers of the picture are shown and can be picked."""
+        self.open_field = OpenField(self)
 
     @property
     def project(self) -> Project:
@@ -245,6 +247,12 @@ class DocumentController(QObject):
         self._announce(before, None)
         self._report_back(before)
 
+    def withdraw(self, to: Project) -> None:
+        """Return to an earlier value as if nothing had been done since: what was tried while typing is given up."""
+        before = self.project
+        self._session.withdraw(to)
+        self._announce(before, None)
+
     def redo(self) -> None:
         """Do the step again that was taken back last, if there is one."""
         self.let_go()
@@ -258,6 +266,7 @@ class DocumentController(QObject):
     def adopt(self, project: Project, path: Path | None, *, is_clean: bool = True) -> None:
         """Take another document in place of the present one. ``is_clean`` False marks it as not saved yet."""
         self._session = Session(project, saved=is_clean)
+        self.open_field.draft = None
         self._is_open = True
         self._path = path
         self._design_id = _first_design(project)
@@ -279,6 +288,11 @@ class DocumentController(QObject):
             self.path_changed.emit(path)
         self.history_changed.emit(self.history_state())
 
+    def lose_file(self) -> None:
+        """The document's file is there no more: nothing of it counts as saved."""
+        self._session.mark_unsaved()
+        self.history_changed.emit(self.history_state())
+
     def close(self) -> None:
         """Have no document; the welcome page shows again."""
         self.adopt(Project(), None)
@@ -293,6 +307,7 @@ class DocumentController(QObject):
             return
         self.project.design(design_id)
         self.let_go()
+        self.open_field.take()
         self._look_at(design_id)
 
     def select(self, element_ids: Iterable[str]) -> None:
@@ -307,6 +322,7 @@ class DocumentController(QObject):
     def set_mode(self, mode: Mode) -> None:
         """Use the window for something else."""
         if mode is not self._mode:
+            self.open_field.take()
             self._mode = mode
             self.mode_changed.emit(mode.value)
 
@@ -334,6 +350,7 @@ class DocumentController(QObject):
     def _announce(self, before: Project, initiator: object | None) -> None:
         after = self.project
         if after is not before:
+            self.open_field.draft = None
             self._keep_view_valid()
             self.document_changed.emit(Change(before, after, diff(before, after), initiator))
         self.history_changed.emit(self.history_state())

@@ -3,6 +3,7 @@
 import logging
 import os
 import time
+from contextlib import suppress
 from pathlib import Path
 
 from PySide6.QtCore import QDateTime, QElapsedTimer, QObject, QStandardPaths, QTimer, Signal
@@ -10,7 +11,9 @@ from PySide6.QtCore import QDateTime, QElapsedTimer, QObject, QStandardPaths, QT
 from designer.app.context import AppContext
 from designer.app.document_controller import Change, DocumentController
 from designer.app.notices import Notice, Severity
+from designer.base.errors import DesignerError
 from designer.base.texts import msg
+from designer.model.project import Project
 from designer.persistence.discarded import set_aside
 from designer.persistence.files import reason_of
 from designer.persistence.journal import Journal, Recoverable, find_recoverable, is_due
@@ -42,6 +45,7 @@ class Recovery(QObject):
         controller.document_opened.connect(self._begin_anew)
         controller.path_changed.connect(self._begin_anew)  # what is saved under another name belongs to that file
         controller.history_changed.connect(self._forget_if_clean)
+        controller.open_field.drafted.connect(self._see_draft)
         self._begin_anew()
 
     @property
@@ -51,17 +55,33 @@ class Recovery(QObject):
 
     def write_now(self) -> bool:
         """Write what is there, before something goes wrong; whether that was needed and could be done."""
-        if self._journal is None or self._controller.is_clean:
+        if self._journal is None or self._is_safe:
             return False
         try:
-            self._journal.write(self._controller.project)
+            self._journal.write(self._with_draft())
         except OSError as error:
             _LOG.info("the recovery journal could not be written: %s", error)
             self._tell_unsafe(error)
             return False
         self._edits, self._told_unsafe = 0, False
-        self.written.emit(QDateTime.currentDateTime().toString("HH:mm:ss"))
+        if not self._controller.is_clean:
+            self.written.emit(QDateTime.currentDateTime().toString("HH:mm:ss"))
         return True
+
+    @property
+    def _is_safe(self) -> bool:
+        return self._controller.is_clean and self._controller.open_field.draft is None
+
+    def _with_draft(self) -> Project:
+        draft = self._controller.open_field.draft
+        if draft is not None:
+            with suppress(DesignerError):  # half a word may be no value yet
+                return self._controller.session.preview(draft)
+        return self._controller.project
+
+    def _see_draft(self) -> None:
+        self._count_one()
+        self._forget_if_clean()
 
     def _tell_unsafe(self, error: OSError) -> None:
         """Say once that a crash would cost work, for as long as that holds."""
@@ -113,7 +133,7 @@ class Recovery(QObject):
             self._timer.stop()
 
     def _forget_if_clean(self) -> None:
-        if self._controller.is_clean and self._journal is not None:
+        if self._is_safe and self._journal is not None:
             self._edits = 0
             self._journal.discard()
 

@@ -47,6 +47,15 @@ class History:
         """Let the next edit be a step of its own."""
         self._open = False
 
+    def forget_since(self, project: Project) -> bool:
+        """Drop the step that began with this very project, and all after it; whether there is one."""
+        place = next((place for place, step in enumerate(self.done) if step.other is project), None)
+        if place is not None:
+            del self.done[place:]
+            self.undone.clear()
+            self._open = False
+        return place is not None
+
     def step_back(self, current: Project) -> Project:
         """The project before the last step. Only when there is one."""
         return self._cross(self.done, self.undone, current)

@@ -91,6 +91,11 @@ class Session:
         self._become(self._history.step_forward(self._project))
         return True
 
+    def withdraw(self, to: Project) -> None:
+        """Return to this very project and forget the steps since; nothing happens where no step began with it."""
+        if self._history.forget_since(to):
+            self._become(to)
+
     def break_merge(self) -> None:
         """Let the next command be a step of its own: a drag has ended, a field has lost the caret."""
         self._history.close_step()
@@ -99,6 +104,10 @@ class Session:
         """Call the current project the saved one."""
         self._saved = self._project
         self._history.close_step()
+
+    def mark_unsaved(self) -> None:
+        """Call no project the saved one."""
+        self._saved = None
 
     def replace(self, project: Project, *, saved: bool = True) -> None:
         """Go on with another project and an empty history."""

@@ -10,17 +10,13 @@ from designer.model.project import Project
 class Together:
     """Carry out ``commands`` in order as one step called ``name``; all of them or none.
 
-    ``makes`` is the id of the element that comes of it, where it makes one.
+    ``makes`` is the id of the element that comes of it, where it makes one. Without a ``merge_key`` each is a step.
     """
 
     commands: tuple[Command, ...]
     name: Message
     makes: str = ""
-
-    @property
-    def merge_key(self) -> MergeKey:
-        """Every gesture is a step."""
-        return None
+    merge_key: MergeKey = None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - the name is given
         """The given name."""

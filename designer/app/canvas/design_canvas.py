@@ -363,16 +363,22 @@ class DesignCanvas(QWidget):
             self._typing.begin_name(element_id, item, design.name_of(element_id))
 
     def _take_text(self, element_id: str, text: str) -> None:
+        if (command := self._retyping(element_id, text)) is not None:
+            self.commit(command)
+
+    def _hold_text(self, element_id: str, text: str) -> None:
+        self._controller.open_field.hold(self._retyping(element_id, text))
+
+    def _retyping(self, element_id: str, text: str) -> Command | None:
         """What was typed in place is a step where it differs."""
         design = self.design
         element = None if design is None else design.find(element_id)
         before = element.text if isinstance(element, Note) else getattr(element, "name", "")
         if design is None or text == before:
-            return
+            return None
         if isinstance(element, Note):
-            self.commit(retyping(self._controller.project, design, element, text, lettering=self._context.lettering))
-        else:
-            self.commit(RenameElement(design.id, element_id, text))
+            return retyping(self._controller.project, design, element, text, lettering=self._context.lettering)
+        return RenameElement(design.id, element_id, text)
 
     def offer_insert(self, at: Point, connected_to: str | None = None) -> None:
         """Offer what can be inserted here."""
@@ -405,6 +411,8 @@ class DesignCanvas(QWidget):
         self.view.resized.connect(self._layer_notice.stand)
         controller = self._controller
         controller.held_by(self.view.let_go)
+        controller.open_field.wanted.connect(self._typing.hand_over)
+        self._typing.drafted.connect(self._hold_text)
         controller.document_changed.connect(self._show_change)
         controller.document_opened.connect(self._forget_lookouts)
         controller.document_opened.connect(self._show_document)

@@ -44,6 +44,11 @@ class NoteEditor(QPlainTextEdit):
         self.selectAll()
         self._element_id = element_id
 
+    @property
+    def entry(self) -> tuple[str, str]:
+        """The id of the note, and what stands here."""
+        return self._element_id, self.toPlainText().rstrip()
+
     def take_place(self, corner: QPoint, box: Rect, scale: float) -> None:
         """Cover the note, at least as large as a few words need, and stay within the view."""
         width, height = round(box.width * scale), round(box.height * scale)
@@ -70,4 +75,4 @@ class NoteEditor(QPlainTextEdit):
             self._finish()
 
     def _finish(self) -> None:
-        self.done.emit(self._element_id, self.toPlainText().rstrip())
+        self.done.emit(*self.entry)

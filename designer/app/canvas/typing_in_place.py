@@ -18,12 +18,19 @@ class TypingInPlace(QObject):
 
     typed = Signal(str, str)
     """Id of the element, and its text."""
+    drafted = Signal(str, str)
+    """The same after each key; an empty id when the field is gone."""
 
     def __init__(self, view: CanvasView) -> None:
         super().__init__()
         self._view = view
         self._field: NameEditor | NoteEditor | None = None
         self._came_from: QWidget | None = None
+
+    def hand_over(self) -> None:
+        """Tell what is typed so far. The field stays: on the canvas the next letters would be commands."""
+        if self._field is not None:
+            self.typed.emit(*self._field.entry)
 
     def begin_note(self, element_id: str, item: SceneItem, text: str) -> None:
         """Let the text of a note be typed."""
@@ -56,12 +63,18 @@ class TypingInPlace(QObject):
                 (former if former is not None and is_there else self._view).setFocus(Qt.FocusReason.OtherFocusReason)
             field.hide()
             field.deleteLater()
+            self.drafted.emit("", "")
 
     def _open(self, field: "NameEditor | NoteEditor") -> None:
         self._field, self._came_from = field, QApplication.focusWidget()
         field.done.connect(self._take)
+        field.textChanged.connect(self._draft)
         field.show()
         field.setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def _draft(self) -> None:
+        if self._field is not None:
+            self.drafted.emit(*self._field.entry)
 
     def _take(self, element_id: str, text: str) -> None:
         self.close()
@@ -81,6 +94,11 @@ class NameEditor(QLineEdit):
         self.selectAll()
         self.editingFinished.connect(self._finish)
 
+    @property
+    def entry(self) -> tuple[str, str]:
+        """The id of the element, and what stands here."""
+        return self._element_id, self.text()
+
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Enter takes the name and Escape leaves it; neither goes on to the canvas, where it would mean something."""
         if event.key() == Qt.Key.Key_Escape:
@@ -97,4 +115,4 @@ class NameEditor(QLineEdit):
             self._finish()
 
     def _finish(self) -> None:
-        self.done.emit(self._element_id, self.text())
+        self.done.emit(*self.entry)

@@ -51,7 +51,8 @@ class CellGrid(QTableView):
         self._first_column: int | None = None
         """Where a row of Tabs began."""
         self.setModel(cells)
-        self.setItemDelegate(_CellEditing(cells, self))
+        self._editing = _CellEditing(cells, self)
+        self.setItemDelegate(self._editing)
         self.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
         self.setTabKeyNavigation(True)
         self.setEditTriggers(
@@ -83,6 +84,12 @@ class CellGrid(QTableView):
         """
         only = QItemSelectionModel.SelectionFlag.ClearAndSelect
         self.selectionModel().setCurrentIndex(self.model().index(row, column), only)
+
+    def hand_over(self) -> None:
+        """Take what stands in the open cell, if one is open."""
+        editor: QWidget | None = self.indexWidget(self.currentIndex())
+        if editor is not None:
+            self._editing.take(editor)
 
     def event(self, event: QEvent) -> bool:
         """These keys are the table's own, not the canvas' or the window's."""
@@ -155,6 +162,7 @@ class _CellEditing(QStyledItemDelegate):
         self._cells = cells
         self._grid = grid
         self._is_taken = True
+        self.closeEditor.connect(self._hold_nothing)
 
     def createEditor(self, parent: QWidget, option: QStyleOptionViewItem, index: Index) -> QWidget:
         """The control for a cell."""
@@ -165,10 +173,12 @@ class _CellEditing(QStyledItemDelegate):
             box.setInsertPolicy(QComboBox.InsertPolicy.NoInsert)
             box.addItems(list(choices))
             box.activated.connect(self._choose)
+            box.editTextChanged.connect(self._hold)
             made: QWidget = box
         else:
             made = QLineEdit(parent)
             made.setFrame(False)
+            made.textEdited.connect(self._hold)
         made.setAccessibleName(self._cells.title(index.column()))
         return made
 
@@ -212,10 +222,10 @@ class _CellEditing(QStyledItemDelegate):
     def _leave(self, editor: QWidget, step: tuple[int, int]) -> None:
         index = self._grid.currentIndex()
         start = index.row(), index.column()
-        if self._take(editor):
+        if self.take(editor):
             self._grid.go(step, start)
 
-    def _take(self, editor: QWidget) -> bool:
+    def take(self, editor: QWidget) -> bool:
         """Whether what was typed could be taken; else the cell stays open with it."""
         self._is_taken = True
         self.commitData.emit(editor)
@@ -226,7 +236,13 @@ class _CellEditing(QStyledItemDelegate):
     def _choose(self) -> None:
         editor = self.sender()
         if isinstance(editor, QWidget):
-            self._take(editor)
+            self.take(editor)
+
+    def _hold(self, text: str) -> None:
+        self._cells.hold(self._grid.currentIndex(), text)
+
+    def _hold_nothing(self) -> None:
+        self._cells.hold(self._grid.currentIndex(), None)
 
 
 def step_of(event: QKeyEvent) -> tuple[int, int] | None:

@@ -1,5 +1,6 @@
 """The elements of the shown variant as cells: what stands in each, and the command that typing into one means."""
 
+from contextlib import suppress
 from itertools import groupby
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelIndex, Qt
@@ -154,6 +155,14 @@ class CellModel(QAbstractTableModel):
             return False
         self._controller.break_merging()
         return True
+
+    def hold(self, index: Index, text: str | None) -> None:
+        """Let the journal know what stands in the open cell; None when it is closed."""
+        draft = None
+        if text is not None and index.isValid() and text != self.text_at(index.row(), index.column()):
+            with suppress(ValueError, DesignerError):
+                draft = self._command(index.row(), index.column(), text)
+        self._controller.open_field.hold(draft)
 
     def _side(self, column: int) -> int:
         """Figures stand at the right, their headings too."""

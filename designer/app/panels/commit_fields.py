@@ -12,7 +12,7 @@ class CommitLine(QLineEdit):
 
     wanted = Signal(str)
     tried = Signal(str)
-    given_up = Signal(str)
+    given_up = Signal()
     gone = Signal()
 
     def __init__(self) -> None:
@@ -67,10 +67,10 @@ class CommitLine(QLineEdit):
             self._pause.stop()
             self._is_touched = False
             self.setText(self._before)
-            self.given_up.emit(self._before)
+            self.given_up.emit()
             return
         if event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}:
-            self._finish()
+            self.hand_over()
             self.selectAll()
             return
         super().keyPressEvent(event)
@@ -79,7 +79,7 @@ class CommitLine(QLineEdit):
         """Leaving commits; a menu or another program in front is not leaving."""
         super().focusOutEvent(event)
         if event.reason() not in {Qt.FocusReason.PopupFocusReason, Qt.FocusReason.ActiveWindowFocusReason}:
-            self._finish()
+            self.hand_over()
 
     def _touch(self) -> None:
         self._is_touched = True
@@ -89,8 +89,11 @@ class CommitLine(QLineEdit):
         if self._is_touched:
             self.tried.emit(self.text())
 
-    def _finish(self) -> None:
-        self._pause.stop()
+    def hand_over(self) -> None:
+        """Have what is typed taken. It is tried first: that takes back its beginning where the whole makes no sense."""
+        if self._pause.isActive():
+            self._pause.stop()
+            self._try()
         if self._is_touched:
             self._is_touched = False
             self.wanted.emit(self.text())
@@ -123,12 +126,16 @@ class CommitArea(QPlainTextEdit):
     def focusOutEvent(self, event: QFocusEvent) -> None:
         """Leaving commits."""
         super().focusOutEvent(event)
-        if self._pause.isActive():
-            self._commit()
+        self.hand_over()
         self.gone.emit()
 
+    def hand_over(self) -> None:
+        """Have what is typed taken now."""
+        if self._pause.isActive():
+            self._commit()
+
     def _touch(self) -> None:
-        if not self._is_showing:
+        if not self._is_showing and not self._pause.isActive():  # also from somebody who never pauses
             self._pause.start()
 
     def _commit(self) -> None:

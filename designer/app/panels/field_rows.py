@@ -48,6 +48,8 @@ class FieldRow(QObject):
 
     committed = Signal(str, object)
     left = Signal()
+    withdrawn = Signal()
+    """What was committed while typing is not meant after all."""
     reset_wanted = Signal(str)
     """Give the field of this path the value of its preset."""
     help_wanted = Signal(str)
@@ -121,6 +123,9 @@ class FieldRow(QObject):
         """Whether the control shows something of a person's that the document does not know yet."""
         return False
 
+    def hand_over(self) -> None:
+        """Commit what is being typed; a control that is not typed in has done so."""
+
     def let_go(self) -> None:
         """Forget what is half typed and what was refused: the row is about another element now."""
         self.refuse(None)
@@ -137,12 +142,13 @@ class FieldRow(QObject):
         """Say under the field why its value cannot be taken; None takes the sentence away."""
         if message is None and not self.editor.property("refused"):
             return  # styling a field anew takes a millisecond, and each click asks it of all
+        told = self.refusal.text()
         self.refusal.setText("" if message is None else self._context.text(message))
         self.refusal.setVisible(message is not None)
         self.editor.setProperty("refused", message is not None)
         self.editor.style().unpolish(self.editor)
         self.editor.style().polish(self.editor)
-        if message is not None:
+        if message is not None and told != self.refusal.text():
             announce(self.editor, self.refusal.text())
 
     def describe(self, meaning: str) -> None:
@@ -223,6 +229,10 @@ class TextRow(FieldRow):
         """A text that has been typed and neither taken nor given up."""
         return self._line.is_being_typed
 
+    def hand_over(self) -> None:
+        """As Enter does."""
+        self._line.hand_over()
+
     def let_go(self) -> None:
         """Forget the half-typed text as well."""
         super().let_go()
@@ -251,29 +261,22 @@ class TextRow(FieldRow):
         except ValueError:
             self.refuse(self.spec.quantity.refusal())
             return
-        self.refuse(None)
         self._commit(value)
 
     def _try(self, text: str) -> None:
-        """While typing: commit what makes sense already, keep quiet about the rest."""
-        if text == MIXED:
-            self.refuse(None)
-            return
+        """While typing: commit what makes sense already; for anything else the value is the former one, quietly."""
         try:
-            value = self._parsed(text)
+            value = None if text == MIXED else self._parsed(text)
         except ValueError:
-            return
-        if value is not None and value != "":
+            value = None
+        if value is None or value == "":
+            self._give_up()
+        else:
             self._commit(value)
 
-    def _give_up(self, text: str) -> None:
+    def _give_up(self) -> None:
         self.refuse(None)
-        if text == MIXED:
-            return
-        try:
-            self._commit(self._parsed(text))
-        except ValueError:
-            return
+        self.withdrawn.emit()
 
 
 class LongTextRow(FieldRow):
@@ -285,6 +288,10 @@ class LongTextRow(FieldRow):
         self._area.wanted.connect(self._commit)
         self._area.gone.connect(self.left)
         return self._area
+
+    def hand_over(self) -> None:
+        """Without waiting for a pause."""
+        self._area.hand_over()
 
     def _show(self, design: Design, element: Element | None, *, same: bool) -> None:
         self._area.setPlaceholderText("" if same else MIXED)

@@ -20,6 +20,7 @@ from PySide6.QtWidgets import (
 
 from designer.app.context import AppContext
 from designer.app.document_controller import DocumentController
+from designer.app.notices import Notice, Severity
 from designer.app.palette import PADDING
 from designer.app.panels.describing import count_of, kind_of, place_of, title_of, titles_of
 from designer.app.panels.field_help import FieldCard, help_for, meaning_of
@@ -45,6 +46,7 @@ from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.policy import ClusterSettings
+from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.workload import ResourceGroup, VirtualMachine
 
@@ -80,6 +82,9 @@ class InspectorForm(QScrollArea):
         self._heading = QLabel()
         self._names: QLabel | None = None
         self._rests = True
+        self._tried: tuple[Project, Project] | None = None
+        """The document before and after what has been committed of a text that is still being typed."""
+        controller.open_field.wanted.connect(self._hand_over)
         self.preset_bar: PresetBar | None = None
         self.setAccessibleName(context.text(msg("Inspector")))
         self.setWidgetResizable(True)
@@ -101,8 +106,11 @@ class InspectorForm(QScrollArea):
 
     def rest(self) -> None:
         """Be about nothing: what is half typed here must not reach what is selected next."""
-        self._rests = True
+        self._rests, self._tried = True, None
         for row in self._built:
+            if not row.refusal.isHidden():  # a click elsewhere would take the sentence away unread
+                told = msg("What was typed for “{field}” could not be taken; the value stays.", field=row.spec.text)
+                self._controller.notify(Notice(told, Severity.WARNING, of_edit=True))
             row.let_go()
         if self._after_loss is not None:
             self._after_loss.show_node("")
@@ -313,7 +321,8 @@ class InspectorForm(QScrollArea):
             meaning = None if owner is None or spec.look is Look.COMPUTED else meaning_of(owner, spec.path)
             if meaning is not None:
                 row.describe(self._context.text(meaning.text))
-            row.left.connect(self._controller.break_merging)
+            row.left.connect(self._end_typing)
+            row.withdrawn.connect(self._withdraw)
             made.append(row)
         return tuple(made)
 
@@ -370,6 +379,7 @@ class InspectorForm(QScrollArea):
         if design is None or preset is None or not isinstance(row, FieldRow):
             return
         self._controller.run(command_for(design, elements[0], path, preset.value(path)))
+        self._end_typing()
 
     def _commit(self, path: str, value: object) -> None:
         design, row = self._controller.design, self.sender()
@@ -380,14 +390,39 @@ class InspectorForm(QScrollArea):
         command: Command = commands[0] if commands else command_for(design, None, path, value)
         if len(commands) > 1:
             what = msg_n("{n} element", "{n} elements", len(commands))
-            command = Together(tuple(commands), msg("Set {field} of {what}", field=row.spec.text, what=what))
+            name = msg("Set {field} of {what}", field=row.spec.text, what=what)
+            command = Together(
+                tuple(commands), name, merge_key=("set-all", design.id, path, self._controller.selection)
+            )
+        before = self._before_typing
         try:
             self._controller.attempt(command, self)
         except DesignerError as refusal:
+            self._withdraw()
             row.refuse(sentences(refusal.message, msg("F1 tells what the field takes, and why.")))
         else:
+            self._tried = (before, self._controller.project) if row.is_being_typed else None
             row.refuse(None)
             self._refresh_quietly()
+
+    @property
+    def _before_typing(self) -> Project:
+        """The document without what was tried; as it is where anything else has happened since."""
+        now = self._controller.project
+        return self._tried[0] if self._tried is not None and self._tried[1] is now else now
+
+    def _withdraw(self) -> None:
+        before, self._tried = self._before_typing, None
+        if before is not self._controller.project:
+            self._controller.withdraw(before)
+
+    def _end_typing(self) -> None:
+        self._tried = None
+        self._controller.break_merging()
+
+    def _hand_over(self) -> None:
+        for row in self._built:
+            row.hand_over()
 
     def _show_made(self, rows: tuple[FieldRow, ...]) -> None:
         """Fill the rows of a section that was just opened."""

@@ -1,18 +1,18 @@
 """What people wrote about the variant: its description, the notes on the canvas, the decisions of the project."""
 
-from PySide6.QtCore import Qt, QTimer
-from PySide6.QtWidgets import QListWidget, QListWidgetItem, QPlainTextEdit, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QListWidget, QListWidgetItem, QPushButton, QVBoxLayout, QWidget
 
 from designer.app.actions import ActionSet
 from designer.app.context import AppContext
 from designer.app.document_controller import DocumentController
 from designer.app.palette import PADDING
+from designer.app.panels.commit_fields import CommitArea
 from designer.app.widgets.parts import plain_label, section_head
 from designer.base.texts import msg
 from designer.drawing.ink import Role
 from designer.editing.variants import DescribeDesign
 
-_PAUSE_MS = 400
 _ID = Qt.ItemDataRole.UserRole
 
 
@@ -26,13 +26,11 @@ class NotesPanel(QWidget):
         self._controller = controller
         self._context = context
         self._actions = actions
-        self._is_showing = False
-        self.description = QPlainTextEdit()
+        self.description = CommitArea()
         self.description.setObjectName("description")
         self.description.setAccessibleName(context.text(msg("Description of the variant")))
         hint = msg("What this variant is about and why it looks as it does.")
         self.description.setPlaceholderText(context.text(hint))
-        self.description.setTabChangesFocus(True)
         self.notes = QListWidget()
         self.notes.setObjectName("notes-list")
         self.notes.setAccessibleName(context.text(msg("Notes on the canvas")))
@@ -52,11 +50,8 @@ class NotesPanel(QWidget):
         column.addWidget(self.notes, 3)
         column.addWidget(self._none, 3)
         column.addWidget(self._add, 0, Qt.AlignmentFlag.AlignLeft)
-        self._pause = QTimer(self)
-        self._pause.setSingleShot(True)
-        self._pause.setInterval(_PAUSE_MS)
-        self._pause.timeout.connect(self._commit)
-        self.description.textChanged.connect(self._touch)
+        self.description.wanted.connect(self._commit)
+        controller.open_field.wanted.connect(self.description.hand_over)
         self.notes.itemClicked.connect(self._select)
         for signal in (controller.document_changed, controller.document_opened, controller.design_shown):
             signal.connect(self.refresh)
@@ -67,10 +62,7 @@ class NotesPanel(QWidget):
         design = self._controller.design
         text = "" if design is None else design.description
         self.setEnabled(design is not None)
-        if text != self.description.toPlainText() and not self._pause.isActive():
-            self._is_showing = True
-            self.description.setPlainText(text)
-            self._is_showing = False
+        self.description.show_text(text)
         self.notes.clear()
         for note in () if design is None else design.notes:
             item = QListWidgetItem(note.text)
@@ -79,12 +71,8 @@ class NotesPanel(QWidget):
         self.notes.setVisible(self.notes.count() > 0)
         self._none.setVisible(self.notes.count() == 0)
 
-    def _touch(self) -> None:
-        if not self._is_showing:
-            self._pause.start()
-
-    def _commit(self) -> None:
-        design, text = self._controller.design, self.description.toPlainText()
+    def _commit(self, text: str) -> None:
+        design = self._controller.design
         if design is not None and text != design.description:
             self._controller.run(DescribeDesign(design.id, text), self)
 

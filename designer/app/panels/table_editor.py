@@ -109,6 +109,7 @@ class TableEditor(QWidget):
         head.sectionResized.connect(self._keep_width)
         head.sectionHandleDoubleClicked.connect(self._forget_width)
         controller.document_changed.connect(self._follow)
+        controller.open_field.wanted.connect(self.table.hand_over)
         controller.document_opened.connect(self._fill)
         controller.design_shown.connect(self._fill)
         controller.selection_changed.connect(self._show_selection)

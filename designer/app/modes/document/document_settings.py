@@ -158,6 +158,8 @@ class DocumentSettings(QWidget):
         self.summary.setAccessibleName(self._context.text(field_label("summary")))
         self.summary.setFixedHeight(96)
         self.summary.left.connect(self._set_summary)
+        self.summary.textChanged.connect(self._hold_summary)
+        self._controller.open_field.wanted.connect(self._hand_over)
         column.addWidget(self.summary)
         self._refusal = plain_label(self._context, "", points=9.0, role=Role.FAILED, wrap=True)
         self._refusal.hide()
@@ -207,6 +209,7 @@ class DocumentSettings(QWidget):
         field = QLineEdit()
         field.setObjectName(f"document:{name}")
         field.editingFinished.connect(self._set_field)
+        field.textEdited.connect(self._hold_field)
         self._add(form, field_label(name), field)
         return field
 
@@ -265,6 +268,23 @@ class DocumentSettings(QWidget):
                 self._set(name, field.text(), field)
             else:
                 self._show_refusal(None, field)
+
+    def _hold_field(self, text: str) -> None:
+        name = self.sender().objectName().removeprefix("document:")
+        self._hold(name, text)
+
+    def _hold_summary(self) -> None:
+        self._hold("summary", self.summary.toPlainText())
+
+    def _hold(self, name: str, text: str) -> None:
+        differs = text != getattr(self._controller.project.document, name)
+        self._controller.open_field.hold(SetDocumentDetail(name, text) if differs else None)
+
+    def _hand_over(self) -> None:
+        self._set_summary()
+        for field in self.fields.values():
+            if field.isModified():
+                field.editingFinished.emit()
 
     def _set_status(self) -> None:
         self._set("status", self.status.currentData(), None)
