@@ -141,6 +141,14 @@ class DocumentFiles(QObject):
         notice = Notice(message, Severity.WARNING, action_text=load_it, action=self.load_again, stands=True)
         self._controller.notify(replace(notice, other_text=compare, other=self.compare_outside))
 
+    def tell_gone(self) -> None:
+        """Say that the document's file is there no more."""
+        message = msg(
+            "{name} was deleted or moved, or its disk is gone. The project is still open here.", name=self.shown_name()
+        )
+        self._controller.notify(Notice(message, Severity.WARNING, None, msg("Save as…"), self.ask_save, stands=True))
+        self._told_unsaved = True
+
     def compare_outside(self) -> None:
         """Show what another program has written in place of what is open here; then the choice is there again."""
         from designer.app.dialogs.change_list import (  # noqa: PLC0415 - only after another program has written
@@ -181,6 +189,7 @@ class DocumentFiles(QObject):
 
     def save(self) -> None:
         """Write to the document's file; ask for one where it has none."""
+        self._controller.open_field.take()
         if self._controller.path is None:
             self.ask_save()
         elif self._was_changed_outside():
@@ -222,6 +231,13 @@ class DocumentFiles(QObject):
         self._ask_target(msg("Save a copy"), self._save_copy)
 
     # Closing
+
+    def would_lose_work(self) -> bool:
+        """Whether closing would, once what stands typed in a field is in the document and the file was looked for."""
+        self._controller.open_field.take()
+        if self.watch is not None:
+            self.watch.look()
+        return self._controller.is_open and not self._controller.is_clean
 
     def close_document(self) -> None:
         """Have no document any more."""
@@ -280,7 +296,7 @@ class DocumentFiles(QObject):
 
     def _guard(self, proceed: Callable[[], None]) -> None:
         """Do it at once when nothing can be lost, else after the person has decided."""
-        if self._controller.is_clean or not self._controller.is_open:
+        if not self.would_lose_work():
             proceed()
             return
         self._questions.whether_to_save(
@@ -336,7 +352,7 @@ class DocumentFiles(QObject):
         self.open_at_once(path)
 
     def _save_chosen(self, path: str) -> None:
-        self._save_and_go_on(_with_suffix(path))
+        self._save_and_go_on(Path(path))
 
     def _save_and_go_on(self, path: Path) -> None:
         """Write the file, then do what waits for it; a file that cannot be written holds it up."""
@@ -348,7 +364,7 @@ class DocumentFiles(QObject):
             proceed()
 
     def _save_copy(self, path: str) -> None:
-        target = _with_suffix(path)
+        target = Path(path)
         try:
             save(self._controller.project, target)
         except ProjectUnwritable as refusal:
@@ -377,6 +393,7 @@ class DocumentFiles(QObject):
         return True
 
     def _ask_target(self, title: Message, chosen: Callable[[str], None]) -> None:
+        self._controller.open_field.take()
         self._questions.where_to_save(title, self._suggested(), chosen, given_up=self._forget_after)
 
     def _forget_after(self) -> None:
@@ -438,8 +455,3 @@ class _Bound:
 
     def __call__(self) -> None:
         self._call(self._argument)
-
-
-def _with_suffix(path: str) -> Path:
-    target = Path(path)
-    return target if target.suffix == PROJECT_SUFFIX else target.with_name(target.name + PROJECT_SUFFIX)

@@ -22,6 +22,8 @@ class FileWatch(QObject):
     """Follows the path of one document. ``changed_outside`` is said once for each change."""
 
     changed_outside = Signal()
+    gone = Signal()
+    """The file is there no more, and the document counts as not saved."""
 
     def __init__(self, controller: DocumentController, parent: QObject | None = None) -> None:
         super().__init__(parent)
@@ -43,15 +45,20 @@ class FileWatch(QObject):
 
     def look(self) -> None:
         """Compare the file with what it was."""
-        if self._path is None or self._is_changed:
+        if self._path is None:
             return
         stamp = _stamp(self._path)
-        if stamp is None or stamp == self._stamp:
+        if stamp is None and self._stamp is not None:
+            self._stamp, self._is_changed = None, False
+            self._controller.lose_file()
+            self.gone.emit()
+            return
+        if self._is_changed or stamp == self._stamp:
             return
         if _digest(self._path) == self._digest:
             self._stamp = stamp
             return
-        self._is_changed = True
+        self._stamp, self._is_changed = stamp, True
         self.changed_outside.emit()
 
     def remember(self) -> None:

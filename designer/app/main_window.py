@@ -510,11 +510,12 @@ class MainWindow(QMainWindow):
             if not self._may_close:  # else there was nothing to ask, and a window closes only once at a time
                 event.ignore()
                 return
-        if not self._may_close and self._controller.is_open and not self._controller.is_clean:
+        if not self._may_close and self.files.would_lose_work():
             event.ignore()
             self.files.ask_close()
             return
-        self.store_layout()
+        if self.isVisible():  # one that stood behind as a tab may never have had a size
+            self.store_layout()
         event.accept()
         self.closed.emit()
 

@@ -77,17 +77,22 @@ class Shell(QObject):
         clear_out(self._folder, time.time())
         if not paths and self._preferences.reopens:
             paths = tuple(Path(one) for one in self._preferences.session if Path(one).is_file())
-        first = self._make()
+        first, unopened = self._make(), []
         for place, path in enumerate(paths):
+            if self._holder_of(path) is not None:
+                continue
             workspace = first if place == 0 else self._make()
             if not workspace.open(path) and workspace is not first:
                 self._drop(workspace)
+                unopened.append(path)
             elif mode is not None:
                 workspace.set_mode(mode)
         self._show(first)
         if mode is not None and not paths:
             first.set_mode(mode)
         self._say_tabs()
+        for path in unopened:
+            first.window.files.tell_unopened(path)
         first.offer_recovery(left_behind)
 
     def open_beside(self, request: Request) -> None:
@@ -301,7 +306,7 @@ class Shell(QObject):
         if self._question is not None:
             self._question.activateWindow()
             return
-        unsaved = [one for one in self._workspaces if one.controller.is_open and not one.controller.is_clean]
+        unsaved = [one for one in self._workspaces if one.window.files.would_lose_work()]
         self._is_quitting = True
         if not unsaved:
             self._end()

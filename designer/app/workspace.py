@@ -60,6 +60,7 @@ class Workspace(QObject):
         self._rebuild_soon.setSingleShot(True)
         self._rebuild_soon.timeout.connect(self.rebuild)
         self.watch.changed_outside.connect(self._tell_changed_outside)
+        self.watch.gone.connect(self._tell_gone)
         preferences.changed.connect(self._follow_preference)
         QGuiApplication.styleHints().colorSchemeChanged.connect(self._follow_system)
 
@@ -142,6 +143,7 @@ class Workspace(QObject):
         """Build the window anew around the same document."""
         from designer.app.dialogs.preferences import PreferencesDialog  # noqa: PLC0415 - the start goes without it
 
+        self.controller.open_field.take()
         old = self.window
         preferences = next((one for one in old.findChildren(PreferencesDialog) if one.isVisible()), None)
         sizes = old.dock_sizes()
@@ -240,6 +242,10 @@ class Workspace(QObject):
 
     def _tell_changed_outside(self) -> None:
         self.window.files.tell_changed_outside()
+
+    def _tell_gone(self) -> None:
+        self.window.files.tell_gone()
+        self.recovery.write_now()
 
     def _end(self) -> None:
         self.recovery.stop()

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QMessageBox, QPushButton
+from PySide6.QtWidgets import QApplication, QFileDialog, QLineEdit, QMessageBox, QPushButton
 from pytestqt.qtbot import QtBot
 
 from designer.app import document_files
@@ -419,3 +419,44 @@ def test_the_program_is_started_again_as_it_was_started(
     original: list[str], words: list[str], again: list[str]
 ) -> None:
     assert command_again(original, words, ("b", "c")) == again
+
+
+def test_a_file_that_is_deleted_outside_is_told_journalled_and_asked_about(shell: Shell, file_of) -> None:
+    shell.open_all((path := file_of("one"),))
+    space = shell.shown
+    path.unlink()
+
+    space.window.close()
+
+    assert "was deleted or moved" in str(space.window.strip.notice.message)
+    assert space.recovery.path.exists()
+    _answer(shell, QMessageBox.StandardButton.Save)
+    assert load(path).title == "one"
+
+
+@pytest.mark.parametrize(("answer", "title"), [("Cancel", "plan-v1.2"), ("Save", "one")])
+def test_a_name_with_a_dot_overwrites_no_project_unasked(shell: Shell, file_of, answer: str, title: str) -> None:
+    other = file_of("plan-v1.2")
+    shell.open_all((file_of("one"),))
+    window = shell.shown.window
+
+    window.files.ask_save()
+    dialog = window.findChild(QFileDialog)
+    dialog.findChild(QLineEdit).setText("plan-v1.2")
+    dialog.accept()
+    window.findChild(QMessageBox, "exists").button(QMessageBox.StandardButton[answer]).click()
+
+    assert load(other).title == title
+
+
+def test_a_damaged_second_file_at_the_start_is_told_and_costs_the_window_no_size(
+    shell: Shell, file_of, preferences: Preferences
+) -> None:
+    good, bad, geometry = file_of("good"), file_of("bad"), preferences.geometry
+    bad.write_bytes(bad.read_bytes()[:-200])
+
+    shell.open_all((good, bad, good))
+
+    assert len(shell.workspaces) == 1
+    assert "bad.geocluster" in str(shell.shown.window.strip.notice.message)
+    assert preferences.geometry == geometry

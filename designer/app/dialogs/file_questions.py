@@ -1,6 +1,8 @@
 """What is asked before a file is opened, written over or left. Each question is open at once and answered later."""
 
+import os
 from collections.abc import Callable, Mapping
+from functools import partial
 from pathlib import Path
 
 from PySide6.QtWidgets import QFileDialog, QMessageBox, QWidget
@@ -31,14 +33,33 @@ class FileQuestions:
     def where_to_save(
         self, title: Message, suggested: Path, chosen: Callable[[str], None], *, given_up: Callable[[], None]
     ) -> None:
-        """A file to write; Qt asks by itself before an existing one."""
+        """A file to write, with the ending of projects; an existing one only where a person agrees."""
         dialog = QFileDialog(self._window, self._text(title), str(suggested))
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
         dialog.setNameFilters([self._filter()])
         dialog.setDefaultSuffix(PROJECT_SUFFIX.removeprefix("."))
-        dialog.fileSelected.connect(chosen)
+        dialog.fileSelected.connect(partial(self._with_ending, chosen, given_up))
         dialog.rejected.connect(given_up)
         dialog.open()
+
+    def _with_ending(self, chosen: Callable[[str], None], given_up: Callable[[], None], typed: str) -> None:
+        """To Qt the end of ``plan-v1.2`` is an ending, so that it has asked about another file than will be written."""
+        path = typed if typed.endswith(PROJECT_SUFFIX) else typed + PROJECT_SUFFIX
+        if path == typed or not os.path.lexists(path):
+            chosen(path)
+            return
+        box = QMessageBox(self._window)
+        box.setObjectName("exists")
+        box.setIcon(QMessageBox.Icon.Warning)
+        box.setWindowTitle(self._text(msg("Save the project as")))
+        box.setText(self._text(msg("There is a file {name} already.", name=Path(path).name)))
+        box.setInformativeText(self._text(msg("Saving puts your work in its place; what is there becomes a backup.")))
+        buttons = QMessageBox.StandardButton
+        answers: _Answers = {
+            buttons.Save: (msg("Save over it"), partial(chosen, path)),
+            buttons.Cancel: (msg("Cancel"), given_up),
+        }
+        self._ask(box, answers, default=buttons.Cancel)
 
     def whether_to_save_over(
         self, name: str, *, over: Callable[[], None], elsewhere: Callable[[], None], given_up: Callable[[], None]

@@ -118,12 +118,16 @@ class DocumentPage(QWidget):
         suggested = folder / f"{stem}-{self.settings.order().profile.value}-{self.settings.order().language}.pdf"
         title = self._context.text(msg("Export PDF document"))
         kinds = self._context.text(msg("PDF documents (*.pdf)"))
-        chosen, _ = QFileDialog.getSaveFileName(self, title, str(suggested), kinds)
+        dialog = QFileDialog(self, title, str(suggested), kinds)
+        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
+        dialog.setDefaultSuffix("pdf")  # here and not afterwards, so that Qt asks before an existing file
+        chosen = dialog.selectedFiles() if dialog.exec() else []
+        dialog.deleteLater()
         if not chosen:
             return None
-        path = Path(chosen)
+        path = Path(chosen[0])
         preferences.last_folder = str(path.parent)
-        return path if path.suffix else path.with_suffix(".pdf")
+        return path
 
     @property
     def is_current(self) -> bool:
