@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from PySide6.QtCore import QSignalBlocker, Qt
+from PySide6.QtCore import QEvent, QSignalBlocker, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
@@ -33,6 +33,7 @@ from designer.model.array import LunPair
 from designer.model.design import Design, Element
 from designer.model.workload import VirtualMachine
 
+_PARTING = (Qt.Key.Key_Delete, Qt.Key.Key_Backspace)
 _WIDEST_CHOICE = 280
 
 
@@ -205,9 +206,16 @@ class _Table(QTableView):
         self._panel = panel
         self.setObjectName("connections-table")
 
+    def event(self, event: QEvent) -> bool:
+        """Keep the key from the window, which would remove what is selected: both ends of the row."""
+        if event.type() is QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent) and event.key() in _PARTING:
+            event.accept()
+            return True
+        return super().event(event)
+
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Delete parts; everything else as tables do."""
-        if event.key() == Qt.Key.Key_Delete:
+        if event.key() in _PARTING:
             self._panel.disconnect_chosen()
             return
         super().keyPressEvent(event)

@@ -89,3 +89,19 @@ def _read(panel: ConnectionsPanel) -> tuple[object, ...]:
 
 def _entries(box: EndChoice) -> list[tuple[str, bool]]:
     return [(box.itemText(place), box.is_free(place)) for place in range(box.count())]
+
+
+def test_delete_parts_a_vm_from_its_lun_and_removes_neither_them_nor_its_node(open_window, workspace, project, qtbot):
+    window, controller = open_window(project), workspace.controller
+    window.activateWindow()
+    qtbot.waitUntil(window.isActiveWindow)
+    controller.select(("vm-01",))
+    table = window.sides["bottom"].raise_panel("connections").table
+    table.setFocus()
+
+    for row in (0, 1):
+        table.selectRow(row)
+        QTest.keyClick(table, Qt.Key.Key_Delete)
+
+    assert controller.design.by_id.keys() == project.designs[0].by_id.keys()
+    assert controller.design.vm("vm-01").luns == ()
