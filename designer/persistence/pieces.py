@@ -13,6 +13,8 @@ from designer.model.design import COLLECTIONS, Design
 
 _OF_PROJECT = re.compile(r'^ "(?!designs")(\w+)": ', re.MULTILINE)
 _OF_VARIANT = re.compile(r'^   "(\w+)": |^    (?=\{)', re.MULTILINE)
+_WIDEST_HOLE = 12_000
+"""Characters between two pieces of one variant. A wider hole may hide the end of one and the beginning of the next."""
 _LISTS = (*COLLECTIONS, "waivers")
 _Document = dict[str, Any]
 
@@ -21,29 +23,32 @@ def whole_pieces(text: str) -> _Document | None:
     """The fields and elements that can be read, as a document; None where the text has no variant set out so."""
     fields = list(_OF_PROJECT.finditer(text))
     designs: list[_Document] = []
-    last = ""
-    for key, value in _of_variants(text[: fields[0].start()] if fields else text):
-        if not designs or key < last or (key == last and not _is_element(key, value)):
+    last, last_at = "", 0
+    for at, key, value in _of_variants(text[: fields[0].start()] if fields else text):
+        steps_back = key < last or (key == last and not _is_element(key, value))
+        if not designs or steps_back or at - last_at > _WIDEST_HOLE:
             designs.append({})
-        last = key
+        last, last_at = key, at
         if _is_element(key, value):
             designs[-1].setdefault(key, []).append(value)
         else:
             designs[-1][key] = value
+    # Behind a hole, entries of registers and scenarios stand as far in as variants do.
+    designs = [one for one in designs if "cluster" in one or not one.keys().isdisjoint(("nodes", "sites"))]
     rest = {found[1]: value for found, value in _read(text, fields)}
     return rest | {"designs": designs} if designs else None
 
 
-def _of_variants(text: str) -> Iterator[tuple[str, object]]:
-    """The fields of variants in order; of a list each element by itself, known by its fields and not by its place."""
+def _of_variants(text: str) -> Iterator[tuple[int, str, object]]:
+    """The fields of variants in order, with where they begin; of a list each element, known by its fields."""
     kinds = {name: set(get_args(Design.model_fields[name].annotation)[0].model_fields) for name in _LISTS}
     for found, value in _read(text, list(_OF_VARIANT.finditer(text))):
         if found[1] in Design.model_fields and (found[1] not in kinds or value == []):
-            yield found[1], value
+            yield found.start(), found[1], value
         elif found[1] is None and isinstance(value, dict):
             fitting = [name for name, fields in kinds.items() if value.keys() <= fields]
             if fitting:
-                yield min(fitting, key=lambda name: len(kinds[name])), value
+                yield found.start(), min(fitting, key=lambda name: len(kinds[name])), value
 
 
 def _is_element(key: str, value: object) -> bool:

@@ -104,7 +104,7 @@ def _parsed(text: str, dropped: list[Message]) -> _Document | None:
                 break
             cut_lines.append(line.strip())
             mended = _COMMA_BEFORE_END.sub(r"\1", mended[:start] + mended[end + 1 :])
-        except RecursionError:
+        except (RecursionError, ValueError):  # nested, or a number, beyond what Python reads
             return None
     return _around_the_break(text, dropped)
 

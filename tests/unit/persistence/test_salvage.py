@@ -133,7 +133,7 @@ def test_one_unreadable_line_costs_that_line() -> None:
     assert any("§§" in str(one) for one in saved.dropped)
 
 
-@pytest.mark.parametrize("data", [b"", b"\x00\x01\x02", b"[]", b'{"format": "other"}', b"{" * 5000])
+@pytest.mark.parametrize("data", [b"", b"\x00\x01\x02", b"[]", b'{"format": "other"}', b"{" * 5000, b"1" * 5000])
 def test_what_never_was_a_project_is_refused(data: bytes) -> None:
     with pytest.raises(ProjectUnreadable) as refusal:
         salvage(data, "a.geocluster")
@@ -158,7 +158,9 @@ def test_every_single_cut_byte_range_still_gives_a_project_that_holds_together()
         assert decode(encode(saved.project), "again") == saved.project
 
 
-@pytest.mark.parametrize("hole", [bytes(512), Random(1).randbytes(4096)], ids=["sector of zeros", "page of noise"])
+@pytest.mark.parametrize(
+    "hole", [bytes(512), Random(1).randbytes(4096), bytes(32768)], ids=["sector of zeros", "page of noise", "wide"]
+)
 def test_a_hole_costs_no_variant_that_it_does_not_touch_and_mixes_no_two_nodes(hole: bytes) -> None:
     project = article()
     data = encode(project)
@@ -172,6 +174,9 @@ def test_a_hole_costs_no_variant_that_it_does_not_touch_and_mixes_no_two_nodes(h
         assert all(design in saved.project.designs for design in whole), start
         nodes = [node for design in saved.project.designs for node in design.nodes]
         assert all(node.name.lower() == node.id for node in nodes), start
+        assert len(saved.project.designs) <= len(project.designs), start
+        for design in (one for one in saved.project.designs if not one.id.startswith("variant-")):
+            assert design.node_ids <= project.design(design.id).node_ids, start
         assert saved.dropped
 
 
