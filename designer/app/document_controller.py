@@ -289,7 +289,7 @@ class DocumentController(QObject):
         self.history_changed.emit(self.history_state())
 
     def lose_file(self) -> None:
-        """The document's file is there no more: nothing of it counts as saved."""
+        """The document's file is gone or ruined: nothing of it counts as saved."""
         self._session.mark_unsaved()
         self.history_changed.emit(self.history_state())
 

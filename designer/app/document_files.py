@@ -117,6 +117,7 @@ class DocumentFiles(QObject):
         except DesignerError as refusal:
             self._refuse_file(path, refusal)
             return False
+        self._written_through = None  # what is there now may be somebody else's, and gets its backup
         self._controller.adopt(project, path)
         self._remember(path)
         self.opened.emit()

@@ -10,7 +10,9 @@ from PySide6.QtCore import QDateTime, QObject, Qt, QTimer, Signal
 
 from designer.app.document_controller import DocumentController
 from designer.app.notices import Notice, Severity
+from designer.base.errors import DesignerError
 from designer.base.texts import msg
+from designer.persistence.files import load
 from designer.persistence.lock_note import Holder, is_running, read_note, remove_note, write_note
 
 _LOOK_EVERY_MS = 2000
@@ -59,6 +61,10 @@ class FileWatch(QObject):
             self._stamp = stamp
             return
         self._stamp, self._is_changed = stamp, True
+        try:
+            load(self._path)
+        except DesignerError:
+            self._controller.lose_file()  # what is open here is the last whole copy
         self.changed_outside.emit()
 
     def remember(self) -> None:

@@ -55,6 +55,13 @@ class Recovery(QObject):
 
     def write_now(self) -> bool:
         """Write what is there, before something goes wrong; whether that was needed and could be done."""
+        done = self.write_quietly()
+        if done and not self._controller.is_clean:
+            self.written.emit(QDateTime.currentDateTime().toString("HH:mm:ss"))
+        return done
+
+    def write_quietly(self) -> bool:
+        """The same without ``written``, after which the project's own file may be written too."""
         if self._journal is None or self._is_safe:
             return False
         try:
@@ -64,8 +71,6 @@ class Recovery(QObject):
             self._tell_unsafe(error)
             return False
         self._edits, self._told_unsafe = 0, False
-        if not self._controller.is_clean:
-            self.written.emit(QDateTime.currentDateTime().toString("HH:mm:ss"))
         return True
 
     @property
@@ -93,7 +98,7 @@ class Recovery(QObject):
 
     def let_go(self) -> None:
         """A person does not want to save what is there: it goes to the discarded work."""
-        if self.write_now() and self._journal is not None:
+        if self.write_quietly() and self._journal is not None:
             put_away(self._journal.path)
 
     def stop(self) -> None:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QLocale, QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QDialog
 
 from designer.app.background import TaskRunner
 from designer.app.context import AppContext, build_context
@@ -24,6 +24,7 @@ from designer.persistence.discarded import DAYS_KEPT, bring_back, has_discarded
 from designer.persistence.journal import Recoverable, discard, read_journal
 
 _REBUILDS = frozenset({"theme", "language", "reduced_motion"})
+_ASK_AGAIN_MS = 300
 _SETTLE_MS = 60
 """Lets a list or a menu from which the choice was made close before the window is built anew."""
 
@@ -58,7 +59,7 @@ class Workspace(QObject):
         self.window = self._build_window()
         self._rebuild_soon = QTimer(self)
         self._rebuild_soon.setSingleShot(True)
-        self._rebuild_soon.timeout.connect(self.rebuild)
+        self._rebuild_soon.timeout.connect(self._rebuild_when_free)
         self.watch.changed_outside.connect(self._tell_changed_outside)
         self.watch.gone.connect(self._tell_gone)
         preferences.changed.connect(self._follow_preference)
@@ -197,6 +198,14 @@ class Workspace(QObject):
         if name in _REBUILDS:
             self._rebuild_soon.start(_SETTLE_MS)
 
+    def _rebuild_when_free(self) -> None:
+        """A question goes with its window, and with it what was typed there; the system may turn dark at any time."""
+        asking = (one for one in self.window.findChildren(QDialog) if one.isVisible() and one.isModal())
+        if any(one.objectName() != "preferencesDialog" for one in asking):
+            self._rebuild_soon.start(_ASK_AGAIN_MS)
+        else:
+            self.rebuild()
+
     def _follow_system(self) -> None:
         if self._context.is_dark != self._preferences.is_dark:
             self._rebuild_soon.start(0)
@@ -242,10 +251,11 @@ class Workspace(QObject):
 
     def _tell_changed_outside(self) -> None:
         self.window.files.tell_changed_outside()
+        self.recovery.write_quietly()
 
     def _tell_gone(self) -> None:
         self.window.files.tell_gone()
-        self.recovery.write_now()
+        self.recovery.write_quietly()
 
     def _end(self) -> None:
         self.recovery.stop()

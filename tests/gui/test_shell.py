@@ -18,7 +18,7 @@ from designer.app.dialogs.versions import VersionsDialog
 from designer.app.main import WrongUse, command_again, parse
 from designer.app.mnemonics import read
 from designer.app.notices import Severity
-from designer.app.preferences import Preferences
+from designer.app.preferences import Preferences, Theme
 from designer.app.shell import Shell
 from designer.base.errors import ProjectUnwritable
 from designer.base.texts import msg
@@ -460,3 +460,38 @@ def test_a_damaged_second_file_at_the_start_is_told_and_costs_the_window_no_size
     assert len(shell.workspaces) == 1
     assert "bad.geocluster" in str(shell.shown.window.strip.notice.message)
     assert preferences.geometry == geometry
+
+
+def test_a_file_that_another_program_has_emptied_is_asked_about(shell: Shell, file_of) -> None:
+    shell.open_all((path := file_of("one"),))
+
+    path.write_bytes(b"")
+
+    assert shell.shown.window.files.would_lose_work()
+
+
+def test_writing_through_neither_saves_what_is_discarded_nor_brings_a_moved_file_back(
+    shell: Shell, file_of, preferences: Preferences
+) -> None:
+    preferences.writes_through = True
+    shell.open_all((path := file_of("one"),))
+    path.rename(path.with_name("moved"))
+
+    shell.shown.window.files.close_document()
+    _answer(shell, QMessageBox.StandardButton.Discard)
+
+    assert not path.exists()
+
+
+def test_another_theme_waits_for_an_open_question(shell: Shell, file_of, preferences, qtbot: QtBot) -> None:
+    shell.open_all((file_of("one"),))
+    _rename(shell, "Kept")
+    window = shell.shown.window
+    window.close()
+
+    preferences.theme = Theme.DARK
+    qtbot.wait(200)
+
+    assert shell.shown.window is window
+    _answer(shell, QMessageBox.StandardButton.Cancel)
+    qtbot.waitUntil(lambda: shell.shown.context.is_dark, timeout=60_000)
