@@ -14,6 +14,7 @@ from designer.app.main_window import MainWindow
 from designer.app.workspace import Workspace
 from designer.editing.additions import ElementKind
 from designer.editing.elements import AddElement
+from designer.editing.properties import SetDocumentDetail
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import save
@@ -160,3 +161,35 @@ def test_a_refusal_is_told_when_the_click_that_ends_the_typing_takes_its_field_a
     controller.select(())
 
     assert "“Sockets” could not be taken" in str(window.strip.notice.message)
+
+
+@pytest.mark.parametrize("field", FIELDS)
+def test_the_typing_goes_on_after_saving(window, controller, field) -> None:
+    _type(window, controller, field)
+
+    for more in (" ", "too"):
+        QTest.keyClicks(window.focusWidget(), more)
+        window.files.save()
+
+    assert b"Quokka too" in controller.path.read_bytes()
+
+
+@pytest.mark.parametrize("field", ["note", "inspector's note", "description", "document:summary"])
+@pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)
+def test_too_much_text_costs_the_excess_and_not_the_whole(window, controller, field) -> None:
+    _type(window, controller, field)
+
+    window.focusWidget().insertPlainText(" word" * 5000)
+    window.files.save()
+
+    assert b"Quokka word word" in controller.path.read_bytes()
+
+
+def test_a_summary_that_nobody_typed_in_stays_as_it_is(window, controller) -> None:
+    controller.run(SetDocumentDetail("summary", "v\u00a0Praze"))
+    before = controller.project
+
+    controller.set_mode(Mode.DOCUMENT)
+    window.files.save()
+
+    assert controller.project is before

@@ -89,7 +89,7 @@ class DesignCanvas(QWidget):
         layout.addWidget(self.view)
         self._bubble = Bubble(self.view.viewport())
         self.tip = Tip(self.view.viewport())
-        self._typing = TypingInPlace(self.view)
+        self._typing = TypingInPlace(self.view, context)
         self._typing.typed.connect(self._take_text)
         self._bar = AlignBar(context, actions, self.view.viewport())
         self._layer_notice = LayerNotice(controller.layers, context, self.view.viewport())

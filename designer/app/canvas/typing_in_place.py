@@ -7,8 +7,12 @@ from shiboken6 import isValid
 
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.note_editor import NoteEditor
+from designer.app.context import AppContext
+from designer.app.widgets.text_limit import TextLimit
+from designer.base.texts import msg
 from designer.drawing.geometry import Point
 from designer.drawing.scene import SceneItem
+from designer.model.note import Note
 
 _NAME_WIDTH, _WIDEST, _HEIGHT = 180, 320, 28
 
@@ -21,9 +25,10 @@ class TypingInPlace(QObject):
     drafted = Signal(str, str)
     """The same after each key; an empty id when the field is gone."""
 
-    def __init__(self, view: CanvasView) -> None:
+    def __init__(self, view: CanvasView, context: AppContext) -> None:
         super().__init__()
         self._view = view
+        self._context = context
         self._field: NameEditor | NoteEditor | None = None
         self._came_from: QWidget | None = None
 
@@ -36,6 +41,7 @@ class TypingInPlace(QObject):
         """Let the text of a note be typed."""
         self.close()
         editor = NoteEditor(self._view.viewport(), text, element_id)
+        TextLimit(editor, self._context, Note, "text")
         editor.take_place(self._view.mapFromScene(item.bounds.x, item.bounds.y), item.bounds, self._view.scale_now)
         self._open(editor)
 
@@ -67,6 +73,7 @@ class TypingInPlace(QObject):
 
     def _open(self, field: "NameEditor | NoteEditor") -> None:
         self._field, self._came_from = field, QApplication.focusWidget()
+        field.setAccessibleName(self._context.text(msg("Text") if isinstance(field, NoteEditor) else msg("Name")))
         field.done.connect(self._take)
         field.textChanged.connect(self._draft)
         field.show()

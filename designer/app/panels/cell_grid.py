@@ -86,10 +86,17 @@ class CellGrid(QTableView):
         self.selectionModel().setCurrentIndex(self.model().index(row, column), only)
 
     def hand_over(self) -> None:
-        """Take what stands in the open cell, if one is open."""
-        editor: QWidget | None = self.indexWidget(self.currentIndex())
-        if editor is not None:
-            self._editing.take(editor)
+        """Take what stands in the open cell, if one is open, and let the typing go on where it was."""
+        line, at = self._open_line(), self.currentIndex()
+        if line is None:
+            return
+        text, caret = line.text(), line.cursorPosition()
+        if self._editing.take(self.indexWidget(at)):  # opened anew: the row for a new element has become that element's
+            self.choose(at.row(), at.column())
+            self.edit(self.currentIndex())
+            if (line := self._open_line()) is not None:
+                line.setText(text)
+                line.setCursorPosition(caret)
 
     def event(self, event: QEvent) -> bool:
         """These keys are the table's own, not the canvas' or the window's."""
@@ -132,10 +139,13 @@ class CellGrid(QTableView):
 
     def _put_caret(self) -> None:
         """Behind the text, which stays: whoever wants another one types over the closed cell."""
+        if (line := self._open_line()) is not None:
+            line.end(False)
+
+    def _open_line(self) -> QLineEdit | None:
         editor = self.indexWidget(self.currentIndex())
         line = editor.lineEdit() if isinstance(editor, QComboBox) else editor
-        if isinstance(line, QLineEdit):
-            line.end(False)
+        return line if isinstance(line, QLineEdit) else None
 
     def _takes(self, event: QKeyEvent) -> bool:
         is_typed = bool(event.text()) and event.text().isprintable() and not event.modifiers() & _COMMANDING

@@ -70,7 +70,7 @@ class CommitLine(QLineEdit):
             self.given_up.emit()
             return
         if event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}:
-            self.hand_over()
+            self._finish()
             self.selectAll()
             return
         super().keyPressEvent(event)
@@ -79,7 +79,7 @@ class CommitLine(QLineEdit):
         """Leaving commits; a menu or another program in front is not leaving."""
         super().focusOutEvent(event)
         if event.reason() not in {Qt.FocusReason.PopupFocusReason, Qt.FocusReason.ActiveWindowFocusReason}:
-            self.hand_over()
+            self._finish()
 
     def _touch(self) -> None:
         self._is_touched = True
@@ -90,10 +90,13 @@ class CommitLine(QLineEdit):
             self.tried.emit(self.text())
 
     def hand_over(self) -> None:
-        """Have what is typed taken. It is tried first: that takes back its beginning where the whole makes no sense."""
+        """Have what is typed tried without waiting for a pause; text and caret stay."""
         if self._pause.isActive():
             self._pause.stop()
             self._try()
+
+    def _finish(self) -> None:
+        self.hand_over()  # takes the beginning back where the whole makes no sense
         if self._is_touched:
             self._is_touched = False
             self.wanted.emit(self.text())

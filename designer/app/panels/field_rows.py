@@ -28,9 +28,11 @@ from designer.app.context import AppContext
 from designer.app.panels.commit_fields import CommitArea, CommitLine
 from designer.app.panels.field_table import FieldSpec, Look
 from designer.app.widgets.choice_box import ChoiceBox
+from designer.app.widgets.text_limit import TextLimit
 from designer.base.texts import Message, msg, msg_in
 from designer.model.choices import name_of_choice, short_name_of_choice
 from designer.model.design import Design, Element
+from designer.model.note import Note
 
 MIXED = "–"
 LINES_OF_A_ROW = 3
@@ -230,7 +232,7 @@ class TextRow(FieldRow):
         return self._line.is_being_typed
 
     def hand_over(self) -> None:
-        """As Enter does."""
+        """Without waiting for a pause."""
         self._line.hand_over()
 
     def let_go(self) -> None:
@@ -284,6 +286,7 @@ class LongTextRow(FieldRow):
 
     def _build_editor(self) -> QWidget:
         self._area = CommitArea()
+        TextLimit(self._area, self._context, Note, self.spec.path)
         self._area.setMinimumHeight(120)
         self._area.wanted.connect(self._commit)
         self._area.gone.connect(self.left)

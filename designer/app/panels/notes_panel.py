@@ -9,9 +9,11 @@ from designer.app.document_controller import DocumentController
 from designer.app.palette import PADDING
 from designer.app.panels.commit_fields import CommitArea
 from designer.app.widgets.parts import plain_label, section_head
+from designer.app.widgets.text_limit import TextLimit
 from designer.base.texts import msg
 from designer.drawing.ink import Role
 from designer.editing.variants import DescribeDesign
+from designer.model.design import Design
 
 _ID = Qt.ItemDataRole.UserRole
 
@@ -27,6 +29,7 @@ class NotesPanel(QWidget):
         self._context = context
         self._actions = actions
         self.description = CommitArea()
+        TextLimit(self.description, context, Design, "description")
         self.description.setObjectName("description")
         self.description.setAccessibleName(context.text(msg("Description of the variant")))
         hint = msg("What this variant is about and why it looks as it does.")

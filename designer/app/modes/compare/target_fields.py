@@ -61,6 +61,7 @@ class TargetFields(QWidget):
             row.addWidget(field)
             self.fields[path] = field
         row.addStretch(1)
+        controller.open_field.wanted.connect(self._hand_over)
 
     def show_designs(self, designs: Sequence[Design]) -> None:
         """Show what these variants promise; a promise that they do not share shows as none."""
@@ -76,6 +77,11 @@ class TargetFields(QWidget):
             field.blockSignals(True)
             field.setValue(_NONE if value is None else value // factor)
             field.blockSignals(False)
+
+    def _hand_over(self) -> None:
+        for field in self.fields.values():
+            if field.hasFocus():
+                field.interpretText()
 
     def _set(self, path: str, factor: int, value: int) -> None:
         wanted = None if value == _NONE else value * factor

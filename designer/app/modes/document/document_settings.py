@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QFocusEvent
 from PySide6.QtWidgets import (
     QComboBox,
@@ -22,6 +22,7 @@ from designer.app.modes.document.document_job import DocumentOrder
 from designer.app.modes.document.registers_dialog import RegistersDialog
 from designer.app.modes.document.translations_dialog import TranslationsDialog
 from designer.app.widgets.parts import PADDING, plain_label, push_button, section_head, separator
+from designer.app.widgets.text_limit import TextLimit
 from designer.base.errors import DesignerError
 from designer.base.texts import LANGUAGES, Language, Message, msg, msg_n
 from designer.drawing.ink import Role
@@ -154,6 +155,7 @@ class DocumentSettings(QWidget):
         self.status.activated.connect(self._set_status)
         column.addWidget(plain_label(self._context, field_label("summary")))
         self.summary = _Paragraph()
+        TextLimit(self.summary, self._context, type(self._controller.project.document), "summary")
         self.summary.setObjectName("document:summary")
         self.summary.setAccessibleName(self._context.text(field_label("summary")))
         self.summary.setFixedHeight(96)
@@ -274,7 +276,7 @@ class DocumentSettings(QWidget):
         self._hold(name, text)
 
     def _hold_summary(self) -> None:
-        self._hold("summary", self.summary.toPlainText())
+        self._hold("summary", self.summary.text())
 
     def _hold(self, name: str, text: str) -> None:
         differs = text != getattr(self._controller.project.document, name)
@@ -290,8 +292,8 @@ class DocumentSettings(QWidget):
         self._set("status", self.status.currentData(), None)
 
     def _set_summary(self) -> None:
-        text = self.summary.toPlainText()
-        if text != self._controller.project.document.summary:
+        text = self.summary.text()
+        if self.summary.document().isModified() and text != self._controller.project.document.summary:
             self._set("summary", text, None)
 
     def _set(self, name: str, value: str, field: QLineEdit | None) -> None:
@@ -329,8 +331,9 @@ class DocumentSettings(QWidget):
                 field.setToolTip(field.text())
         self._tell_number()
         self.status.setCurrentIndex(self.status.findData(details.status.value))
-        if self.summary.toPlainText() != details.summary:
-            self.summary.setPlainText(details.summary)
+        if self.summary.text() != details.summary:
+            with QSignalBlocker(self.summary):
+                self.summary.setPlainText(details.summary)
         kept = self.designs.currentData() or _ALL
         self.designs.clear()
         self.designs.addItem(self._context.text(msg("All variants")), _ALL)
@@ -343,6 +346,10 @@ class _Paragraph(QPlainTextEdit):
     """A field for a longer text that tells when a person leaves it."""
 
     left = Signal()
+
+    def text(self) -> str:
+        """What stands here, with the no-break spaces that ``toPlainText`` would make plain."""
+        return self.document().toRawText().replace("\u2029", "\n").replace("\u2028", "\n")
 
     def focusOutEvent(self, event: QFocusEvent) -> None:
         """Tell it."""
