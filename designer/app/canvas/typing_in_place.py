@@ -8,7 +8,7 @@ from shiboken6 import isValid
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.note_editor import NoteEditor
 from designer.app.context import AppContext
-from designer.app.widgets.text_limit import TextLimit
+from designer.app.text_limit import TextLimit
 from designer.base.texts import msg
 from designer.drawing.geometry import Point
 from designer.drawing.scene import SceneItem

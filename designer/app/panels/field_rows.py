@@ -27,8 +27,8 @@ from designer.app.canvas.fonts import interface_font
 from designer.app.context import AppContext
 from designer.app.panels.commit_fields import CommitArea, CommitLine
 from designer.app.panels.field_table import FieldSpec, Look
+from designer.app.text_limit import TextLimit
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.text_limit import TextLimit
 from designer.base.texts import Message, msg, msg_in
 from designer.model.choices import name_of_choice, short_name_of_choice
 from designer.model.design import Design, Element

@@ -8,8 +8,8 @@ from designer.app.context import AppContext
 from designer.app.document_controller import DocumentController
 from designer.app.palette import PADDING
 from designer.app.panels.commit_fields import CommitArea
+from designer.app.text_limit import TextLimit
 from designer.app.widgets.parts import plain_label, section_head
-from designer.app.widgets.text_limit import TextLimit
 from designer.base.texts import msg
 from designer.drawing.ink import Role
 from designer.editing.variants import DescribeDesign

@@ -21,8 +21,8 @@ from designer.app.modes.document.chapters_dialog import ChaptersDialog
 from designer.app.modes.document.document_job import DocumentOrder
 from designer.app.modes.document.registers_dialog import RegistersDialog
 from designer.app.modes.document.translations_dialog import TranslationsDialog
+from designer.app.text_limit import TextLimit
 from designer.app.widgets.parts import PADDING, plain_label, push_button, section_head, separator
-from designer.app.widgets.text_limit import TextLimit
 from designer.base.errors import DesignerError
 from designer.base.texts import LANGUAGES, Language, Message, msg, msg_n
 from designer.drawing.ink import Role
