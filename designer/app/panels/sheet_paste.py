@@ -140,6 +140,13 @@ _Filled = Sequence[tuple[CellError, SheetColumn]]
 """The cells of a row, each as what it would be called if it did not fit, with their columns."""
 
 
+def _sizes_both(element: Element, column: SheetColumn, filled: _Filled) -> bool:
+    """Whether this is the only size that a row gives for a pair of equal copies: then they stay equal (ST04)."""
+    if column.spec.path != "r1.size_gib" or any(cell.text and one.spec.path == "r2.size_gib" for cell, one in filled):
+        return False
+    return value_in(element, "r1.size_gib") == value_in(element, "r2.size_gib")
+
+
 class _Paste:
     """Adds the elements that are missing first, then fills in the cells; a refusal names its cell."""
 
@@ -152,6 +159,8 @@ class _Paste:
         self._lines: list[tuple[str, _Filled]] = []
         """Rows of the sheet with the ids of their elements."""
         self._cells = 0
+        self._given: dict[tuple[str, str], str] = {}
+        """What the sheet has said so far, by element and path."""
 
     def plan(self, cells: Sequence[Sequence[str]], onto: Area) -> PastePlan:
         headed = headed_columns(self._rows, cells)
@@ -250,7 +259,8 @@ class _Paste:
             self._fill(element_id, filled)
         self._edits.settle()
         refused = (_because(cell, refusal.message) for cell, refusal in self._edits.refused)
-        errors = sorted(dict.fromkeys((*self._errors, *refused)), key=lambda one: (one.row, one.column))
+        by_cell = {(one.row, one.column): one for one in reversed((*self._errors, *refused))}
+        errors = sorted(by_cell.values(), key=lambda one: (one.row, one.column))
         cells = self._cells - len(errors)
         name = name or msg_n("Paste {n} cell into the table", "Paste {n} cells into the table", cells)
         ids = tuple(dict.fromkeys(element_id for element_id, _ in self._lines))
@@ -299,8 +309,13 @@ class _Paste:
             if present is None:
                 continue
             self._cells += bool(cell.text)
-            if shown(self._design, present, column.spec, ENGLISH) != cell.text:
+            first = self._given.setdefault((element_id, column.spec.path), cell.text) if cell.text else ""
+            if first.casefold() != cell.text.casefold():
+                self._errors.append(_because(cell, msg("an earlier row of this name says “{text}”", text=first)))
+            elif shown(self._design, present, column.spec, ENGLISH) != cell.text:
                 self._cell(cell, present, column)
+                if _sizes_both(present, column, filled):
+                    self._cell(cell, present, replace(column, spec=spec_of(Rows.LUNS, "r2.size_gib")))
 
     def _cell(self, cell: CellError, element: Element, column: SheetColumn) -> None:
         spec = column.spec

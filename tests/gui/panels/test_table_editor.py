@@ -239,3 +239,15 @@ def test_a_row_that_is_cut_and_pasted_comes_back_and_overwrites_nobody(editor: T
     QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
 
     assert [node.name for node in controller.design.nodes] == ["P1", "P2", "S1"]
+
+
+def test_one_size_in_a_sheet_is_that_of_both_copies(project: Project) -> None:
+    lun = _applied(project, Rows.LUNS, "Name\tSize\nL1\t500 GB\n").designs[0].luns[-1]
+
+    assert [copy.size_gib for copy in lun.copies] == [500, 500]
+
+
+def test_two_rows_of_one_name_that_contradict_each_other_are_told(project: Project) -> None:
+    plan = plan_paste(project, project.designs[0].id, Rows.VMS, "Name\tMemory\nd\t4 GB\nD\t8 GB\n")
+
+    assert [(one.row, one.column) for one in plan.errors] == [(2, 1)]
