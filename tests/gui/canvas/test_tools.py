@@ -938,3 +938,15 @@ def test_a_node_dragged_a_little_out_of_its_site_keeps_it(hand: Hand, controller
 
     (command,) = controller.commands
     assert isinstance(command, MoveElements)
+
+
+def test_a_handle_pulled_to_free_ground_of_a_site_offers_what_can_be_joined(
+    hand: Hand, canvas: DesignCanvas, qtbot
+) -> None:
+    hand.hover(hand.middle("array-p"))
+    card = canvas.picture.symbol_of("array-p")
+
+    with qtbot.waitSignal(canvas.insert_offered) as offered:
+        hand.drag(handle_points(card, canvas.view.scale_now)[2], Point(card.bounds.x - 70, card.bounds.centre.y))
+
+    assert (canvas.element_at(offered.args[0]), offered.args[1]) == ("site-p", "array-p")

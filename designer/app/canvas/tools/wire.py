@@ -9,6 +9,7 @@ from designer.editing.wiring import Connect, MoveEnd, ends_of
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.site import Site
 
 
 class WirePull:
@@ -86,8 +87,16 @@ class WirePull:
         return True
 
     def target_at(self, at: Point) -> str | None:
-        """The element a line could end at here, refused ones included; None for empty ground and the source itself."""
-        return None if self._host.element_at(at) == self._source else self.joint_at(at)
+        """The element a line could end at here, refused ones included; None for empty ground and the source itself.
+
+        To a new line from a node or an array, which never ends at a site, the ground of a site is empty too.
+        """
+        design = self._host.design
+        found = None if self._host.element_at(at) == self._source else self.joint_at(at)
+        if design is None or found is None or self._source is None or self._led is not None:
+            return found
+        is_ground = isinstance(design.find(found), Site) and isinstance(design.find(self._source), Node | Array)
+        return None if is_ground else found
 
     def joint_at(self, at: Point) -> str | None:
         """The element a line can begin or end at here: the card, where something that stands on one is pointed at."""
