@@ -46,6 +46,7 @@ class PalettePanel(QWidget):
         self._filter.setAccessibleName(context.text(msg("Filter the palette")))
         self._filter.setClearButtonEnabled(True)
         self._filter.textChanged.connect(self._narrow)
+        self._filter.returnPressed.connect(self._take_first)
         self._nothing = QLabel(context.text(msg("Nothing in the palette fits.")))
         self._nothing.setProperty("role", "dim")
         self._nothing.setWordWrap(True)
@@ -185,15 +186,25 @@ class PalettePanel(QWidget):
         else:
             self.chosen.emit(placeable)
 
+    def _take_first(self) -> None:
+        first = next((row for row in self.rows if not row.isHidden()), None)
+        if first is not None and self._filter.text().strip():
+            self._take(first.placeable)
+
     def _narrow(self, typed: str) -> None:
-        needle = folded(typed.strip())
+        needle = _plain(typed).split()
         self._head.setVisible(not needle and bool(self.head_rows))
         self._foot.setVisible(not needle and bool(self.foot_rows))
         heads: dict[QLabel, bool] = {}
         for head, row in self._rows:
-            fits = needle in row.search
+            fits = all(word in _plain(row.search) for word in needle)
             row.setVisible(fits)
             heads[head] = heads.get(head, False) or fits
         for head, shown in heads.items():
             head.setVisible(shown)
         self._nothing.setVisible(not any(heads.values()))
+
+
+def _plain(text: str) -> str:
+    """As people type it: ``2x6`` and ``96 GB``."""
+    return folded(text).replace(" × ", "x").replace("×", "x").replace("gib", "gb")

@@ -6,7 +6,6 @@ from PySide6.QtWidgets import QApplication, QMenu, QPushButton
 
 from designer.app.actions import SPECS, key_text
 from designer.app.canvas.placer import MIME_TYPE, Placeable
-from designer.app.command_palette import folded
 from designer.app.context import AppContext
 from designer.app.icons import ICON_SIZE
 from designer.app.palette import ROW
@@ -39,7 +38,7 @@ class PaletteRow(QPushButton):
         self.setFixedHeight(ROW)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the keyboard with the canvas
         self.setAccessibleName(text)
-        self.search = folded(f"{text} {placeable.text.text if placeable else 'link line'}")
+        self.search = f"{text} {placeable.text.text} {placeable.kind.value}" if placeable else f"{text} link line"
         self._icon = context.icon(placeable.icon if placeable is not None else "route")
         self._key = (spec.canvas_key or key_text(spec)) if spec is not None else ""
         self._key_colour = context.colour(Role.FAINT)

@@ -127,3 +127,14 @@ def _colours(image: QImage, area: QRect) -> int:
     inner = area.adjusted(6, 6, -6, -6)
     columns, rows = range(inner.left(), inner.right()), range(inner.top(), inner.bottom())
     return len({image.pixel(x, y) for x in columns for y in rows})
+
+
+@pytest.mark.parametrize(("typed", "found"), [("vm", "Virtual machine"), ("node 2x6 96 GB", "2 × 6 cores, 96 GiB")])
+def test_enter_takes_the_first_of_what_the_usual_words_find(window: MainWindow, qtbot, typed: str, found: str) -> None:
+    palette = window.sides["left"].panel("palette")
+    QTest.keyClicks(line := palette.findChild(QLineEdit), typed)
+
+    with qtbot.waitSignal(palette.chosen) as chosen:
+        QTest.keyClick(line, Qt.Key.Key_Return)
+
+    assert str(chosen.args[0].text).split() == found.split()
