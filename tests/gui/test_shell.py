@@ -495,3 +495,12 @@ def test_another_theme_waits_for_an_open_question(shell: Shell, file_of, prefere
     assert shell.shown.window is window
     _answer(shell, QMessageBox.StandardButton.Cancel)
     qtbot.waitUntil(lambda: shell.shown.context.is_dark, timeout=60_000)
+
+
+def test_a_dropped_project_is_known_by_what_is_in_it(shell: Shell, file_of) -> None:
+    shell.open_all(())
+    path = file_of("one")
+
+    shell.shown.window.imports.take_dropped([str(path.rename(path.with_suffix(".json")))])
+
+    assert shell.shown.controller.project.title == "one"

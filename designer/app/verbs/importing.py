@@ -14,10 +14,10 @@ from designer.app.document_controller import DocumentController
 from designer.app.document_files import DocumentFiles
 from designer.app.notices import Notice, Severity, notice_of
 from designer.assets.loader import COLLECTOR, PROJECT_SUFFIX, resource_bytes
-from designer.base.errors import ProjectUnwritable
+from designer.base.errors import DesignerError, ProjectUnwritable
 from designer.base.texts import msg
 from designer.model.project import Project
-from designer.persistence.files import why_unwritable, write_atomically
+from designer.persistence.files import load, why_unwritable, write_atomically
 
 if TYPE_CHECKING:
     from designer.app.dialogs.import_dialog import ImportDialog
@@ -74,7 +74,7 @@ class ImportVerbs(QObject):
 
     def take_dropped(self, paths: list[str]) -> None:
         """Open projects, and import the first of the other files: each is a question of its own."""
-        others = [path for path in paths if Path(path).suffix != PROJECT_SUFFIX]
+        others = [path for path in paths if not _is_project(Path(path))]
         for path in paths:
             if path not in others:
                 self._files.open_file(path)
@@ -104,3 +104,13 @@ class ImportVerbs(QObject):
             self._controller.show_design(new_id)
             label = self._controller.project.design(new_id).label
             self._controller.notify(Notice(msg("“{label}” is a variant now.", label=label), Severity.DONE))
+
+
+def _is_project(path: Path) -> bool:
+    """By its ending, so that a damaged one is offered for salvage; else by what is in it."""
+    if path.suffix.lower() != PROJECT_SUFFIX:
+        try:
+            load(path)
+        except DesignerError:
+            return False
+    return True
