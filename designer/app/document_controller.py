@@ -378,8 +378,12 @@ class DocumentController(QObject):
         if here is None and changes.designs:
             self.show_design(changes.designs[0].design_id)
             here = changes.designs[0]
-        if here is not None and here.touched:
-            self.came_back.emit(here.touched)
+        if here is None:
+            return
+        # What only made room for something that came or went was not meant.
+        meant = (*here.added, *here.altered) if here.added or here.removed else here.touched
+        if meant:
+            self.came_back.emit(meant)
 
 
 def _first_design(project: Project) -> str:

@@ -228,3 +228,13 @@ def test_votes_and_capacity_in_front_follow_an_edit_with_its_findings(
     window.panels.bring("bottom", "capacity")
     workspace.controller.run(RenameElement(DESIGN, "p1", "Beta"))
     qtbot.waitUntil(lambda: window.each.capacity.table.facts.rows[0].cells[0].text == "Beta")
+
+
+def test_undo_does_not_select_what_had_only_made_room(window: MainWindow, workspace: Workspace) -> None:
+    before = window.canvas.picture.by_key["s1"].bounds
+    window.canvas.commit_new(AddElement(DESIGN, ElementKind.NODE, 560, 88, inside="site-p"))
+    assert window.canvas.picture.by_key["s1"].bounds != before
+
+    workspace.controller.undo()
+
+    assert workspace.controller.selection == ()
