@@ -83,5 +83,7 @@ class WaiverDialog(Dialog):
         day = self.expires.text().strip()
         fits = not day or (len(day) == _DAY_LENGTH and QDate.fromString(day, Qt.DateFormat.ISODate).isValid())
         self._wrong.setText("" if fits else self._context.text(msg("Write a day such as {day}.", day="2027-03-31")))
+        if fits and day and day < QDate.currentDate().toString(Qt.DateFormat.ISODate):
+            self._wrong.setText(self._context.text(msg("That day has passed, so the finding stays open.")))
         ok = self.buttons.button(QDialogButtonBox.StandardButton.Ok)
         ok.setEnabled(fits and bool(self.reason.toPlainText().strip()))

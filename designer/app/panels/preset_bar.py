@@ -100,8 +100,13 @@ class PresetBar(QWidget):
 
     def keep_as(self, name: str) -> None:
         """Keep the element's hardware as a preset of one's own, which it then follows."""
+        name, kind = name.strip()[:80], kind_of(self._elements[0])
+        if kind is not None and any(one.name == name and not one.is_own for one in self._context.presets.of(kind)):
+            taken = msg("A preset of the program is called “{name}”. Choose another name.", name=name)
+            self._controller.notify(Notice(taken, Severity.ERROR))
+            return
         try:
-            preset = self._context.presets.keep(self._elements[0], name.strip()[:80])
+            preset = self._context.presets.keep(self._elements[0], name)
         except OSError:
             self._controller.notify(Notice(msg("The preset could not be written."), Severity.ERROR))
             return

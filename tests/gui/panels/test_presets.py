@@ -126,3 +126,12 @@ def test_a_preset_of_the_catalogue_is_read_in_the_language_of_the_window_and_kep
     assert preset.title.text == "{sockets} × {n} core, {ram}"
     assert dict(preset.title.params)["n"] == 12
     assert dict(preset.whole)["preset"] == "2 × 12 cores, 128 GiB"
+
+
+def test_an_own_preset_cannot_hide_behind_the_name_of_a_shipped_one(inspector, controller, context) -> None:
+    before = context.presets.of(ElementKind.NODE)
+    controller.select(("p1",))
+
+    inspector.keep_preset(before[0].name)
+
+    assert context.presets.of(ElementKind.NODE) == before
