@@ -49,6 +49,7 @@ KEYS = {
     "F2": "edit.rename",
     "F4": "tools.properties",
     "Alt+Return": "tools.properties",
+    "Alt+Enter": "tools.properties",
     "F6": "window.next_pane",
     "Shift+F6": "window.previous_pane",
     "F7": "tools.next_problem",

@@ -40,6 +40,7 @@ class ShortcutsDialog(Dialog):
         self.resize(560, 620)
         self._filter = QLineEdit()
         self._filter.setPlaceholderText(context.text(msg("Filter…")))
+        self._filter.setAccessibleName(self._filter.placeholderText())
         self._filter.textChanged.connect(self._narrow)
         self.tree = QTreeWidget()
         self.tree.setColumnCount(2)

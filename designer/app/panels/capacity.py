@@ -103,6 +103,7 @@ class CapacityTable(QWidget):
         column.addWidget(self.sizes)
         column.addStretch(1)
         scroll = QScrollArea()
+        scroll.setAccessibleName(self.table.accessibleName())
         scroll.setFrameShape(QFrame.Shape.NoFrame)
         scroll.setWidgetResizable(True)
         scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)

@@ -41,6 +41,7 @@ class RulesPanel(QWidget):
         self._cards: list[_Card] = []
         self._wanted = _FIRST_CARDS
         self._area = QScrollArea()
+        self._area.setAccessibleName(context.text(msg("Rules")))
         self._area.setWidgetResizable(True)
         self._area.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self._area.setFrameShape(QFrame.Shape.NoFrame)
