@@ -188,3 +188,11 @@ def test_a_hole_in_one_group_costs_that_group() -> None:
     saved = salvage(data[:start] + bytes(512) + data[start + 512 :], "a.geocluster")
 
     assert saved.project == project.evolve(designs=(first.evolve(groups=first.groups[1:]), *project.designs[1:]))
+
+
+def test_a_long_field_is_no_hole() -> None:
+    first, second, _ = article().designs
+    second = second.evolve(description='"' * 8000)
+    data = encode(Project(designs=(first, second)))
+
+    assert second in salvage(data[:4096] + bytes(512) + data[4608:], "a.geocluster").project.designs
