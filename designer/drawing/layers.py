@@ -1,6 +1,7 @@
 """The layers of a picture: what can be hidden or kept from being picked together. View state, never in a file."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from enum import StrEnum
 
 from designer.base.texts import Message, msg, msg_in
@@ -88,7 +89,15 @@ def without_layers(scene: Scene, design: Design, hidden: Iterable[Layer]) -> Sce
     gone = hidden_elements(design, hidden)
     if not gone:
         return scene
-    return Scene(tuple(item for item in scene.items if not _is_gone(scene, item, gone)))
+    left = (item for item in scene.items if not _is_gone(scene, item, gone))
+    return Scene(tuple(left if gone.isdisjoint(design.node_ids) else map(_ending_at_sites, left)))
+
+
+def _ending_at_sites(item: SceneItem) -> SceneItem:
+    if not item.to_nodes:
+        return item
+    inner = frozenset(map(id, item.to_nodes))
+    return replace(item, marks=tuple(mark for mark in item.marks if id(mark) not in inner), to_nodes=())
 
 
 def _is_gone(scene: Scene, item: SceneItem, gone: frozenset[str]) -> bool:

@@ -22,7 +22,8 @@ class SceneItem:
     ``part_of`` is the key of the card a chip or LUN is drawn on: the parts of a card follow it at its height, so that
     of overlapping cards one is wholly above the other. ``title`` is the name that is written large when the picture
     is seen from so far that its letters cannot be read. ``is_alarming`` says that it has failed, or that an error was
-    found there: a picture too small to read still shows that.
+    found there: a picture too small to read still shows that. ``to_nodes`` are those of a LAN's marks that lead from
+    the edge of a site to its nodes.
     """
 
     key: str
@@ -36,6 +37,7 @@ class SceneItem:
     part_of: str = ""
     title: str = ""
     is_alarming: bool = False
+    to_nodes: tuple[Mark, ...] = ()
 
 
 @dataclass(frozen=True)

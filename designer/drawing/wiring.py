@@ -152,11 +152,20 @@ class Wiring:
         return cost
 
     def _add_line(
-        self, element_id: str, marks: tuple[Mark, ...], outline: Curve, hint: Message | str | None = None
+        self,
+        element_id: str,
+        marks: tuple[Mark, ...],
+        outline: Curve,
+        hint: Message | str | None = None,
+        *,
+        to_nodes: tuple[Mark, ...] = (),
     ) -> None:
         told = self.design.name_of(element_id) if hint is None else hint
+        bounds = bounds_of(marks)
         self.items.append(
-            SceneItem(element_id, element_id, LINE_Z, marks, outline, bounds_of(marks), is_line=True, hint=told)
+            SceneItem(
+                element_id, element_id, LINE_Z, marks, outline, bounds, is_line=True, hint=told, to_nodes=to_nodes
+            )
         )
 
     def _health(self, link_id: str) -> Health:
@@ -191,7 +200,8 @@ class Wiring:
         marks: list[Mark] = list(line_marks(rounded_polyline(crossing, CORNER), stroke))
         for piece in inner:
             self.router.take(piece)
-            marks.extend(_inner_marks(piece, kind))
+        to_nodes = tuple(mark for piece in inner for mark in _inner_marks(piece, kind))
+        marks.extend(to_nodes)
         marks.extend(dot(point, 3.0, stroke.role) for point in (crossing[0], crossing[-1]))
         if kind is LinkKind.LAN and NetworkRole.HEARTBEAT in roles:
             self.kinds.add(LinkKind.HEARTBEAT)
@@ -199,7 +209,7 @@ class Wiring:
             marks.extend(line_marks(polyline(beside), stroke_of(LinkKind.HEARTBEAT, health)))
         name, delay, rate = link.name, milliseconds_text(link.rtt_us), rate_text(link.rate_mbit)
         facts = _line_texts(name, rate, delay)[0]
-        self._add_line(link.id, tuple(marks), rounded_polyline(crossing, CORNER), facts)
+        self._add_line(link.id, tuple(marks), rounded_polyline(crossing, CORNER), facts, to_nodes=to_nodes)
         down = health is Health.DOWN
         texts = _cut_texts(name) if down else _line_texts(name, rate, delay)
         self.add_label(link.id, texts, crossing, role=stroke.role, cut=down)

@@ -5,6 +5,7 @@ import pytest
 from designer.assets.translations import translator
 from designer.drawing.compose import compose
 from designer.drawing.layers import Layer, elements_in_layers, layer_name, layer_of, without_layers
+from designer.drawing.marks import bounds_of
 from designer.drawing.ruler import BundledRuler
 from designer.drawing.scene import Scene
 from designer.model.design import Design
@@ -59,6 +60,17 @@ def test_every_kind_of_element_but_sites_is_in_a_layer(design: Design) -> None:
 def test_no_line_ends_in_the_air(design: Design, scene: Scene, layer: Layer, line: str) -> None:
     assert scene.items_of(line)
     assert not without_layers(scene, design, {layer}).items_of(line)
+
+
+def test_the_lan_ends_at_the_sites_while_their_nodes_are_hidden(design: Design, scene: Scene) -> None:
+    left, right = (scene.by_key[key].outline.bounds() for key in ("site-p", "site-s"))
+
+    def stays_between(hidden: Layer) -> bool:
+        drawn = bounds_of(without_layers(scene, design, {hidden}).by_key["link-lan"].marks)
+        return left.right - 8 < drawn.x and drawn.right < right.x + 8
+
+    assert stays_between(Layer.COMPUTE)
+    assert not stays_between(Layer.VMS)
 
 
 def test_a_pair_has_a_symbol_on_each_array_and_a_node_one(scene: Scene) -> None:
