@@ -92,6 +92,7 @@ def moved_item(item: SceneItem, dx: float, dy: float) -> SceneItem:
         item.hint,
         item.part_of,
         item.title,
+        item.is_alarming,
     )
 
 
