@@ -8,10 +8,10 @@ from designer.editing import ground
 from designer.editing.ground import Box
 from designer.editing.room import Room, room_for
 from designer.editing.shifting import shifted, with_places
-from designer.model.arrangement import COLUMN_GAP, MARGIN, SITE_GAP, SITE_HEAD, SITE_PADDING
+from designer.model.arrangement import COLUMN_GAP, EMPTY_HEIGHT, EMPTY_WIDTH, MARGIN, SITE_GAP, SITE_HEAD, SITE_PADDING
 from designer.model.design import Design
 from designer.model.layout import Place
-from designer.model.site import SiteRole
+from designer.model.site import Site, SiteRole
 
 _DEPTH_COST = 3
 """A site grows to the side rather than down, where its arrays stand."""
@@ -115,12 +115,27 @@ def settled(design: Design, fresh: Iterable[str]) -> Design:
         if not ground.has_place(design.by_id[element_id]):
             continue
         box = ground.boxes(design)[element_id]
+        if isinstance(site := design.by_id[element_id], Site):
+            box = _with_lanes(design, site, box)
         frame, obstacles = surroundings(design, (element_id,))
         if frame is not None and not _is_inside(box, frame):
             box = Box(frame.x + SITE_PADDING, frame.y + SITE_HEAD, box.width, box.height)
         dx, dy = free_offset(box, obstacles, frame)
         design = with_places(design, [Place(element=element_id, x=box.x + dx, y=box.y + dy)])
     return design
+
+
+def _with_lanes(design: Design, site: Site, box: Box) -> Box:
+    """Where a new site belongs, wherever the others were put: in their row, the primary first; a third one above."""
+    found = ground.boxes(design)
+    lanes = [found[one.id] for one in design.sites if one.role is not SiteRole.THIRD and one.id != site.id]
+    if not lanes:
+        return box
+    row, (width, height) = lanes[0].around(lanes[-1]), (EMPTY_WIDTH, EMPTY_HEIGHT)
+    if site.role is SiteRole.THIRD:
+        return Box(row.x + (row.width - width) // 2, row.y - MARGIN - height, width, height)
+    x = row.x - SITE_GAP - width if site.role is SiteRole.PRIMARY else row.right + SITE_GAP
+    return Box(x, row.y, width, height)
 
 
 def uncovered(design: Design, element_id: str) -> Design:

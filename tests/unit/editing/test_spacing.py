@@ -9,6 +9,9 @@ from designer.editing.elements import AddElement, ElementKind, RemoveElements
 from designer.editing.ground import Box, boxes, members_of
 from designer.editing.placement import AlignElements, Edge, MoveElements, MoveIntoSite, ResizeSite, SetLocked
 from designer.editing.spacing import free_offset
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.site import SiteRole
 from tests.support.builders import project_of, two_plus_one
 
 D = "two-plus-one"
@@ -179,3 +182,18 @@ def test_where_a_site_must_grow_a_copy_continues_the_row():
 
     found = boxes(after)
     assert (found["p3"].x, found["p3"].y) == (found["p2"].right + 16, found["p2"].y)
+
+
+@pytest.mark.parametrize("first", [SiteRole.PRIMARY, SiteRole.SECONDARY])
+def test_sites_that_are_added_without_a_place_stand_by_the_one_that_was_put_somewhere(first):
+    project = Project(designs=(Design(id=D, label="New"),))
+    project = AddElement(D, ElementKind.SITE, 900, 700, role=first).apply(project)
+    for kind in (ElementKind.NODE, ElementKind.ARRAY, ElementKind.SITE, ElementKind.SITE):
+        project = AddElement(D, kind).apply(project)
+
+    primary, secondary, third = (boxes(project.design(D))[key] for key in ("site-p", "site-s", "site-w"))
+
+    assert primary.y == secondary.y == 700
+    assert primary.right < secondary.x
+    assert third.bottom < primary.y
+    assert primary.x < third.x < third.right < secondary.right
