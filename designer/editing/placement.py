@@ -353,10 +353,12 @@ class ArrangeDesign:
     """Lay the whole design out anew: sites as lanes, nodes in rows, arrays below. Routes are left to the router.
 
     Locked symbols stay where they are, and the layout is laid around them. What would come to lie on one goes to the
-    free place beside it, and a site that would lie over a locked one gives way.
+    free place beside it, and a site that would lie over a locked one gives way. What ``stays`` names is
+    treated as locked, lines with their waypoints, and is not locked afterwards.
     """
 
     design_id: str
+    stays: frozenset[str] = frozenset()
 
     @property
     def merge_key(self) -> MergeKey:
@@ -373,10 +375,18 @@ class ArrangeDesign:
 
         def arranged(design: Design) -> Design:
             kept = {place.element: place for place in design.layout.places if place.locked}
-            laid = design.evolve(layout=Layout(places=_around_locked(design, kept)).with_places(*kept.values()))
+            routes = tuple(route for route in design.layout.routes if route.link in self.stays)
+            layout = Layout(places=_around_locked(design, kept), routes=routes).with_places(*kept.values())
+            laid = design.evolve(layout=layout)
             return _cleared(laid, frozenset(kept)) if kept else laid
 
-        return in_design(project, self.design_id, arranged)
+        if not self.stays:
+            return in_design(project, self.design_id, arranged)
+        # Locked for the while, so that they do not go along with a site that gives way.
+        known = ground.places(project.design(self.design_id))
+        held = tuple(key for key in known if key in self.stays and not known[key].locked)
+        project = in_design(SetLocked(self.design_id, held, locked=True).apply(project), self.design_id, arranged)
+        return SetLocked(self.design_id, held, locked=False).apply(project)
 
 
 def _around_locked(design: Design, locked: dict[str, Place]) -> tuple[Place, ...]:

@@ -14,6 +14,8 @@ from designer.app.main_window import MainWindow
 from designer.app.workspace import Workspace
 from designer.drawing.geometry import around
 from designer.drawing.layers import Layer
+from designer.editing import ground
+from designer.editing.placement import MoveElements
 from designer.editing.wiring import Disconnect
 from designer.model.project import Project
 
@@ -117,3 +119,14 @@ def test_no_panel_removes_from_a_locked_layer(window, controller) -> None:
     assert "“Nodes” is locked" in str(window.strip.notice.message)
     assert not controller.run(Disconnect(controller.design_id, ("san-p1",)))
     assert controller.is_clean
+
+
+def test_the_automatic_layout_leaves_a_locked_layer_where_it_is(window, controller) -> None:
+    controller.run(MoveElements(controller.design_id, ("p1", "array-p"), -40, 16))
+    before = ground.boxes(controller.design)
+    controller.layers.lock(Layer.COMPUTE, locked=True)
+
+    window.actions_set.action("arrange.auto").trigger()
+
+    after = ground.boxes(controller.design)
+    assert [after[key] == before[key] for key in ("p1", "p2", "s1", "array-p")] == [True, True, True, False]

@@ -11,7 +11,7 @@ from designer.app.context import AppContext
 from designer.app.document_controller import DocumentController
 from designer.app.notices import Notice, Severity
 from designer.base.texts import msg, msg_n
-from designer.drawing.layers import layer_of
+from designer.drawing.layers import elements_in_layers, layer_of
 from designer.editing import clipboard, ground
 from designer.editing.clipboard import Paste
 from designer.editing.elements import RemoveElements
@@ -200,10 +200,10 @@ class EditVerbs(QObject):
             self._canvas.commit(SetLocked(design.id, tuple(ground.places(design)), not ground.is_firm(design)))
 
     def arrange(self) -> None:
-        """Lay everything out anew."""
+        """Lay everything out anew, around what is in locked layers."""
         design = self._controller.design
         if design is not None:
-            self._canvas.commit(ArrangeDesign(design.id))
+            self._canvas.commit(ArrangeDesign(design.id, elements_in_layers(design, self._controller.layers.locked)))
             self._canvas.view.fit()
 
     def _align(self, edge: Edge) -> None:

@@ -317,6 +317,20 @@ def test_arranging_covers_none_of_two_locked_symbols_that_want_different_layouts
     assert not any(found[a].meets(found[b]) for a, b in combinations(("p1", "p2", "s1", "array-p", "array-s"), 2))
 
 
+def test_arranging_leaves_what_is_to_stay_where_it_is_and_unlocked():
+    project = MoveElements(D, ("p2",), -248, 152).apply(project_of())
+    project = MoveElements(D, ("s1", "array-s"), 24, 200).apply(project)
+    project = SetWaypoints(D, "link-lan", ((1, 2),)).apply(project)
+    before, nodes = project.design(D), ("p1", "p2", "s1")
+
+    after = ArrangeDesign(D, frozenset({*nodes, "link-lan"})).apply(project).design(D)
+
+    assert [_at(after, key) for key in nodes] == [_at(before, key) for key in nodes]
+    assert _at(after, "array-s") != _at(before, "array-s")
+    assert after.layout.routes == before.layout.routes
+    assert not any(place.locked for place in after.layout.places)
+
+
 def test_the_site_under_a_point():
     design = two_plus_one()
     x, y = _at(design, "site-s")
