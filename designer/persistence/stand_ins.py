@@ -23,7 +23,8 @@ def put_stand_in(design: _Plain, lost_id: str) -> Message | None:
         design["sites"] = [*sites, {**blank, "role": _free_role(sites) if has_hardware else SiteRole.THIRD}]
         return msg("A site of {design}. “{name}” stands in for it and keeps what stood there.", **_names(blank, label))
     if any(vm["node"] == lost_id for vm in design.get("vms", [])) and (site := _site_of(design, lost_id)):
-        design["nodes"] = [*nodes, {**blank, "site": site}]
+        nics = [{"network": network["id"]} for network in design.get("networks", [])]
+        design["nodes"] = [*nodes, {**blank, "site": site, "nics": nics}]
         return msg("A node of {design}. “{name}” keeps its VMs; type its figures again.", **_names(blank, label))
     copies = (lun.get(side) or {} for lun in design.get("luns", []) for side in ("r1", "r2"))
     if any(copy.get("array") == lost_id for copy in copies) and (site := _site_of(design, lost_id)):

@@ -127,6 +127,16 @@ def test_what_held_others_gets_a_stand_in_at_its_place(part: str, lost: str) -> 
     assert [f"“{after.name_of(lost)}”" in str(one) for one in saved.dropped] == [True]
 
 
+def test_a_node_that_stands_in_is_on_the_networks_of_the_cluster() -> None:
+    whole = article().designs[-1]
+    document = _document(Project(designs=(whole,)))
+    del document["designs"][0]["nodes"][1]
+
+    after = salvage(_bytes(document), "a.geocluster").project.designs[0]
+
+    assert {nic.network for nic in after.node("p2").nics} == {nic.network for nic in whole.node("p2").nics}
+
+
 def test_what_is_left_out_is_called_by_its_name() -> None:
     whole = article().designs[-1]
     document = _document(Project(designs=(whole,)))
