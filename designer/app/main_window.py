@@ -263,6 +263,7 @@ class MainWindow(QMainWindow):
             column.addWidget(widget)
         column.addWidget(self._pages, 1)
         self.strip = NoticeStrip(context, centre, column)
+        self.strip.keep_off(self.canvas.floating)
         self.setCentralWidget(centre)
         self.presenter = Presenter(self, self.projects)
 

@@ -4,7 +4,9 @@ What passes lies over the lower edge of the page, so that nothing moves when it 
 document is open stands below the page and covers nothing.
 """
 
-from PySide6.QtCore import QEvent, QObject, Qt, QTimer
+from collections.abc import Iterable
+
+from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLabel, QPushButton, QSizePolicy, QToolButton, QWidget
 
@@ -17,6 +19,7 @@ from designer.drawing.ink import Role
 _STAYS_MS = 8000
 _WIDEST = 760
 _EDGE = 16
+_COMING_AND_GOING = frozenset({QEvent.Type.Show, QEvent.Type.Hide, QEvent.Type.Move})
 _LOOKS = {
     Severity.DONE: ("circle-check", Role.ONLINE),
     Severity.INFO: ("info-circle", Role.PRIMARY),
@@ -38,6 +41,7 @@ class NoticeStrip(QFrame):
         self._context = context
         self._notice: Notice | None = None
         self._standing: tuple[Notice, ...] = ()
+        self._floating: tuple[QWidget, ...] = ()
         self._icon = QLabel()
         self._text = QLabel()
         self._text.setWordWrap(True)
@@ -72,6 +76,12 @@ class NoticeStrip(QFrame):
     def standing(self) -> tuple[Notice, ...]:
         """What stands and has not been closed, the newest last; it shows when no other notice does."""
         return self._standing
+
+    def keep_off(self, floating: Iterable[QWidget]) -> None:
+        """Rise above these controls, which float over the page too, wherever a passing notice would cover one."""
+        self._floating = tuple(floating)
+        for one in self._floating:
+            one.installEventFilter(self)
 
     def show_notice(self, notice: Notice) -> None:
         """Show this sentence in place of the former one."""
@@ -124,7 +134,11 @@ class NoticeStrip(QFrame):
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Stay at the lower edge of what it lies over; the layout places what stands."""
-        if event.type() is QEvent.Type.Resize and watched is self.parent():
+        if watched is self.parent():
+            matters = event.type() is QEvent.Type.Resize
+        else:
+            matters = event.type() in _COMING_AND_GOING and not self.isHidden()
+        if matters:
             self._take_place()
         return super().eventFilter(watched, event)
 
@@ -134,7 +148,12 @@ class NoticeStrip(QFrame):
             return
         width = min(_WIDEST, ground.width() - 2 * _EDGE)
         height = max(self.heightForWidth(width), self.minimumSizeHint().height())
-        self.setGeometry((ground.width() - width) // 2, ground.height() - height - _EDGE, width, height)
+        own = QRect((ground.width() - width) // 2, ground.height() - height - _EDGE, width, height)
+        taken = (QRect(one.mapTo(ground, QPoint()), one.size()) for one in self._floating if one.isVisible())
+        for other in sorted(taken, key=QRect.top, reverse=True):
+            if own.intersects(other):
+                own.moveBottom(other.top() - _EDGE // 2)
+        self.setGeometry(own)
 
     def _pass(self) -> None:
         """Be done with the notice shown; what stood before it comes back."""

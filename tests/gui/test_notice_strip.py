@@ -5,10 +5,12 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 
+from designer.app.canvas.layer_notice import LayerNotice
 from designer.app.main_window import MainWindow
-from designer.app.notices import Notice, notice_of
+from designer.app.notices import Notice, Severity, notice_of
 from designer.base.errors import ProjectUnwritable
 from designer.base.texts import msg
+from designer.drawing.layers import Layer
 from designer.editing.elements import AddElement
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
@@ -68,3 +70,20 @@ def test_a_question_waits_for_its_answer(window: MainWindow, qtbot, other, stays
     window.strip.show_notice(Notice(msg("The clipboard holds a table."), action_text=msg("Add"), other_text=other))
 
     assert window.strip._leave.isActive() is not stays
+
+
+@pytest.mark.parametrize("comes_first", [True, False])
+def test_a_passing_notice_covers_no_control_of_the_canvas(window: MainWindow, workspace, qtbot, comes_first) -> None:
+    window.resize(1024, 700)
+    qtbot.wait(20)
+    steps = [
+        lambda: workspace.controller.layers.lock(Layer.NOTES, locked=True),
+        lambda: window.strip.show_notice(Notice(msg("Show all layers"), severity=Severity.INFO)),
+    ]
+    for step in steps[:: 1 if comes_first else -1]:
+        step()
+
+    chip = window.canvas.findChild(LayerNotice)
+    assert chip.isVisible()
+    assert window.strip.isVisible()
+    assert window.strip.mapToGlobal(window.strip.rect().bottomLeft()).y() < chip.mapToGlobal(chip.rect().topLeft()).y()

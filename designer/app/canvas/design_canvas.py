@@ -160,6 +160,11 @@ class DesignCanvas(QWidget):
         for ruler in self._rulers:
             ruler.show_ruler(shown=shown)
 
+    @property
+    def floating(self) -> tuple[QWidget, ...]:
+        """The controls that come and go over the picture."""
+        return self._bar, self._layer_notice
+
     def reveal(self, element_ids: tuple[str, ...]) -> None:
         """Move the picture so far that the elements can be seen; a layer that hides them shows again."""
         design = self.design
