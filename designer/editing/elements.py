@@ -8,7 +8,6 @@ from designer.editing import additions, ground, legality
 from designer.editing.additions import ElementKind
 from designer.editing.cabling import cabled
 from designer.editing.command import MergeKey, refusal, refusing
-from designer.editing.following import with_storage_following
 from designer.editing.naming import copied_id
 from designer.editing.parts import (
     captions,
@@ -35,6 +34,7 @@ from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.wording import ENGLISH_NAMES, Wording
 from designer.model.workload import VirtualMachine
+from designer.resilience.following import with_storage_following
 
 
 @record
@@ -254,9 +254,11 @@ class RenameElement:
         return ("rename", self.design_id, self.element_id)
 
     def label(self, project: Project) -> Message:
-        """Old and new name."""
-        what = captions(design_for_label(project, self.design_id), (self.element_id,))
-        return msg("Rename {what} to {name}", what=what, name=shortened(self.name))
+        """Old and new name; of a note the beginning of its new text."""
+        design = design_for_label(project, self.design_id)
+        if design is not None and isinstance(design.find(self.element_id), Note):
+            return msg("Write the note “{text}”", text=shortened(self.name))
+        return msg("Rename {what} to {name}", what=captions(design, (self.element_id,)), name=shortened(self.name))
 
     @refusing
     def apply(self, project: Project) -> Project:

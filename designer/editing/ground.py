@@ -95,6 +95,12 @@ def places(design: Design) -> dict[str, Place]:
     return {key: known[key] if key in known else Place(element=key, x=0, y=0) for key in standing}
 
 
+def is_locked(design: Design, element_id: str) -> bool:
+    """Whether the element is to keep its place and its size."""
+    place = design.layout.place_of(element_id)
+    return place is not None and place.locked
+
+
 def is_firm(design: Design) -> bool:
     """Whether everything that stands on the canvas is locked where it is."""
     locked = {place.element for place in design.layout.places if place.locked}

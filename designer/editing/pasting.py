@@ -20,7 +20,6 @@ from designer.editing import legality
 from designer.editing.additions import QUORUM_MODES, groups_with_owners
 from designer.editing.cabling import cabled
 from designer.editing.command import refusal
-from designer.editing.following import with_storage_following
 from designer.editing.naming import copied_id, free_computer_name, free_name, names_in, node_id
 from designer.editing.parts import with_new
 from designer.editing.shifting import ends_of, pinned, with_places
@@ -36,6 +35,7 @@ from designer.model.note import Note
 from designer.model.site import Site
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.resilience.following import with_storage_following
 
 _ORDER: tuple[type[Element], ...] = (
     Site,

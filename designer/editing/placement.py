@@ -1,17 +1,18 @@
 """Commands about where things stand. Except for :class:`MoveIntoSite`, they change the layout and nothing else."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 from enum import StrEnum
+from functools import reduce
 from itertools import combinations
 from math import inf
 
+from designer.base.errors import EditRefused
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing import ground, legality
 from designer.editing.cabling import cabled
 from designer.editing.command import MergeKey, refusal, refusing
-from designer.editing.following import with_storage_following
 from designer.editing.ground import Box
 from designer.editing.parts import (
     LINK_TYPES,
@@ -25,7 +26,7 @@ from designer.editing.parts import (
 from designer.editing.removal import without
 from designer.editing.room import room_for
 from designer.editing.shifting import shifted, with_places
-from designer.editing.spacing import settled
+from designer.editing.spacing import kept_apart, settled, uncovered
 from designer.model.arrangement import COLUMN_GAP, ROW_GAP, arrange
 from designer.model.array import Array
 from designer.model.design import Design
@@ -35,8 +36,11 @@ from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.witness import Witness
+from designer.resilience.following import with_storage_following
 
 _MOST_SPREADS = 24
+_MOST_GROWTH = 1.25
+"""How much farther apart the outermost of distributed symbols may come to stand because sites grow."""
 
 
 @record
@@ -44,7 +48,7 @@ class MoveElements:
     """Move symbols by an offset; also nudging.
 
     A site carries what stands in it; a line whose two ends move carries its waypoints. Locked symbols stay, also in
-    a site that moves; when all named ones are locked the move is refused.
+    a site that moves, whose other cards keep off them; when all named ones are locked the move is refused.
     """
 
     design_id: str
@@ -75,7 +79,7 @@ class MoveIntoSite:
 
     SAN links to arrays or nodes that are at another site afterwards are removed, because SAN paths run inside a site;
     a node that reaches no array then is joined like its new neighbours. The path from a site to a witness that stands
-    there now is removed too.
+    there now is removed too. Locked symbols stay in their site; when all are locked the move is refused.
     """
 
     design_id: str
@@ -98,13 +102,10 @@ class MoveIntoSite:
     @refusing
     def apply(self, project: Project) -> Project:
         """The project with the elements at the site."""
-
-        def resited(design: Design) -> Design:
-            after = put_into_site(design, self.element_ids, self.site_id)
-            going = ground.with_disk(design, self.element_ids, self.site_id)
-            return moved(after, going, dx=self.dx, dy=self.dy) if self.dx or self.dy else after
-
-        return in_design(project, self.design_id, resited)
+        way = self.dx, self.dy
+        return in_design(
+            project, self.design_id, lambda design: moved_into_site(design, self.element_ids, self.site_id, way)
+        )
 
 
 @record
@@ -252,7 +253,8 @@ class DistributeElements:
     """Make the gaps between symbols, or the steps between their middles, equal; the outermost two stay.
 
     Points that do not divide go to the first gaps. Where a site grows by it and pushes another aside, the symbols are
-    spread again over the new width. A card that would cover another steps aside, which keeps the spacing.
+    spread again over the new width; where that would blow the picture up, those of each site are spread by themselves.
+    A card that would cover another steps aside, which keeps the spacing.
     """
 
     design_id: str
@@ -272,9 +274,20 @@ class DistributeElements:
     @refusing
     def apply(self, project: Project) -> Project:
         """The project with the symbols distributed; refused for fewer than three."""
+        design = project.design(self.design_id)
+        after = self._spread(project, self.element_ids)
+        if self._reach(after.design(design.id)) <= _MOST_GROWTH * self._reach(design):
+            return after
+        asked = _outermost(design, self.element_ids, least=3)
+        by_site = (tuple(key for key in ground.members_of(design, site.id) if key in asked) for site in design.sites)
+        several = [own for own in by_site if len(own) > 2]
+        if not several:
+            raise refusal("other-site", msg("To stand evenly they would have to leave their sites."), *asked)
+        return reduce(self._spread, several, project)
 
+    def _spread(self, project: Project, element_ids: tuple[str, ...]) -> Project:
         def distributed(design: Design) -> Design:
-            found = _outermost(design, self.element_ids, least=3)
+            found = _outermost(design, element_ids, least=3)
             horizontal = self.axis is Axis.HORIZONTAL
             even = _even_gaps if self.by is Spread.GAPS else _even_centres
             ways = even(found, horizontal=horizontal)
@@ -285,6 +298,11 @@ class DistributeElements:
             if project is before:
                 break
         return project
+
+    def _reach(self, design: Design) -> int:
+        """From the first of the symbols to the last."""
+        frame = _frame(_outermost(design, self.element_ids, least=3).values())
+        return frame.width if self.axis is Axis.HORIZONTAL else frame.height
 
 
 @record
@@ -374,11 +392,10 @@ class ArrangeDesign:
         """The project with the design laid out."""
 
         def arranged(design: Design) -> Design:
-            kept = {place.element: place for place in design.layout.places if place.locked}
             routes = tuple(route for route in design.layout.routes if route.link in self.stays)
-            layout = Layout(places=_around_locked(design, kept), routes=routes).with_places(*kept.values())
-            laid = design.evolve(layout=layout)
-            return _cleared(laid, frozenset(kept)) if kept else laid
+            layouts = (design.evolve(layout=Layout(places=places, routes=routes)) for places in _layouts(design))
+            cleared = (_cleared(one) for one in layouts)
+            return next((one for one in cleared if _respects_locks(design, kept_apart(design, one))), design)
 
         if not self.stays:
             return in_design(project, self.design_id, arranged)
@@ -389,18 +406,45 @@ class ArrangeDesign:
         return SetLocked(self.design_id, held, locked=False).apply(project)
 
 
-def _around_locked(design: Design, locked: dict[str, Place]) -> tuple[Place, ...]:
-    """The usual places, all shifted so that as many locked symbols as can have theirs; a note decides nothing."""
-    usual = arrange(design).places
-    anchors = (one for one in usual if one.element in locked and not isinstance(design.by_id[one.element], Note))
-    offsets = Counter((locked[one.element].x - one.x, locked[one.element].y - one.y) for one in anchors)
+def _layouts(design: Design) -> Iterator[tuple[Place, ...]]:
+    """Ways to lay a design out around what is locked, from the tidiest to the one that moves least.
+
+    The usual places shifted as a whole; shifted site by site; with the sites that hold something locked left alone.
+    """
+    locked = {place.element: place for place in design.layout.places if place.locked}
+    usual = {place.element: place for place in arrange(design).places}
+    groups = [(site.id, *ground.members_of(design, site.id)) for site in design.sites]
+    held = [keys for keys in groups if any(key in locked for key in keys)]
+    anchors = {key: one for key, one in locked.items() if not isinstance(design.by_id[key], Note)}
+    whole = _around(usual, anchors)
+    yield tuple((whole | locked).values())
+    for keys in held:
+        whole |= _around({key: usual[key] for key in keys}, anchors)
+    yield tuple((whole | locked).values())
+    present = ground.places(design)
+    yield tuple((whole | {key: present[key] for keys in held for key in keys} | locked).values())
+
+
+def _around(usual: dict[str, Place], anchors: dict[str, Place]) -> dict[str, Place]:
+    """The places, all shifted so that as many anchors as can have theirs."""
+    offsets = Counter((anchors[key].x - one.x, anchors[key].y - one.y) for key, one in usual.items() if key in anchors)
     dx, dy = max(offsets, key=offsets.__getitem__, default=(0, 0))
-    return tuple(one.evolve(x=one.x + dx, y=one.y + dy) for one in usual)
+    return {key: one.evolve(x=one.x + dx, y=one.y + dy) for key, one in usual.items()}
 
 
-def _cleared(design: Design, locked: frozenset[str]) -> Design:
+def _respects_locks(before: Design, after: Design) -> bool:
+    """Whether all that is locked is seen where it was, and no sites have come to lie over each other."""
+    old, new = ground.boxes(before), ground.boxes(after)
+    if any(old[one.element] != new[one.element] for one in before.layout.places if one.locked):
+        return False
+    pairs = combinations((site.id for site in before.sites), 2)
+    return not any(new[a].meets(new[b]) and not old[a].meets(old[b]) for a, b in pairs)
+
+
+def _cleared(design: Design) -> Design:
     """The design with free places for the cards that lie on locked ones, in their sites."""
     found = ground.boxes(design)
+    locked = {place.element for place in design.layout.places if place.locked}
     sites = {site.id for site in design.sites}
     firm = [found[key] for key in locked if key not in sites]
     hidden = [
@@ -417,8 +461,40 @@ def moved(design: Design, element_ids: tuple[str, ...], *, dx: int, dy: int) -> 
     asked = [element_id for element_id in in_listing_order(design, element_ids) if element_id in known]
     free = [element_id for element_id in asked if not known[element_id].locked]
     if asked and not free:
-        raise refusal("locked", msg("{what} is locked. Unlock it to move it.", what=captions(design, asked)), *asked)
-    return shifted(design, dict.fromkeys(free, (dx, dy)))
+        raise _locked(design, asked)
+    after = shifted(design, dict.fromkeys(free, (dx, dy)))
+    for site_id in (key for key in free if isinstance(design.by_id[key], Site)):
+        members = ground.members_of(design, site_id)
+        for key in _newly_on(design, after, [key for key in members if known[key].locked]):
+            after = uncovered(after, key)
+    return after
+
+
+def _newly_on(before: Design, after: Design, firm: Sequence[str]) -> list[str]:
+    """The cards that have come to lie on these."""
+    if not firm:
+        return []
+    old, new = ground.boxes(before), ground.boxes(after)
+    cards = (key for key in new if new[key] != old[key] and not isinstance(after.by_id[key], Site))
+    return [key for key in cards if any(new[key].meets(new[one]) and not old[key].meets(old[one]) for one in firm)]
+
+
+def _locked(design: Design, element_ids: Sequence[str]) -> EditRefused:
+    if len(element_ids) == 1:
+        message = msg("{what} is locked. Unlock it to move it.", what=captions(design, element_ids))
+    else:
+        message = msg("All of them are locked. Unlock them to move them.")
+    return refusal("locked", message, *element_ids)
+
+
+def moved_into_site(design: Design, element_ids: tuple[str, ...], site_id: str, way: tuple[int, int]) -> Design:
+    """The design with the elements at the site and their symbols moved by ``way``; locked ones stay in theirs."""
+    asked = in_listing_order(design, element_ids)
+    free = tuple(key for key in asked if not ground.is_locked(design, key))
+    if asked and not free:
+        raise _locked(design, asked)
+    after = put_into_site(design, free, site_id)
+    return moved(after, ground.with_disk(design, free, site_id), dx=way[0], dy=way[1]) if any(way) else after
 
 
 def put_into_site(design: Design, element_ids: tuple[str, ...], site_id: str) -> Design:
@@ -448,6 +524,8 @@ def _torn_links(design: Design) -> tuple[str, ...]:
 
 def _with_box(design: Design, element_id: str, box: Box) -> Design:
     place = ground.places(design)[element_id]
+    if place.locked:
+        raise _locked(design, (element_id,))
     return with_places(design, [place.evolve(x=box.x, y=box.y, width=box.width, height=box.height)])
 
 
@@ -457,14 +535,10 @@ def _outermost(design: Design, element_ids: tuple[str, ...], *, least: int) -> d
     asked = [element_id for element_id in in_listing_order(design, element_ids) if element_id in known]
     carried = {member for key in asked if key in found for member in _carried_members(design, key)}
     kept = {key: found[key] for key in asked if key not in carried and not known[key].locked}
+    if not kept and least == 1:
+        raise _locked(design, asked)
     if len(kept) < least:
-        raise refusal(
-            "too-few",
-            msg("Select at least {least} symbols that are not locked.", least=least)
-            if least > 1
-            else msg("{what} is locked. Unlock it to move it.", what=captions(design, asked)),
-            *element_ids,
-        )
+        raise refusal("too-few", msg("Select at least {least} symbols that are not locked.", least=least), *element_ids)
     return kept
 
 

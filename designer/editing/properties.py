@@ -10,9 +10,9 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.command import MergeKey, refusal, refusing
 from designer.editing.elements import renamed
-from designer.editing.following import with_storage_following
 from designer.editing.parts import captions, design_for_label, element_of, in_design, shortened, with_element
-from designer.editing.placement import put_into_site
+from designer.editing.placement import moved_into_site, put_into_site
+from designer.editing.spacing import way_into
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.fields import field_label, misfit_of
@@ -22,6 +22,7 @@ from designer.model.register import Translation
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.resilience.following import with_storage_following
 
 Value = object
 """A new value: a plain one, a model value, an enum member or its text, or a sequence of these."""
@@ -60,9 +61,17 @@ class SetProperty:
         if self.path == "name" and isinstance(self.value, str):
             return renamed(design, element.id, self.value)
         if self.path == "site" and isinstance(self.value, str) and isinstance(element, Node | Array | Witness):
-            return put_into_site(design, (element.id,), self.value)
+            return _at_site(design, element, self.value)
         after = with_element(design, _with_value(element, self.path, self.value, captions(design, (element.id,))))
         return _with_roles_apart(after, element) if isinstance(element, Site) and self.path == "role" else after
+
+
+def _at_site(design: Design, element: Node | Array | Witness, site_id: str) -> Design:
+    """The design with the element at the site, its symbol at a free place there."""
+    put = put_into_site(design, (element.id,), site_id)
+    if element.site == site_id or not design.layout.places:  # what nobody has laid out is arranged anew
+        return put
+    return moved_into_site(design, (element.id,), site_id, way_into(design, (element.id,), site_id))
 
 
 @record
@@ -230,7 +239,7 @@ class SetMemory:
 
 @record
 class MoveVms:
-    """Let VMs start on another node; their storage follows them (see :mod:`designer.editing.following`).
+    """Let VMs start on another node; their storage follows them (see :mod:`designer.resilience.following`).
 
     A group that preferred the old node first prefers the new one first, and before others those at its site.
     """

@@ -12,7 +12,6 @@ from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.editing import ground, legality
 from designer.editing.additions import groups_with_owners
-from designer.editing.following import with_storage_following
 from designer.editing.naming import free_name, names_in
 from designer.editing.parts import element_of, with_element
 from designer.editing.placement import put_into_site
@@ -25,6 +24,7 @@ from designer.model.layout import Place, Route
 from designer.model.node import Node
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
+from designer.resilience.following import with_storage_following
 
 _Value = TypeVar("_Value")
 _Member = TypeVar("_Member", bound=Element | Place | Route)

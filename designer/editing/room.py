@@ -152,6 +152,9 @@ def room_for(design: Design, element_ids: Iterable[str], *, site_id: str | None 
     all that is in them. A witness in no site keeps off the sites as well, and a note off their names.
     """
     boxes, asked = ground.boxes(design), tuple(element_ids)
+    if not copied:
+        locked = {place.element for place in design.layout.places if place.locked}
+        asked = tuple(key for key in asked if key not in locked)
     if site_id is not None and not copied:
         asked = ground.with_disk(design, asked, site_id)
     members = {site.id: ground.members_of(design, site.id) for site in design.sites}

@@ -112,7 +112,7 @@ def paint_adornments(
         painter.drawLine(QPointF(*guide.start), QPointF(*guide.end))
     if shown.handles_of is not None:
         _handles(painter, scene.symbol_of(shown.handles_of), palette, scale)
-    if shown.corner_of is not None:
+    if shown.corner_of is not None and shown.corner_of not in shown.locked:
         _corners(painter, scene, scene.symbol_of(shown.corner_of), palette, scale=scale)
     _gestures(painter, palette, shown, scale)
     _carried(painter, scene, palette, shown)

@@ -21,11 +21,11 @@ _LEAST_WIDTH, _LEAST_HEIGHT = 180, 84
 
 
 def retyping(project: Project, design: Design, note: Note, text: str, *, lettering: Lettering) -> Command:
-    """The step that gives a note another text; a note that is too low for it grows."""
+    """The step that gives a note another text; a note that is too low for it grows, unless it is locked."""
     typing = RenameElement(design.id, note.id, text)
     box = ground.boxes(design)[note.id]
     needed = -(-round(note_height(text, box.width, lettering)) // _STEP) * _STEP
-    if needed <= box.height:
+    if needed <= box.height or ground.is_locked(design, note.id):
         return typing
     growing = ResizeNote(design.id, note.id, box.x, box.y, box.width, needed)
     return Together((typing, growing), typing.label(project))

@@ -3,6 +3,8 @@
 from itertools import combinations
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
 from designer.base.errors import EditRefused
 from designer.editing.ground import Box, boxes, members_of, site_at
@@ -20,6 +22,7 @@ from designer.editing.placement import (
     SetWaypoints,
     Spread,
 )
+from designer.editing.properties import SetProperty
 from designer.model.arrangement import arrange
 from designer.model.blueprint import Blueprint, build
 from designer.model.layout import Layout, Place, Route, Waypoint
@@ -348,3 +351,78 @@ def test_gaps_are_equal_also_where_a_site_grows_by_it_and_pushes_the_other_aside
 
     first, second, third = (boxes(after)[one] for one in ("p1", "p2", "s1"))
     assert second.x - first.right == pytest.approx(third.x - second.right, abs=1)
+
+
+def _with_locked(*element_ids):
+    return _after(SetLocked(D, element_ids, locked=True))
+
+
+def test_a_locked_card_stays_in_its_site_when_another_one_leaves():
+    after = _after(MoveIntoSite(D, ("p1", "p2"), "site-s", 700, 0), _with_locked("p1"))
+
+    assert [after.node(key).site for key in ("p1", "p2")] == ["site-p", "site-s"]
+    assert _at(after, "p1") == _at(two_plus_one(), "p1")
+
+
+@pytest.mark.parametrize(
+    "command", [ResizeSite(D, "site-s", 440, -24, 900, 600), SetProperty(D, "p1", "site", "site-s")]
+)
+def test_what_is_locked_keeps_its_size_and_its_site(command):
+    with pytest.raises(EditRefused, match="is locked"):
+        _after(command, _with_locked("site-s", "p1"))
+
+
+def test_several_locked_symbols_are_spoken_of_as_several():
+    with pytest.raises(EditRefused, match="All of them are locked"):
+        _after(MoveElements(D, ("p1", "p2"), 8, 0), _with_locked("p1", "p2"))
+
+
+def test_a_site_that_moves_puts_no_card_on_its_locked_one():
+    found = boxes(_after(MoveElements(D, ("site-p",), 0, -150), _with_locked("p1")))
+
+    assert not any(found[a].meets(found[b]) for a, b in combinations(("p1", "p2", "array-p"), 2))
+
+
+def test_a_node_that_is_given_another_site_goes_there():
+    before = boxes(two_plus_one())
+
+    after = boxes(_after(SetProperty(D, "p2", "site", "site-s")))
+
+    assert after["site-p"] == before["site-p"]
+    assert after["p2"].x > before["site-s"].x
+    assert not after["p2"].meets(after["s1"])
+
+
+_CARDS = st.sampled_from(["p1", "p2", "s1", "array-p", "array-s", "site-p", "site-s"])
+_STEPS = st.integers(-50, 50).map(lambda steps: 8 * steps)
+
+
+@given(st.dictionaries(_CARDS, st.tuples(_STEPS, _STEPS), min_size=1, max_size=3))
+def test_no_layout_moves_what_is_locked_or_lays_sites_over_each_other(ways):
+    design = two_plus_one()
+    for key, way in ways.items():
+        design = _after(MoveElements(D, (key,), *way), design)
+    design = _after(SetLocked(D, tuple(ways), locked=True), design)
+
+    before, after = boxes(design), boxes(_after(ArrangeDesign(D), design))
+
+    assert [after[key] for key in ways] == [before[key] for key in ways]
+    assert before["site-p"].meets(before["site-s"]) or not after["site-p"].meets(after["site-s"])
+
+
+def test_sites_whose_locked_cards_want_different_layouts_are_not_laid_over_each_other():
+    design = _after(MoveElements(D, ("p1",), 0, 40), _after(MoveElements(D, ("s1",), 0, 330)))
+    design = _after(SetLocked(D, ("array-p", "s1"), locked=True), _after(MoveElements(D, ("array-p",), 200, 0), design))
+
+    after = boxes(_after(ArrangeDesign(D), design))
+
+    assert not after["site-p"].meets(after["site-s"])
+
+
+def test_distributing_over_both_sites_does_not_blow_the_picture_up():
+    design = build(Blueprint(2, 2))
+    command = DistributeElements(design.id, ("p1", "p2", "s2", "array-p"), Axis.HORIZONTAL)
+
+    after = command.apply(project_of(design)).design(design.id)
+
+    assert boxes(after)["s2"].right < 1.25 * boxes(design)["s2"].right

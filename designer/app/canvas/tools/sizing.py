@@ -29,10 +29,12 @@ class Corner:
 
 
 def corner_at(host: ToolHost, pointer: Pointer) -> Corner | None:
-    """The corner under the pointer, of the one selected site or note."""
+    """The corner under the pointer, of the one selected site or note; a locked one has none."""
     design, chosen = host.design, host.selection
     item = host.picture.symbol_of(chosen[0]) if len(chosen) == 1 else None
     if design is None or item is None or not ground.is_sizable(design.by_id[chosen[0]]):
+        return None
+    if ground.is_locked(design, chosen[0]):
         return None
     box, reach = item.outline.bounds(), HANDLE / pointer.scale
     for is_left, x in ((False, box.right), (True, box.x)):

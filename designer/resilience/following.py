@@ -6,7 +6,6 @@ run as it is drawn, which nobody means who places it there.
 
 from collections.abc import Collection, Iterable
 
-from designer.editing.parts import with_element
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.resilience.active import is_active
@@ -31,13 +30,13 @@ def with_storage_following(design: Design, vm_ids: Collection[str]) -> Design:
         for lun_id in vm.luns:
             hosts.setdefault(lun_id, []).append(reached[vm.node])
     astray = {lun.id for lun in design.luns if lun.id in wanted and _is_astray(lun, hosts[lun.id])}
-    changed = [
-        _from_other_side(lun)
+    changed = {
+        lun.id: _from_other_side(lun)
         for together in _handled_together(design, astray)
         if all(_may_follow(lun, hosts.get(lun.id, ())) for lun in together)
         for lun in together
-    ]
-    return with_element(design, *changed) if changed else design
+    }
+    return design.evolve(luns=tuple(changed.get(lun.id, lun) for lun in design.luns)) if changed else design
 
 
 def _is_astray(lun: LunPair, hosts: Iterable[frozenset[str]]) -> bool:
