@@ -36,7 +36,7 @@ def outdated(name: str, suffix: str) -> InventoryUnreadable:
 
 def unknown(name: str, known: tuple[str, ...]) -> InventoryUnreadable:
     """For a file that no reader recognises; ``known`` are the programs whose exports can be read."""
-    message = msg("{name} is no inventory that is known. Import an export of {known}.", name=name, known=known)
+    message = msg("{name} is no inventory that is known. Exports of {known} can be imported.", name=name, known=known)
     return InventoryUnreadable("inventory-unknown", message)
 
 

@@ -10,7 +10,7 @@ from designer.inventory.contents import Contents
 from designer.inventory.diagrams.diagram import Diagram
 from designer.inventory.diagrams.drafting import draft_of
 from designer.inventory.diagrams.restoring import is_ours, restore
-from designer.inventory.diagrams.sending import as_wished
+from designer.inventory.diagrams.sending import as_wished, settled_in
 from designer.inventory.diagrams.surveying import survey
 from designer.inventory.draft import Draft, Line, Reading, Wishes
 from designer.inventory.estate import Origin, Subject
@@ -48,7 +48,10 @@ class DrawnReading:
         if ours is not None and not wishes.pseudonyms:
             page, left_out = as_wished(ours, wishes)
             draft = restore(page, self.origin, self.name)
-            return replace(draft, lines=(*draft.lines, *left_out))
+            if page == ours:
+                return draft
+            design = settled_in(restore(ours, self.origin, self.name).design, draft.design)
+            return replace(draft, design=design, lines=(*draft.lines, *left_out))
         if any(len(page.shapes) > _MOST_SHAPES for page in self.pages):
             raise refusals.swollen(self.name)
         surveys = [survey(page, self.origin) for page in self.pages]

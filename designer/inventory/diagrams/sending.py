@@ -10,7 +10,12 @@ from designer.inventory.diagrams.kinds import Kind
 from designer.inventory.draft import Line, Wishes
 from designer.inventory.estate import Host, Subject
 from designer.inventory.placement import place
+from designer.model.arrangement import arrange
+from designer.model.design import Design
+from designer.model.layout import Layout
+from designer.model.link import SanLink
 from designer.model.site import SiteRole
+from designer.resilience.following import with_storage_following
 
 
 def as_wished(diagram: Diagram, wishes: Wishes) -> tuple[Diagram, list[Line]]:
@@ -36,8 +41,44 @@ def as_wished(diagram: Diagram, wishes: Wishes) -> tuple[Diagram, list[Line]]:
             gone[shape.id] = Line(Subject.HOST, name, reason=msg("at neither of the two sites"))
         else:
             shapes.append(shape if site in above[shape.id] else replace(shape, container=site, box=NOWHERE))
-    kept = tuple(shape for shape in shapes if not gone.keys() & set(above[shape.id]))
-    return replace(diagram, shapes=kept), list(gone.values())
+    kept = tuple(shape for shape in shapes if gone.keys().isdisjoint(above[shape.id]))
+    along = (shape for shape in shapes if shape.fact(KIND) == Kind.VM and not gone.keys().isdisjoint(above[shape.id]))
+    vms = (Line(Subject.VM, title_of(shape), reason=msg("its host is left out")) for shape in along)
+    return replace(diagram, shapes=kept), [*gone.values(), *vms]
+
+
+def settled_in(drawn: Design, wished: Design) -> Design:
+    """The wished design with the hosts that were sent to another site at home there.
+
+    Their SAN lines lead to its array, the storage of their VMs follows, and the picture is laid out anew. A label that
+    counts the nodes goes on counting them.
+    """
+    if drawn.label == _count(drawn):
+        wished = wished.evolve(label=_count(wished))
+    were = {node.id: node.site for node in drawn.nodes}
+    sent = {node.id for node in wished.nodes if were.get(node.id, node.site) != node.site}
+    if not sent:
+        return wished
+    torn = (link for link in wished.san_links if link.node in sent and not _is_inside(wished, link))
+    links = {link.id: link for link in wished.san_links}
+    for link in torn:
+        del links[link.id]
+        joined = {one.array for one in links.values() if one.node == link.node}
+        arrays = [one.id for one in wished.arrays_in(wished.node(link.node).site) if one.id not in joined]
+        if arrays:
+            links[link.id] = link.evolve(array=arrays[0])
+    after = wished.evolve(layout=Layout(), san_links=tuple(links.values()))
+    return with_storage_following(after.evolve(layout=arrange(after)), {vm.id for vm in after.vms if vm.node in sent})
+
+
+def _is_inside(design: Design, link: SanLink) -> bool:
+    return design.node(link.node).site == design.array(link.array).site
+
+
+def _count(design: Design) -> str:
+    """``2+1``."""
+    roles = [design.site(node.site).role for node in design.nodes]
+    return f"{roles.count(SiteRole.PRIMARY)}+{roles.count(SiteRole.SECONDARY)}"
 
 
 def _roles(diagram: Diagram, wishes: Wishes) -> Mapping[str, SiteRole | None]:

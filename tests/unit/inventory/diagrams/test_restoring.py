@@ -164,3 +164,20 @@ def test_without_names_nothing_of_ours_is_told_but_hosts_vms_and_their_sizes(dra
     assert "secret" not in design.model_dump_json()
     assert [node.memory_mib for node in design.nodes] == [node.memory_mib for node in DESIGN.nodes]
     assert [vm.node for vm in design.vms] == [vm.node for vm in DESIGN.vms]
+
+
+def test_a_host_that_is_sent_to_the_other_site_is_at_home_there(drawing):
+    design = drawing.draft(places=(("P2", SiteRole.SECONDARY),)).design
+
+    assert design.label == "1+2"
+    assert [link.array for link in design.san_links if link.node == "p2"] == ["array-s"]
+    assert [design.lun(vm.luns[0]).writable_array for vm in design.vms_on("p2")] == ["array-s"]
+    left, right, card = (design.layout.place_of(key) for key in ("site-p", "site-s", "p2"))
+    assert left.x + left.width < right.x < card.x
+
+
+def test_the_vms_of_a_host_that_is_left_out_are_named(drawing):
+    found = drawing.draft(places=(("P2", None),))
+
+    assert found.design.label == "1+1"
+    assert ("VM-02", "its host is left out") in [(line.name, str(line.reason)) for line in found.skipped]
