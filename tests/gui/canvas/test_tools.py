@@ -197,6 +197,20 @@ def test_a_drag_with_control_leaves_a_copy(hand: Hand, controller: RecordingCont
     assert len(controller.project.design(DESIGN).nodes) == 4
 
 
+def test_a_drag_with_control_copies_the_selected_vms_with_their_node(
+    hand: Hand, controller: RecordingController
+) -> None:
+    controller.select(("p1", "vm-01"))
+    box = hand.canvas.picture.symbol_of("p1").outline.bounds()
+    start = Point(box.centre.x, box.y + 10)
+
+    hand.drag(start, Point(start.x, start.y + 400), CTRL)
+
+    design = controller.project.design(DESIGN)
+    assert len(design.vms_on(design.nodes[-1].id)) == 1
+    assert len(design.nodes) == 4
+
+
 def test_a_drag_with_control_copies_what_is_under_the_pointer_not_what_was_selected(
     hand: Hand, controller: RecordingController
 ) -> None:

@@ -382,7 +382,8 @@ class SelectTool(CanvasTool):
         if gives_way:
             (dx, dy), guides = free, ()
         if copied:
-            return _Drag(CopyElements(design.id, chosen, dx, dy, site), guides, site)
+            aboard = (vm.id for vm in design.vms if vm.node in chosen and vm.id in around.selection)
+            return _Drag(CopyElements(design.id, (*chosen, *aboard), dx, dy, site), guides, site)
         if site is not None:
             return _Drag(MoveIntoSite(design.id, chosen, site, dx, dy), guides, site, gives_way)
         return _Drag(MoveElements(design.id, chosen, dx, dy), guides, gives_way=gives_way)
