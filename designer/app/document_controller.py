@@ -10,6 +10,7 @@ from weakref import WeakMethod
 from PySide6.QtCore import QObject, Signal
 
 from designer.analysis.finding import Finding
+from designer.app.last_cut import LastCut
 from designer.app.layer_choice import LayerChoice
 from designer.app.notices import Notice, notice_of
 from designer.app.open_field import OpenField
@@ -17,6 +18,7 @@ from designer.base.errors import DesignerError, EditRefused
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.editing.command import Command
+from designer.editing.meant import meant
 from designer.editing.session import Session
 from designer.model.changes import ChangeSet, diff
 from designer.model.design import Design
@@ -99,8 +101,8 @@ class DocumentController(QObject):
     """The file of the document (:class:`Path`), or None."""
     document_opened = Signal()
     """Another document took the place of the former; nothing of the former is valid any more."""
-    came_back = Signal(object)
-    """Ids that an undo or redo touched: the canvas selects or flashes them."""
+    came_back = Signal(object, object)
+    """Ids that an undo or redo touched, to be flashed, and those of them that were meant, to be selected."""
     noticed = Signal(object)
     """A :class:`Notice` for the message strip."""
 
@@ -119,6 +121,7 @@ class DocumentController(QObject):
         self.layers = LayerChoice(self)
         """Which layers of the picture are shown and can be picked."""
         self.open_field = OpenField(self)
+        self.last_cut = LastCut()
 
     @property
     def project(self) -> Project:
@@ -220,7 +223,7 @@ class DocumentController(QObject):
         self.let_go()
         before = self.project
         self._spare_locked_layers(command)
-        self._session.run(command)
+        self._session.run(command, about=self._selection if makes is None else (makes,))
         design = self.design
         if makes is None or design is None or makes not in design.by_id:
             self._announce(before, initiator)
@@ -269,6 +272,7 @@ class DocumentController(QObject):
         """Take another document in place of the present one. ``is_clean`` False marks it as not saved yet."""
         self._session = Session(project, saved=is_clean)
         self.open_field.draft = None
+        self.last_cut.forget()
         self._is_open = True
         self._path = path
         self._design_id = _first_design(project)
@@ -354,6 +358,7 @@ class DocumentController(QObject):
             for after in self._session.preview(command).designs:
                 if after.id == shown.id:
                     self.layers.refuse_removal(shown, after)
+                    self.layers.refuse_move(shown, after, self._selection)
 
     def _announce(self, before: Project, initiator: object | None) -> None:
         after = self.project
@@ -394,10 +399,10 @@ class DocumentController(QObject):
             here = changes.designs[0]
         if here is None:
             return
-        # What only made room for something that came or went was not meant.
-        meant = (*here.added, *here.altered) if here.added or here.removed else here.touched
-        if meant:
-            self.came_back.emit(meant)
+        # What only made room for something that came or went is not pointed at.
+        touched = (*here.added, *here.altered) if here.added or here.removed else here.touched
+        if touched:
+            self.came_back.emit(touched, meant(self.project.design(here.design_id), here, self._session.about_last))
 
 
 def _first_design(project: Project) -> str:

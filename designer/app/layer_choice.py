@@ -1,9 +1,12 @@
 """Which layers of the picture are hidden and which cannot be picked. View state: not in a file, not undone."""
 
+from collections.abc import Iterable
+
 from PySide6.QtCore import QObject, Signal
 
 from designer.base.texts import msg
 from designer.drawing.layers import Layer, layer_name, layer_of
+from designer.editing import ground
 from designer.editing.command import refusal
 from designer.editing.parts import caption
 from designer.editing.shifting import ends_of
@@ -27,7 +30,7 @@ class LayerChoice(QObject):
 
     @property
     def locked(self) -> frozenset[Layer]:
-        """The layers that are shown but cannot be picked with the mouse, and of which nothing is removed."""
+        """The layers that are shown but cannot be picked on the canvas, and of which nothing is moved or removed."""
         return self._locked
 
     @property
@@ -61,6 +64,18 @@ class LayerChoice(QObject):
                 what, name = caption(before, element.id), layer_name(layer)
                 message = msg("That would remove {what}, whose layer “{layer}” is locked.", what=what, layer=name)
                 raise refusal("layer-locked", message, element.id)
+
+    def refuse_move(self, before: Design, after: Design, chosen: Iterable[str]) -> None:
+        """Raise ``EditRefused`` where an edit moves something selected in a locked layer; it may go with its site."""
+        held = [(one, layer) for one in chosen if (layer := layer_of(before.find(one))) in self._locked]
+        if not held or before.by_id.keys() != after.by_id.keys():
+            return
+        was, now = ground.boxes(before), ground.boxes(after)
+        for one, layer in held:
+            if was.get(one) != now.get(one) or before.layout.route_of(one) != after.layout.route_of(one):
+                what, name = caption(before, one), layer_name(layer)
+                message = msg("That would move {what}, whose layer “{layer}” is locked.", what=what, layer=name)
+                raise refusal("layer-locked", message, one)
 
     def _become(self, hidden: frozenset[Layer], locked: frozenset[Layer]) -> None:
         if (hidden, locked) != (self._hidden, self._locked):

@@ -26,6 +26,7 @@ from designer.app.pages import Pages
 from designer.app.panel_names import PANELS
 from designer.app.presenter import Presenter
 from designer.app.project_tabs import ProjectTabs
+from designer.app.removal_keys import RemovalGuard
 from designer.app.screens import room_around
 from designer.app.side_panels import SIDES, SidePanels
 from designer.app.situation import situation_of
@@ -280,6 +281,7 @@ class MainWindow(QMainWindow):
 
     def _bind_actions(self) -> None:
         bind = self.actions_set.bind
+        RemovalGuard(self.actions_set, self)
         self._edit = EditVerbs(self._controller, self._context, self.canvas, self)
         self._variant = VariantVerbs(self._controller, self._context, self)
         self._view = ViewVerbs(

@@ -3,8 +3,7 @@
 from collections import Counter
 from collections.abc import Callable
 
-from PySide6.QtCore import QEvent, QKeyCombination, QObject, Qt
-from PySide6.QtGui import QKeyEvent, QKeySequence
+from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtWidgets import QDockWidget, QMainWindow, QWidget
 
 from designer.app import panes
@@ -31,8 +30,6 @@ _HEIGHT, _LEAST_WIDTH = 220, 180
 _MOST_HEIGHT = 45
 """Per cent of the window's height that the panels below the page may take."""
 _ICONS = {"inspector": "adjustments", "rules": "checklist", "notes": "note"}
-_LISTING = frozenset({"model", "tables"})
-"""Panels in which what has the keyboard is the selected elements themselves."""
 _TITLES = {"left": msg("Left panel"), "right": msg("Right panel"), "bottom": msg("Bottom panel")}
 
 
@@ -46,7 +43,6 @@ class SidePanels(QObject):
         self._controller = controller
         self._context = context
         self._window = window
-        self._guard = _RemovalGuard(actions, self)
         self.each = LatePanels(controller, context, actions, window)
         self.tabs: dict[str, PanelTabs] = {}
         self.docks: dict[str, QDockWidget] = {}
@@ -162,7 +158,6 @@ class SidePanels(QObject):
     def _build(self, side: str, titles: dict[str, Message], builders: dict[str, Callable[[], QWidget]]) -> None:
         text = self._context.text
         tabs = PanelTabs(f"tabs-{side}")
-        tabs.installEventFilter(self._guard)
         tabs.setAccessibleName(text(_TITLES[side]))
         tabs.tabBar().setAccessibleName(text(_TITLES[side]))
         for name, title in titles.items():
@@ -174,25 +169,3 @@ class SidePanels(QObject):
         dock.setWidget(tabs)
         self._window.addDockWidget(SIDES[side], dock)
         self.tabs[side], self.docks[side] = tabs, dock
-
-
-class _RemovalGuard(QObject):
-    """Keeps the keys of Delete and Cut from the window while they are pressed on a check box, a finding or the like."""
-
-    def __init__(self, actions: ActionSet, parent: QObject) -> None:
-        super().__init__(parent)
-        self._actions = actions
-
-    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Claim such a key for the panel, where nothing in it has."""
-        if not isinstance(event, QKeyEvent) or event.type() is not QEvent.Type.ShortcutOverride:
-            return False
-        if isinstance(watched, PanelTabs) and watched.current_name not in _LISTING and self._removes(event):
-            event.accept()
-            return True
-        return False
-
-    def _removes(self, event: QKeyEvent) -> bool:
-        modifiers = event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier
-        pressed = QKeySequence(QKeyCombination(modifiers, Qt.Key(event.key())))
-        return any(pressed in self._actions.action(one).shortcuts() for one in ("edit.delete", "edit.cut"))

@@ -12,11 +12,15 @@ MAX_STEPS = 200
 
 @record
 class Step:
-    """One named step. ``other`` is the project on its far side: the one before it, or after it once undone."""
+    """One named step. ``other`` is the project on its far side: the one before it, or after it once undone.
+
+    ``about`` are the ids of the elements that a person had in hand.
+    """
 
     other: Project
     label: Message
     merge_key: MergeKey = None
+    about: tuple[str, ...] = ()
 
 
 @dataclass(slots=True)
@@ -29,7 +33,9 @@ class History:
     _displaced: tuple[Project, list[Step]] | None = None
     """What could be redone from a project until the next edit: it can again where that edit comes to nothing."""
 
-    def record(self, before: Project, after: Project, label: Message, merge_key: MergeKey) -> Project:
+    def record(
+        self, before: Project, after: Project, label: Message, merge_key: MergeKey, *, about: tuple[str, ...] = ()
+    ) -> Project:
         """Remember the step from ``before`` to ``after`` and return the project that is current now.
 
         Merges into the last step when that is open and has the same key. A step that merging has brought back to
@@ -41,7 +47,7 @@ class History:
             if self.done[-1].other == after:
                 return self._forget_from(len(self.done) - 1)
             return after
-        self.done.append(Step(before, label, merge_key))
+        self.done.append(Step(before, label, merge_key, about))
         del self.done[:-MAX_STEPS]
         self._open = True
         return after
@@ -77,5 +83,5 @@ class History:
     def _cross(self, source: list[Step], target: list[Step], current: Project) -> Project:
         self._open = False
         step = source.pop()
-        target.append(Step(current, step.label, step.merge_key))
+        target.append(Step(current, step.label, step.merge_key, step.about))
         return step.other

@@ -19,6 +19,7 @@ class Session:
         self._saved: Project | None = project if saved else None
         self._history = History()
         self._revision = 0
+        self._about: tuple[str, ...] = ()
 
     @property
     def project(self) -> Project:
@@ -65,12 +66,18 @@ class Session:
         """Steps that can be redone, the next one first."""
         return tuple(step.label for step in reversed(self._history.undone))
 
-    def run(self, command: Command) -> bool:
+    @property
+    def about_last(self) -> tuple[str, ...]:
+        """The ids of what a person had in hand in the step that was done, undone or redone last."""
+        return self._about
+
+    def run(self, command: Command, *, about: tuple[str, ...] = ()) -> bool:
         """Apply the command as a step; False when nothing changes. On ``EditRefused`` all stays as it is."""
-        after = command.apply(self._project)
-        if after is self._project or after == self._project:
+        before, after = self._project, command.apply(self._project)
+        if after is before or after == before:
             return False
-        self._become(self._history.record(self._project, after, command.label(self._project), command.merge_key))
+        self._become(self._history.record(before, after, command.label(before), command.merge_key, about=about))
+        self._about = about
         return True
 
     def preview(self, command: Command) -> Project:
@@ -81,6 +88,7 @@ class Session:
         """Return to the very project from before the last step; False when there is none."""
         if not self.can_undo:
             return False
+        self._about = self._history.done[-1].about
         self._become(self._history.step_back(self._project))
         return True
 
@@ -88,6 +96,7 @@ class Session:
         """Return to the very project from after the step undone last; False when there is none."""
         if not self.can_redo:
             return False
+        self._about = self._history.undone[-1].about
         self._become(self._history.step_forward(self._project))
         return True
 

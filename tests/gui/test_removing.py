@@ -11,10 +11,12 @@ from pytestqt.qtbot import QtBot
 
 from designer.app.document_controller import DocumentController
 from designer.app.main_window import MainWindow
+from designer.app.panels.table_cells import Rows
 from designer.app.workspace import Workspace
 from designer.drawing.geometry import around
 from designer.drawing.layers import Layer
 from designer.editing import ground
+from designer.editing.elements import AddElement, ElementKind
 from designer.editing.placement import MoveElements
 from designer.editing.wiring import Disconnect
 from designer.model.project import Project
@@ -130,3 +132,113 @@ def test_the_automatic_layout_leaves_a_locked_layer_where_it_is(window, controll
 
     after = ground.boxes(controller.design)
     assert [after[key] == before[key] for key in ("p1", "p2", "s1", "array-p")] == [True, True, True, False]
+
+
+@pytest.mark.parametrize("removed", ["array-s", "site-s", "p1"])
+def test_undo_selects_what_was_removed_and_not_what_went_along(window, controller, removed) -> None:
+    controller.select((removed,))
+    window.actions_set.trigger("edit.delete")
+    once = controller.project
+
+    window.actions_set.trigger("edit.undo")
+    assert controller.selection == (removed,)
+
+    window.actions_set.trigger("edit.delete")
+    assert controller.project == once
+
+
+def test_undo_does_not_select_the_site_that_was_pushed_aside(window, controller) -> None:
+    controller.select(("p2",))
+    before = ground.boxes(controller.design)["site-s"]
+    window.canvas.commit(MoveElements(controller.design_id, ("p2",), 120, 0))
+    assert ground.boxes(controller.design)["site-s"] != before
+    controller.select(())
+
+    window.actions_set.trigger("edit.undo")
+
+    assert controller.selection == ("p2",)
+
+
+def test_redo_selects_the_new_vm_without_its_lun(window, controller) -> None:
+    controller.run(AddElement(controller.design_id, ElementKind.VM))
+    window.actions_set.trigger("edit.undo")
+    assert controller.selection == ()
+
+    window.actions_set.trigger("edit.redo")
+
+    assert controller.selection == ("vm-07",)
+
+
+def test_delete_removes_nothing_from_a_tab_or_a_button(window, controller) -> None:
+    tables = window.sides["bottom"].raise_panel("tables")
+    controller.select(("p1",))
+
+    for widget in (window.findChild(QWidget, "search"), tables.kinds, tables.add, window.variants):
+        widget.setFocus()
+        QTest.keyClick(window.focusWidget(), Qt.Key.Key_Delete)
+
+    assert controller.is_clean
+
+
+def test_a_row_is_not_left_selected_when_nothing_is(window, controller) -> None:
+    tables = window.sides["bottom"].raise_panel("tables")
+    window.canvas.view.setFocus()
+    controller.select(("p1",))
+
+    controller.select(())
+
+    assert not tables.table.selectedIndexes()
+
+
+@pytest.mark.parametrize("where", ["table", "canvas"])
+def test_a_vm_that_is_cut_as_a_row_comes_back_with_its_lun(window, controller, where) -> None:
+    before, tables = controller.design, window.sides["bottom"].raise_panel("tables")
+    tables.show_rows(Rows.VMS)
+    tables.table.setFocus()
+    tables.table.selectRow(0)
+    QTest.keyClick(tables.table, Qt.Key.Key_X, CTRL)
+    assert "lun-01" not in controller.design.by_id
+    assert QGuiApplication.clipboard().text().startswith("VM-01\t"), "a spreadsheet still gets cells"
+
+    target = tables.table if where == "table" else window.canvas.view
+    target.setFocus()
+    QTest.keyClick(target, Qt.Key.Key_V, CTRL)
+
+    assert controller.design == before
+
+
+def test_a_second_paste_goes_where_the_first_one_went(window, controller) -> None:
+    controller.select(("vm-01",))
+    window.actions_set.trigger("edit.copy")
+    controller.select(("s1",))
+
+    window.actions_set.trigger("edit.paste")
+    window.actions_set.trigger("edit.paste")
+
+    assert [vm.node for vm in controller.design.vms[-2:]] == ["s1", "s1"]
+
+
+def test_a_locked_layer_is_let_go_and_passed_over_by_the_keyboard(window, controller) -> None:
+    controller.select(("p1", "array-p"))
+    controller.layers.lock(Layer.COMPUTE, locked=True)
+    assert controller.selection == ("array-p",)
+
+    controller.select(())
+    window.canvas.view.setFocus()
+    reached = set()
+    for _ in range(12):
+        QTest.keyClick(window.canvas.view, Qt.Key.Key_Tab)
+        reached.update(controller.selection)
+
+    assert len(reached) == 12
+    assert reached.isdisjoint(controller.design.node_ids)
+
+
+def test_a_node_of_a_locked_layer_moves_with_its_site_only(window, controller) -> None:
+    controller.layers.lock(Layer.COMPUTE, locked=True)
+    controller.select(("p1",))
+    assert not controller.run(MoveElements(controller.design_id, ("p1",), 0, 8))
+    assert str(window.strip.notice.message) == "That would move P1, whose layer “Nodes” is locked."
+
+    controller.select(("site-p",))
+    assert controller.run(MoveElements(controller.design_id, ("site-p",), 0, 8))

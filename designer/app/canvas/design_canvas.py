@@ -32,19 +32,20 @@ from designer.app.context import AppContext
 from designer.app.describing import tip_of
 from designer.app.document_controller import Change, DocumentController
 from designer.app.notices import notice_of
+from designer.app.removal_keys import holds_elements
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.geometry import Point, Rect, around
-from designer.drawing.layers import hidden_elements, layer_of
+from designer.drawing.layers import elements_in_layers, hidden_elements, layer_of
 from designer.drawing.scene import Scene, SceneItem
 from designer.editing import ground
 from designer.editing.command import Command
 from designer.editing.elements import RenameElement
+from designer.editing.meant import foremost
 from designer.model.arrangement import SITE_HEAD
 from designer.model.design import Design
 from designer.model.note import Note
 from designer.model.site import Site
-from designer.model.workload import VirtualMachine
 
 FLASH_MS = 900
 _NUDGES_WITHIN_MS = 1000
@@ -85,6 +86,7 @@ class DesignCanvas(QWidget):
         self.view.setObjectName("canvas")
         self.view.setAccessibleName(context.text(msg("Canvas")))
         self.view.setAcceptDrops(True)
+        holds_elements(self.view)
         self._drawn = DrawnVariant(self.view, controller, context)
         layout = QVBoxLayout(self)
         layout.setContentsMargins(0, 0, 0, 0)
@@ -275,6 +277,10 @@ class DesignCanvas(QWidget):
         """The elements in the band."""
         return self.view.canvas.elements_in(band, touched=touched)
 
+    def can_pick(self, element_id: str) -> bool:
+        """Whether the element is in no locked layer."""
+        return element_id not in self.view.canvas.untouchable
+
     def element_at(self, point: Point) -> str | None:
         """The topmost element there."""
         return self.view.canvas.element_at(point)
@@ -328,21 +334,16 @@ class DesignCanvas(QWidget):
         return done
 
     def commit_copies(self, command: Command) -> bool:
-        """Carry out a command that makes copies, select them and show them.
-
-        Those that stand by themselves, else VMs without the LUNs and groups that came along, else all.
-        """
+        """Carry out a command that makes copies, select the foremost of them and show them."""
         before = self.design
         if not self.commit(command):
             return False
         after = self.design
         assert before is not None
         assert after is not None
-        fresh = tuple(one for one in after.elements() if one.id not in before.by_id)
-        placed = tuple(one.id for one in fresh if ground.has_place(one))
-        vms = tuple(one.id for one in fresh if isinstance(one, VirtualMachine))
-        self._controller.select(placed or vms or tuple(one.id for one in fresh))
-        self.reveal(placed)
+        fresh = foremost(after, (one for one in after.by_id if one not in before.by_id))
+        self._controller.select(fresh)
+        self.reveal(tuple(one for one in fresh if ground.has_place(after.by_id[one])))
         return True
 
     def adorn(self, **changes: Any) -> None:  # noqa: ANN401 - fields of Adornments, checked by replace
@@ -495,7 +496,8 @@ class DesignCanvas(QWidget):
     def _follow_layers(self) -> None:
         design = self.design
         if design is not None:
-            gone = hidden_elements(design, self._controller.layers.hidden)
+            layers = self._controller.layers
+            gone = hidden_elements(design, layers.hidden) | elements_in_layers(design, layers.locked)
             self._controller.select(one for one in self.selection if one not in gone)
         self._drawn.compose()
 
@@ -503,10 +505,10 @@ class DesignCanvas(QWidget):
         if not self._controller.judgement.is_stale:
             self._drawn.show_findings()
 
-    def _show_back(self, came_back: tuple[str, ...]) -> None:
-        """Select what an undo or redo touched, as far as it can be seen: a removed node leaves its groups behind."""
+    def _show_back(self, came_back: tuple[str, ...], meant: tuple[str, ...]) -> None:
+        """Point at what an undo or redo touched, as far as it can be seen, and select what the step was about."""
         touched = tuple(one for one in came_back if self.picture.symbol_of(one) is not None)
-        self._controller.select(touched)
+        self._controller.select(one for one in meant if one in touched)
         self.adorn(flashed=touched)
         self.reveal(touched)
         self._flash.start()

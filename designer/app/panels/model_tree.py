@@ -13,6 +13,7 @@ from designer.app.describing import SITE_ROLES, icon_of, spoken, tip_of, title_o
 from designer.app.document_controller import Change, DocumentController
 from designer.app.icons import ICON_SIZE
 from designer.app.panels.tree_drop import drop_of
+from designer.app.removal_keys import holds_elements
 from designer.app.widgets.when_seen import WhenSeen
 from designer.base.texts import msg
 from designer.drawing.ink import Role
@@ -62,6 +63,7 @@ class ModelTree(QWidget):
         self._is_choosing = False
         """Whether a person is choosing here: the row that the keyboard is on stays."""
         self.tree = _Tree(self._drop, self._tip)
+        holds_elements(self.tree)
         self.tree.setObjectName("model-tree")
         self.tree.setAccessibleName(context.text(msg("Model")))
         layout = QVBoxLayout(self)

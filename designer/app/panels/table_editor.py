@@ -42,9 +42,12 @@ from designer.app.panels.sheet_paste import (
     read_cells,
 )
 from designer.app.panels.table_cells import Rows, elements_of, heading
+from designer.app.removal_keys import holds_elements
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.base.texts import Message, msg, msg_n
+from designer.editing import clipboard
 from designer.editing.elements import AddElement, RemoveElements
+from designer.editing.returning import Cutting
 from designer.model.design import Design
 
 _ROW, _NARROWEST, _WIDEST = 24, 56, 320
@@ -75,6 +78,7 @@ class TableEditor(QWidget):
         for rows in Rows:
             self.kinds.addTab(context.text(_TITLES[rows]))
         self.table = CellGrid(self.model)
+        holds_elements(self.table)
         self.table.setObjectName("element-table")
         self._dress_table()
         hint = msg("Cells come and go by copy and paste; a row of headings tells the columns")
@@ -131,12 +135,21 @@ class TableEditor(QWidget):
         ]
         if len(rows) > len(self.model.elements):
             lines.insert(0, "\t".join(self.model.title(column) for column in columns))
+        self._controller.last_cut.forget()
         QGuiApplication.clipboard().setText("\n".join(lines) + "\n")
 
     def cut(self) -> None:
-        """Put the selected cells on the clipboard and empty them as the Delete key does."""
+        """Put the selected cells on the clipboard and empty them as the Delete key does.
+
+        Elements that go with their rows are kept whole, for a paste in this program.
+        """
+        before, chosen = self._controller.design, self._chosen_ids()
         self.copy()
         self.clear()
+        after = self._controller.design
+        if before is not None and after is not None and chosen and chosen[0] not in after.by_id:
+            shown = QGuiApplication.clipboard().text()
+            self._controller.last_cut.remember(shown, clipboard.copy(before, chosen), Cutting(before, after, chosen))
 
     def paste(self) -> None:
         """Take the cells on the clipboard in one step, ask what they hold, or say which of them do not fit."""
@@ -145,6 +158,10 @@ class TableEditor(QWidget):
             return
         project, language = self._controller.project, self._context.translator.language
         area = self._area()
+        whole = self._controller.last_cut.paste_of(text, self._controller.design_id)
+        if whole is not None and (whole.text == text or area.row >= len(self.model.elements)):
+            self._controller.run(whole)
+            return
         plan = plan_paste(project, self._controller.design_id, self.model.rows, text, onto=area, language=language)
         if plan.is_unclear:
             question = ColumnChoice(self._context, self.model.rows, read_cells(text), self)
@@ -233,10 +250,12 @@ class TableEditor(QWidget):
 
     def delete_rows(self) -> None:
         """Remove the elements of all rows in which a cell is selected."""
-        rows = sorted({one.row() for one in self.table.selectedIndexes()})
-        ids = tuple(self.model.elements[row].id for row in rows if row < len(self.model.elements))
-        if ids:
+        if ids := self._chosen_ids():
             self._controller.run(RemoveElements(self._controller.design_id, ids))
+
+    def _chosen_ids(self) -> tuple[str, ...]:
+        rows = sorted({one.row() for one in self.table.selectedIndexes()})
+        return tuple(self.model.elements[row].id for row in rows if row < len(self.model.elements))
 
     def _never_empty(self, columns: Iterable[int]) -> tuple[Message | str, ...]:
         specs = (self.model.columns[column] for column in sorted(columns))
@@ -351,7 +370,7 @@ class TableEditor(QWidget):
         self._is_fitting = False
 
     def _show_selection(self, chosen: tuple[str, ...]) -> None:
-        if self.table.hasFocus() or not chosen:
+        if self.table.hasFocus():
             return
         rows = [place for place, one in enumerate(self.model.elements) if one.id in chosen]
         self._is_filling = True
@@ -366,8 +385,7 @@ class TableEditor(QWidget):
     def _take_selection(self) -> None:
         if self._is_filling or not self.table.hasFocus():
             return
-        rows = sorted({one.row() for one in self.table.selectedIndexes()})
-        self._controller.select(self.model.elements[row].id for row in rows if row < len(self.model.elements))
+        self._controller.select(self._chosen_ids())
 
 
 def _told(plan: PastePlan) -> Notice:

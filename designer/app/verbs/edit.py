@@ -1,5 +1,6 @@
 """What the Edit, Insert and Arrange menus do."""
 
+from dataclasses import replace
 from functools import partial
 
 from PySide6.QtCore import QObject, Signal
@@ -35,9 +36,8 @@ class EditVerbs(QObject):
         self._controller = controller
         self._context = context
         self._canvas = canvas
-        self._cut: tuple[str, Cutting] | None = None
-        """What was cut last, with its text on the clipboard."""
-        controller.document_opened.connect(self._forget_cut)
+        self._pasted: tuple[Paste, tuple[str, ...]] | None = None
+        """The last paste, and what was selected by it."""
 
     def bind(self, actions: ActionSet) -> None:
         """Give the actions of the three menus their meaning."""
@@ -74,7 +74,7 @@ class EditVerbs(QObject):
             if self._controller.run(RemoveElements(design.id, (*chosen, *along))):
                 QGuiApplication.clipboard().setText(text)
                 after = self._controller.project.design(design.id)
-                self._cut = text, Cutting(design, after, chosen)
+                self._controller.last_cut.remember(text, text, Cutting(design, after, chosen))
                 if along:
                     self._tell_along(len(along))
 
@@ -86,7 +86,7 @@ class EditVerbs(QObject):
         """Put the selection on the clipboard as text."""
         design, chosen = self._controller.design, self._controller.selection
         if design is not None and chosen:
-            self._forget_cut()
+            self._controller.last_cut.forget()
             QGuiApplication.clipboard().setText(clipboard.copy(design, chosen))
 
     def copy_table(self) -> None:
@@ -102,14 +102,23 @@ class EditVerbs(QObject):
 
         What was cut out of it comes back once as what it was, which makes cut and paste a move.
         """
-        design, chosen = self._controller.design, self._controller.selection
-        inside = chosen[0] if design is not None and len(chosen) == 1 else None
-        text = QGuiApplication.clipboard().text()
-        if design is not None and clipboard.FORMAT not in text and self._offer_tables(text):
+        design, text = self._controller.design, QGuiApplication.clipboard().text()
+        if design is None:
             return
-        cutting = self._cut[1] if self._cut is not None and self._cut[0] == text else None
-        if design is not None:
-            self._paste(Paste(design.id, text, inside=inside, cutting=cutting))
+        paste = self._controller.last_cut.paste_of(text, design.id, self._target(text))
+        if paste is None and self._offer_tables(text):
+            return
+        self._paste(paste or Paste(design.id, text))
+        self._pasted = None if paste is None else (replace(paste, text=text), self._controller.selection)
+
+    def _target(self, text: str) -> str | None:
+        """The one element that is selected; while that is what the last paste made, where that one went."""
+        chosen = self._controller.selection
+        if self._pasted is not None:
+            last, made = self._pasted
+            if (last.design_id, last.text, made) == (self._controller.design_id, text, chosen):
+                return last.inside
+        return chosen[0] if len(chosen) == 1 else None
 
     def _offer_tables(self, text: str) -> bool:
         """Say what can be done with a sheet; False where the text is none."""
@@ -218,9 +227,6 @@ class EditVerbs(QObject):
 
     def _placed(self, design: Design) -> tuple[str, ...]:
         return tuple(one for one in self._controller.selection if ground.has_place(design.by_id[one]))
-
-    def _forget_cut(self) -> None:
-        self._cut = None
 
     def _paste(self, paste: Paste) -> None:
         design = self._controller.design

@@ -188,7 +188,7 @@ class CanvasTool(Tool):
         if at is None:
             return self._walk_on(back=False)
         alike = (item for item in self._host.picture.items if _are_alike(item, at) and item.element_id)
-        rects = {item.element_id: item.bounds for item in alike}
+        rects = {item.element_id: item.bounds for item in alike if self._host.can_pick(item.element_id)}
         start = at.bounds.centre
         best = min(
             (
@@ -210,7 +210,7 @@ class CanvasTool(Tool):
     def _rects(self) -> dict[str, Rect]:
         found: dict[str, Rect] = {}
         for item in self._host.picture.items:
-            if item.element_id and item.element_id not in found:
+            if item.element_id and item.element_id not in found and self._host.can_pick(item.element_id):
                 found[item.element_id] = item.bounds
         return found
 

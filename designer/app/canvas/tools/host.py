@@ -60,6 +60,10 @@ class ToolHost(Protocol):
         """The elements inside the band, or with ``touched`` also those it meets."""
         ...
 
+    def can_pick(self, element_id: str) -> bool:
+        """Whether the element is in no locked layer."""
+        ...
+
     def element_at(self, point: Point) -> str | None:
         """The topmost element there."""
         ...
