@@ -22,6 +22,7 @@ from designer.app.meeting_place import end_turn
 from designer.app.notices import Notice, Severity
 from designer.app.preferences import Preferences
 from designer.app.recovery import found_work, recovery_folder
+from designer.app.verbs.importing import ImportVerbs
 from designer.app.workspace import Workspace
 from designer.base.texts import msg
 from designer.persistence.discarded import clear_out
@@ -129,6 +130,9 @@ class Shell(QObject):
             self._shown.window.files.tell_unopened(Path(request.name))  # what it offers needs a window that stays
         elif notice is not None:
             self._shown.controller.notify(notice)
+
+    def _imports_in_front(self) -> ImportVerbs | None:
+        return None if self._shown is None else self._shown.window.imports
 
     def _is_open(self, path: Path) -> bool:
         return self._holder_of(path) is not None
@@ -240,6 +244,7 @@ class Shell(QObject):
     def _dress(self, window: MainWindow) -> None:
         window.files.has_tabs = True
         window.files.is_in_a_tab = self._is_open
+        window.imports.find_front = self._imports_in_front
         window.files.beside_wanted.connect(self.open_beside)
         window.closing_asked.connect(self._quit)
         window.files.closing_agreed.connect(self._let_go)

@@ -12,6 +12,7 @@ from pytestqt.qtbot import QtBot
 from designer.app import document_files
 from designer.app.background import TaskRunner
 from designer.app.dialogs.change_list import ChangeListDialog
+from designer.app.dialogs.import_dialog import ImportDialog
 from designer.app.dialogs.salvage import SalvageDialog
 from designer.app.dialogs.unsaved import UnsavedDialog
 from designer.app.dialogs.versions import VersionsDialog
@@ -27,6 +28,7 @@ from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import load, save
 from designer.persistence.lock_note import Holder, read_note, write_note
+from tests.support.workbooks import rvtools
 
 
 @pytest.fixture
@@ -520,6 +522,39 @@ def test_a_dropped_project_is_known_by_what_is_in_it(shell: Shell, file_of) -> N
     shell.shown.window.imports.take_dropped([str(path.rename(path.with_suffix(".json")))])
 
     assert shell.shown.controller.project.title == "one"
+
+
+def _import_question(shell: Shell) -> ImportDialog:
+    (dialog,) = (one for one in shell.shown.window.findChildren(ImportDialog) if one.isVisible())
+    return dialog
+
+
+def test_exports_dropped_with_a_project_go_into_that_one_in_turn(shell: Shell, file_of, tmp_path: Path) -> None:
+    shell.open_all((file_of("one"),))
+    exports = [tmp_path / name for name in ("notes.txt", "a.xlsx", "b.xlsx")]
+    for path, content in zip(exports, (b"nothing", rvtools(), rvtools()), strict=True):
+        path.write_bytes(content)
+
+    shell.shown.window.imports.take_dropped([*map(str, exports), str(file_of("two"))])
+    _import_question(shell).reject()
+    assert str(shell.shown.window.strip.notice.message) == "2 more files were dropped."
+    shell.shown.window.strip.notice.action()
+    _import_question(shell).accept()
+    _import_question(shell).accept()
+
+    projects = [one.controller.project for one in shell.workspaces]
+    assert {one.title: len(one.designs) for one in projects} == {"one": 1, "two": 3}
+
+
+def test_a_damaged_file_among_dropped_ones_is_told_in_the_tab_in_front(shell: Shell, file_of) -> None:
+    shell.open_all((file_of("one"),))
+    damaged = file_of("bad")
+    damaged.write_bytes(damaged.read_bytes()[:500])
+
+    shell.shown.window.imports.take_dropped([str(damaged), str(file_of("two"))])
+
+    assert shell.shown.controller.project.title == "two"
+    assert "bad.geocluster" in str(shell.shown.window.strip.notice.message)
 
 
 def test_the_session_is_known_without_an_orderly_end(shell: Shell, file_of, preferences: Preferences) -> None:

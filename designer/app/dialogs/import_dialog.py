@@ -281,6 +281,7 @@ class ImportDialog(Dialog):
         ):
             if count:
                 self.tabs.addTab(page, self._context.text(text))
+                page.setAccessibleName(self._context.text(text))
         if chosen is not None:
             self.tabs.setCurrentWidget(chosen)
 

@@ -1,5 +1,6 @@
 """Import: an inventory that is chosen or dropped becomes a variant of the project, or a project of its own."""
 
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -15,7 +16,7 @@ from designer.app.document_files import DocumentFiles
 from designer.app.notices import Notice, Severity, notice_of
 from designer.assets.loader import COLLECTOR, PROJECT_SUFFIX, resource_bytes
 from designer.base.errors import DesignerError, ProjectUnwritable
-from designer.base.texts import msg
+from designer.base.texts import msg, msg_n
 from designer.model.project import Project
 from designer.persistence.files import load, why_unwritable, write_atomically
 
@@ -34,6 +35,8 @@ class ImportVerbs(QObject):
         self._context = context
         self._files = files
         self._window = window
+        self.find_front: Callable[[], ImportVerbs | None] | None = None
+        """Set by whoever holds several projects."""
 
     def bind(self, actions: ActionSet) -> None:
         """Give the actions their meaning."""
@@ -73,23 +76,45 @@ class ImportVerbs(QObject):
         self._controller.notify(Notice(message, Severity.DONE, msg("Then import the file that it writes.")))
 
     def take_dropped(self, paths: list[str]) -> None:
-        """Open projects, and import the first of the other files: each is a question of its own."""
-        others = [path for path in paths if not _is_project(Path(path))]
-        for path in paths:
-            if path not in others:
-                self._files.open_file(path)
+        """Open the projects, then ask about each of the other files in turn, always in the window that is in front."""
+        readable = [path for path in paths if _opens(Path(path))]
+        # Damaged ones last, so that no other tab comes before what is said of them.
+        damaged = [path for path in paths if path not in readable and Path(path).suffix.lower() == PROJECT_SUFFIX]
+        for path in (*readable, *damaged):
+            self.in_front().open_project(path)
+        others = [path for path in paths if path not in readable and path not in damaged]
         if others:
-            self.show_file(others[0])
+            self.in_front().show_file(others[0], then=others[1:])
 
-    def show_file(self, path: str) -> None:
-        """Show what would come of this file."""
+    def in_front(self) -> "ImportVerbs":
+        """Those of the project that is shown: opening a file may have brought another one to the front."""
+        return (None if self.find_front is None else self.find_front()) or self
+
+    def open_project(self, path: str) -> None:
+        """Open it beside this window's project, or in its place."""
+        self._files.open_file(path)
+
+    def show_file(self, path: str, *, then: Sequence[str] = ()) -> None:
+        """Show what would come of this file, and ``then`` of the next ones."""
         from designer.app.dialogs.import_dialog import ImportDialog  # noqa: PLC0415 - only when asked for
 
         project = self._controller.project if self._controller.is_open else None
         dialog = ImportDialog(self._context, Path(path), project, self._window)
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.accepted.connect(partial(self._take, dialog))
+        if then:
+            dialog.accepted.connect(partial(self._go_on, then))
+            dialog.rejected.connect(partial(self._offer_rest, then))
         dialog.open()
+
+    def _go_on(self, paths: Sequence[str]) -> None:
+        self.in_front().show_file(paths[0], then=paths[1:])
+
+    def _offer_rest(self, paths: Sequence[str]) -> None:
+        """Cancel may mean this file or all of them."""
+        message = msg_n("{n} more file was dropped.", "{n} more files were dropped.", len(paths))
+        following = msg("Import {name}…", name=Path(paths[0]).name)
+        self._controller.notify(Notice(message, action_text=following, action=partial(self._go_on, paths)))
 
     def _take(self, dialog: "ImportDialog") -> None:
         command = dialog.command()
@@ -106,11 +131,10 @@ class ImportVerbs(QObject):
             self._controller.notify(Notice(msg("“{label}” is a variant now.", label=label), Severity.DONE))
 
 
-def _is_project(path: Path) -> bool:
-    """By its ending, so that a damaged one is offered for salvage; else by what is in it."""
-    if path.suffix.lower() != PROJECT_SUFFIX:
-        try:
-            load(path)
-        except DesignerError:
-            return False
+def _opens(path: Path) -> bool:
+    """Whether it holds a project, whatever its ending."""
+    try:
+        load(path)
+    except DesignerError:
+        return False
     return True
