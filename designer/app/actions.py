@@ -187,6 +187,7 @@ _DISTRIBUTE = msg("distribute, spread")
 _LOCK_ALL = msg("protect, read only, freeze")
 _BREAKPOINT = msg("breakpoint, stop")
 _TEXT_SIZE = msg("text size, font size, scale")
+_PICTURE_KINDS = msg("image, PNG, SVG")
 _MINIMAP = msg("minimap, bird's eye view")
 
 _TABLE: tuple[ActionSpec, ...] = (
@@ -211,9 +212,13 @@ _TABLE: tuple[ActionSpec, ...] = (
         also=msg("backup, revision, restore, previous version"),
     ),
     ActionSpec("file.export_pdf", msg("Export PDF document…"), ("Ctrl+E",), "file-type-pdf", a_design),
-    ActionSpec("file.export_picture", msg("Export picture…"), ("Ctrl+Shift+E",), "photo", a_design),
-    ActionSpec("file.export_view", msg("Export picture of the view…"), (), None, the_canvas),
-    ActionSpec("file.export_selection", msg("Export picture of the selection…"), (), None, a_selection),
+    ActionSpec(
+        "file.export_picture", msg("Export picture…"), ("Ctrl+Shift+E",), "photo", a_design, also=_PICTURE_KINDS
+    ),
+    ActionSpec("file.export_view", msg("Export picture of the view…"), (), None, the_canvas, also=_PICTURE_KINDS),
+    ActionSpec(
+        "file.export_selection", msg("Export picture of the selection…"), (), None, a_selection, also=_PICTURE_KINDS
+    ),
     ActionSpec(
         "file.export_drawing",
         msg("Export for draw.io or yEd…"),

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QFileDialog, QWidget
 
 from designer.app.context import AppContext
 from designer.app.document_controller import DocumentController
-from designer.app.file_names import stem_of_variant
+from designer.app.file_names import Renaming, stem_of_variant
 from designer.app.notices import Notice, Severity
 from designer.base.texts import Message, msg
 from designer.drawing.compose import compose
@@ -74,21 +74,9 @@ class VariantExport(QObject):
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
         dialog.setNameFilters(filters)
         dialog.setDefaultSuffix(ending)
-        dialog.filterSelected.connect(_Renaming(dialog))
+        dialog.filterSelected.connect(Renaming(dialog))
         dialog.fileSelected.connect(self.write)
         dialog.open()
 
     def _tell(self, message: Message, severity: Severity) -> None:
         self._controller.notify(Notice(message, severity))
-
-
-class _Renaming:
-    """Gives the name in the dialog the ending of the kind that is chosen there."""
-
-    def __init__(self, dialog: QFileDialog) -> None:
-        self._dialog = dialog
-
-    def __call__(self, name_filter: str) -> None:
-        ending = name_filter.rpartition("*.")[2].removesuffix(")")
-        self._dialog.setDefaultSuffix(ending)
-        self._dialog.selectFile(f"{Path(self._dialog.selectedFiles()[0]).stem}.{ending}")

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QFileDialog, QWidget
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.context import AppContext
 from designer.app.document_controller import DocumentController
-from designer.app.file_names import stem_of_variant
+from designer.app.file_names import Renaming, stem_of_variant
 from designer.app.notices import Notice, Severity
 from designer.base.texts import Message, msg
 from designer.drawing.excerpt import excerpt
@@ -70,7 +70,10 @@ class PictureTaking(QObject):
 
     def ask_selection(self) -> None:
         """Choose a file for the selection."""
-        self._ask(msg("Export picture of the selection…"), Subject.SELECTION)
+        if self.has(Subject.SELECTION):
+            self._ask(msg("Export picture of the selection…"), Subject.SELECTION)
+        else:
+            self._tell(msg("Nothing of what is selected is drawn on the canvas."), Severity.WARNING)
 
     def has(self, of: Subject) -> bool:
         """Whether there is anything to take a picture of."""
@@ -122,6 +125,7 @@ class PictureTaking(QObject):
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
         dialog.setNameFilters(["SVG (*.svg)", "PDF (*.pdf)", "PNG (*.png)"])
         dialog.setDefaultSuffix("svg")
+        dialog.filterSelected.connect(Renaming(dialog))
         dialog.fileSelected.connect(partial(self.export, of))
         dialog.open()
 
