@@ -3,6 +3,7 @@
 import unicodedata
 from collections.abc import Callable, Iterable
 from difflib import get_close_matches
+from itertools import takewhile
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QIcon, QKeyEvent
@@ -19,12 +20,14 @@ from PySide6.QtWidgets import (
 )
 from shiboken6 import isValid
 
+from designer.app.announcing import announce
 from designer.app.context import AppContext
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.ink import Role
 
 _MOST = 60
+_BY_LETTERS = 400
 _WIDTH, _HEIGHT = 560, 400
 _NEAREST, _ALIKE = 8, 0.7
 
@@ -69,15 +72,19 @@ def score(needle: str, hay: str) -> int | None:
             return None
         gaps += found - position
         position = found + 1
-    return 400 + gaps if gaps < 3 * len(needle) else None
+    return _BY_LETTERS + gaps if gaps < 3 * len(needle) else None
 
 
 def matching(typed: str, entries: Iterable[Entry]) -> list[Entry]:
-    """The entries that fit what was typed, best first; equal ones in their order, disabled ones last."""
+    """The entries that fit what was typed, best first; equal ones in their order.
+
+    Disabled ones come after the others, but before those that fit by single letters only: Enter must not run a stranger
+    in the place of what was named.
+    """
     needle = folded(typed.strip())
-    found = [(bool(entry.reason), score(needle, entry.search), number, entry) for number, entry in enumerate(entries)]
-    kept = [(off, rank, number, entry) for off, rank, number, entry in found if rank is not None]
-    return [entry for *_, entry in sorted(kept, key=lambda one: one[:3])][:_MOST]
+    found = [(rank, entry) for entry in entries if (rank := score(needle, entry.search)) is not None]
+    found.sort(key=lambda one: (one[0] >= _BY_LETTERS, bool(one[1].reason), one[0]))
+    return [entry for _, entry in found[:_MOST]]
 
 
 def nearest(typed: str, entries: Iterable[Entry]) -> list[Entry]:
@@ -90,8 +97,10 @@ def nearest(typed: str, entries: Iterable[Entry]) -> list[Entry]:
 
 
 class CommandPalette(QFrame):
-    """A box over the window; Enter runs, Ctrl+Enter runs and stays, Alt+Enter shows in the tree, Escape leaves."""
+    """A box over the window; Enter runs, Ctrl+Enter runs and stays, Alt+Enter shows in the tree, Tab completes."""
 
+    outdated = Signal()
+    """Something was run and the box stays: it wants its entries anew."""
     tree_asked = Signal(str)
     """The id of an element to be shown in the tree."""
 
@@ -114,6 +123,7 @@ class CommandPalette(QFrame):
         self._none.setProperty("role", "dim")
         self._list = QTreeWidget()
         self._list.setObjectName("palette-list")
+        self._list.setAccessibleName(context.text(msg("What was found")))
         self._list.setColumnCount(2)
         self._list.setHeaderHidden(True)
         self._list.setRootIsDecorated(False)
@@ -159,6 +169,15 @@ class CommandPalette(QFrame):
         self.raise_()
         self._field.setFocus(Qt.FocusReason.ShortcutFocusReason)
 
+    def renew(self, entries: Iterable[Entry]) -> None:
+        """Offer these for what is typed, and stay on the same line."""
+        row = self._row()
+        chosen = self._shown[row].text if row >= 0 else ""
+        order = {entry.text: place for place, entry in enumerate(self._entries)}
+        self._entries = sorted(entries, key=lambda entry: order.get(entry.text, len(order)))
+        self._search(self._field.text())
+        self._go(self.shown.index(chosen) if chosen in self.shown else 0)
+
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Arrows move in the list while one types; leaving the field closes the box."""
         if watched is self._field and isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress:
@@ -175,6 +194,8 @@ class CommandPalette(QFrame):
         match event.key():
             case Qt.Key.Key_Escape:
                 self._leave()
+            case Qt.Key.Key_Tab:
+                self._complete(row)
             case Qt.Key.Key_Down:
                 self._go(min(row + 1, last))
             case Qt.Key.Key_Up:
@@ -188,6 +209,16 @@ class CommandPalette(QFrame):
             case _:
                 return False
         return True
+
+    def _complete(self, row: int) -> None:
+        """Write the chosen line into the field as far as it agrees with those that begin like it."""
+        if row >= 0:
+            chosen, typed = self._shown[row].text, self._field.text()
+            alike = [one.split() for one in self.shown if one.split()[:1] == chosen.split()[:1]]
+            agreed = takewhile(lambda words: len(set(words)) == 1, zip(*alike, strict=False))
+            shared = "".join(f"{words[0]} " for words in agreed)
+            self._field.setText(shared if len(alike) > 1 and len(shared) > len(typed) else chosen)
+            self._go(self.shown.index(chosen) if chosen in self.shown else 0)
 
     def _take(self, row: int, held: Qt.KeyboardModifier) -> None:
         element = self._shown[row].element if 0 <= row < len(self._shown) else ""
@@ -228,6 +259,10 @@ class CommandPalette(QFrame):
         item = self._list.topLevelItem(row)
         if item is not None:
             self._list.setCurrentItem(item)
+            entry = self._shown[row]  # the keyboard stays in the field, so nothing else would say what Enter runs
+            announce(self._field, ", ".join(filter(None, (entry.text, entry.reason or entry.note))))
+        elif not self._shown:
+            announce(self._field, self._none.text())
 
     def _run_clicked(self, item: QTreeWidgetItem) -> None:
         self._run(self._list.indexOfTopLevelItem(item), stays=False)
@@ -241,6 +276,8 @@ class CommandPalette(QFrame):
         if not stays:
             self._leave()
         entry.run()
+        if stays and isValid(self) and self.isVisible():
+            self.outdated.emit()
 
     def _leave(self) -> None:
         """Give the keyboard back to what had it: letters insert on the canvas again."""

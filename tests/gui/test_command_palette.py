@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QLabel, QPushButton
 
 from designer.app.command_palette import Entry, folded, matching, nearest
 from designer.app.main_window import MainWindow
@@ -68,3 +69,53 @@ def test_layout_means_the_drawing_before_the_panels(
     QTest.keyClicks(window.search.box.field, "layout")
 
     assert window.search.box.shown[0] == "Lay out everything"
+
+
+def test_what_is_named_but_cannot_be_done_goes_before_what_fits_by_letters() -> None:
+    found = matching("undo", [entry("Unfold document"), entry("Undo", "There is nothing to undo.")])
+
+    assert [one.text for one in found] == ["Undo", "Unfold document"]
+
+
+def test_a_setting_is_turned_over_and_back_while_the_palette_stays(open_window, project, preferences) -> None:
+    search, states = open_window(project).search, []
+    search.ask()
+    QTest.keyClicks(search.box.field, "reduced motion")
+
+    for _ in range(2):
+        QTest.keyClick(search.box.field, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+        states.append(preferences.reduced_motion)
+
+    assert states == [True, False]
+
+
+def test_tab_completes_up_to_the_name_that_is_to_be_chosen(open_window, project) -> None:
+    search = open_window(project).search
+    search.ask()
+    QTest.keyClicks(search.box.field, "outage")
+
+    QTest.keyClick(search.box.field, Qt.Key.Key_Tab)
+
+    assert search.box.isVisible()
+    assert search.box.field.text() == "Play the failure of "
+
+
+def test_the_line_that_enter_would_run_is_said_aloud(open_window, project, monkeypatch) -> None:
+    said = []
+    monkeypatch.setattr("designer.app.command_palette.announce", lambda _, text: said.append(text))
+    search = open_window(project).search
+    search.ask()
+    QTest.keyClicks(search.box.field, "png")
+
+    QTest.keyClick(search.box.field, Qt.Key.Key_Down)
+
+    assert search.box.shown[1].startswith("Export picture")
+    assert said[-1].startswith(search.box.shown[1])
+
+
+def test_the_search_button_names_the_keys_that_it_has_now(open_window, project, preferences) -> None:
+    button = open_window(project).findChild(QPushButton, "search")
+
+    preferences.set_own_key("tools.palette", "Ctrl+Shift+F9")
+
+    assert button.findChild(QLabel).text() == "Ctrl+Shift+F9"

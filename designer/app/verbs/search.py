@@ -4,7 +4,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QSize, Qt, Signal
-from PySide6.QtGui import QResizeEvent
+from PySide6.QtGui import QAction, QKeySequence, QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QLabel, QLayout, QPushButton, QWidget
 
 from designer.app.actions import ActionSet
@@ -54,6 +54,7 @@ class SearchVerbs(QObject):
 
         box = CommandPalette(self._context, self._window)
         box.tree_asked.connect(self.tree_asked)
+        box.outdated.connect(self._renew)
         return box
 
     @cached_property
@@ -86,16 +87,20 @@ class SearchVerbs(QObject):
 
     def build_button(self) -> QPushButton:
         """What stands for the search in the tool bar."""
-        button = _SearchButton(self._context.text(msg("Search or run…")))
+        button = _SearchButton(self._context.text(msg("Search or run…")), self._actions.action("tools.palette"))
         button.clicked.connect(self.ask)
         return button
+
+    def _renew(self) -> None:
+        self.box.renew(self.finder.entries())
 
 
 class _SearchButton(QPushButton):
     """As wide as there is room; its keys are named where they fit."""
 
-    def __init__(self, text: str) -> None:
+    def __init__(self, text: str, action: QAction) -> None:
         super().__init__(text)
+        self._action = action
         self.setObjectName("search")
         self.setFixedHeight(30)
         self.setMinimumWidth(self.fontMetrics().horizontalAdvance(text) + _EDGES)
@@ -104,11 +109,13 @@ class _SearchButton(QPushButton):
         row = QHBoxLayout(self)
         row.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
         row.setContentsMargins(0, 0, 8, 0)
-        self._keys = QLabel("Ctrl+K")
+        self._keys = QLabel()
         self._keys.setProperty("role", "faint")
         self._keys.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         row.addStretch(1)
         row.addWidget(self._keys)
+        action.changed.connect(self._name_keys)
+        self._name_keys()
 
     def sizeHint(self) -> QSize:
         """The usual width."""
@@ -117,4 +124,8 @@ class _SearchButton(QPushButton):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Name the keys only beside the text."""
         super().resizeEvent(event)
+        self._name_keys()
+
+    def _name_keys(self) -> None:
+        self._keys.setText(self._action.shortcut().toString(QKeySequence.SequenceFormat.NativeText))
         self._keys.setVisible(self.width() >= self.minimumWidth() + self._keys.sizeHint().width())
