@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pypdfium2
 import pytest
+from PySide6.QtWidgets import QLineEdit
 
 from designer.app.actions import ActionSet
 from designer.app.dialogs.shortcuts import ShortcutsDialog
@@ -136,3 +137,12 @@ def test_all_keys_fit_on_one_sheet(dialog, context, tmp_path: Path) -> None:
         text = document[0].get_textpage().get_text_range()
     assert "Ctrl+Shift+F9" in text
     assert "Drag a copy" in text
+
+
+def test_no_keys_go_to_an_action_that_the_filter_hides(dialog) -> None:
+    dialog.tree.setCurrentItem(dialog.tree.topLevelItem(0).child(0))
+    assert dialog.set.isEnabled()
+
+    dialog.findChild(QLineEdit).setText("undo")
+
+    assert not dialog.set.isEnabled()

@@ -129,8 +129,8 @@ class ShortcutsDialog(Dialog):
         self.tree.clear()
         for group in key_groups(self._context.preferences.own_keys):
             self._add_group(group)
-        self._narrow(self._filter.text())
         self._go_to(kept)
+        self._narrow(self._filter.text())
 
     def _add_group(self, group: KeyGroup) -> None:
         text = self._context.text
@@ -164,3 +164,6 @@ class ShortcutsDialog(Dialog):
                 item.setHidden(not fits)
                 shown += fits
             head.setHidden(not shown)
+        chosen = self.tree.currentItem()
+        if chosen is not None and chosen.isHidden():  # else keys would be given to what nobody sees
+            self.tree.selectionModel().clear()
