@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Qt, QUrl, Signal
+from PySide6.QtCore import QEvent, QObject, Qt, QUrl, Signal
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QShowEvent
 from PySide6.QtWidgets import (
     QAbstractButton,
@@ -23,6 +23,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app.command_palette import folded
 from designer.app.context import AppContext
 from designer.app.thumbnails import THUMBNAIL, Thumbnails
 from designer.app.widgets.design_card import DesignCard
@@ -54,6 +55,10 @@ _STARTS: tuple[tuple[Blueprint, Message], ...] = (
     ),
 )
 _PATH = Qt.ItemDataRole.UserRole
+_FEW = 4
+"""So many recent projects need no filter until somebody types."""
+_ENTER = frozenset({Qt.Key.Key_Return, Qt.Key.Key_Enter})
+_COMMANDS = (Qt.KeyboardModifier.ControlModifier, Qt.KeyboardModifier.AltModifier, Qt.KeyboardModifier.MetaModifier)
 
 
 class WelcomePage(QWidget):
@@ -149,13 +154,16 @@ class WelcomePage(QWidget):
     def show_recent(self) -> None:
         """List the projects opened last; those that are gone are marked."""
         self._is_recent_stale = False
+        chosen = self.recent.currentItem().data(_PATH) if self.recent.currentRow() >= 0 else None
         self.recent.clear()
         now = datetime.now(tz=UTC)
         for text in self._context.preferences.listed:
             self.recent.addItem(self._recent_item(Path(text), now))
+            if text == chosen:
+                self.recent.setCurrentRow(self.recent.count() - 1)
         has_any = self.recent.count() > 0
         self.recent.setVisible(has_any)
-        self.recent_filter.setVisible(self.recent.count() > 4)
+        self._filter_recent(self.recent_filter.text())
         self._no_recent.setVisible(not has_any)
 
     # Building
@@ -239,11 +247,13 @@ class WelcomePage(QWidget):
         self.recent_filter.setAccessibleName(self._context.text(msg("Filter the recent projects")))
         self.recent_filter.setClearButtonEnabled(True)
         self.recent_filter.textChanged.connect(self._filter_recent)
+        self.recent_filter.installEventFilter(self)
         panel.column.addWidget(self.recent_filter)
         self.recent = QListWidget()
         self.recent.setObjectName("recentProjects")
         self.recent.setAccessibleName(self._context.text(msg("Recent projects")))
         self.recent.setMinimumHeight(160)
+        self.recent.installEventFilter(self)
         self.recent.setIconSize(THUMBNAIL)
         self.recent.itemActivated.connect(self._open_recent)
         self.recent.itemClicked.connect(self._open_recent)
@@ -310,13 +320,22 @@ class WelcomePage(QWidget):
         everything = [*self.cards, *self.samples]
         present = next((place for place, card in enumerate(everything) if card.hasFocus()), None)
         step = moves.get(Qt.Key(event.key()))
-        if present is not None and event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}:
-            everything[present].click()
+        focused = self.focusWidget()
+        if isinstance(focused, QAbstractButton) and event.key() in _ENTER:
+            focused.click()
+            return
+        if self._into_filter(event):
             return
         if present is None or step is None:
             super().keyPressEvent(event)
             return
         everything[(present + step) % len(everything)].setFocus(Qt.FocusReason.TabFocusReason)
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Keys between the filter and the list; by themselves the page would scroll and the list would jump."""
+        if not isinstance(event, QKeyEvent) or event.type() is not QEvent.Type.KeyPress:
+            return False
+        return self._from_filter(event) if watched is self.recent_filter else self._into_filter(event)
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
         """Take files."""
@@ -386,9 +405,36 @@ class WelcomePage(QWidget):
             self._context.preferences.forget(str(self.recent.currentItem().data(_PATH)))
 
     def _filter_recent(self, text: str) -> None:
+        needle = folded(text.strip())
+        self.recent_filter.setVisible(bool(text) or self.recent_filter.hasFocus() or self.recent.count() > _FEW)
         for place in range(self.recent.count()):
             item = self.recent.item(place)
-            item.setHidden(text.casefold() not in item.text().casefold())
+            item.setHidden(needle not in folded(item.text()))
+
+    def _first_fitting(self) -> QListWidgetItem | None:
+        items = (self.recent.item(place) for place in range(self.recent.count()))
+        return next((item for item in items if not item.isHidden()), None)
+
+    def _from_filter(self, event: QKeyEvent) -> bool:
+        """Down leads from the filter to the first project that fits, Enter opens it."""
+        first = self._first_fitting()
+        if first is None or event.key() not in {Qt.Key.Key_Down, *_ENTER}:
+            return False
+        self.recent.setCurrentItem(first)
+        if event.key() in _ENTER:
+            self._open_recent(first)
+        else:
+            self.recent.setFocus(Qt.FocusReason.TabFocusReason)
+        return True
+
+    def _into_filter(self, event: QKeyEvent) -> bool:
+        """What is typed anywhere on the page narrows the recent projects."""
+        typed = event.text()
+        if not (self.recent.count() and typed.strip() and typed.isprintable()) or event.modifiers() in _COMMANDS:
+            return False
+        self.recent_filter.setText(self.recent_filter.text() + typed)
+        self.recent_filter.setFocus(Qt.FocusReason.OtherFocusReason)
+        return True
 
     def _see_preference(self, name: str) -> None:
         self._is_recent_stale |= name == "recent"

@@ -7,7 +7,7 @@ from designer.base.texts import msg, msg_n
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, refuse_existing
 from designer.cli.usage import Options, UsageWrong, number, one_of, shortened, whole
-from designer.model.blueprint import MAX_NODES_PER_SITE, MAX_VMS, Blueprint, WitnessPlace, build
+from designer.model.blueprint import MAX_MIGRATION_MBIT, MAX_NODES_PER_SITE, MAX_VMS, Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project
@@ -17,7 +17,7 @@ from designer.persistence.codec import encode
 FORMAT = "geocluster/new/1"
 _MEMORY_MOST = 1 << 40
 _NODE_LEAST, _NODE_MOST = 512, 1 << 42
-_RATE_MOST, _MIGRATION_MOST = 10_000_000, 1_000_000
+_RATE_MOST = 10_000_000
 _RTT_MOST_MS = 10_000
 
 
@@ -86,7 +86,7 @@ def add_options(options: Options) -> None:
         "--lm-mbit",
         metavar="RATE",
         default=1000,
-        read=whole("--lm-mbit", 1, _MIGRATION_MOST),
+        read=whole("--lm-mbit", 1, MAX_MIGRATION_MBIT),
         about=msg("rate of the live-migration network"),
     )
     add("--force", action="store_true", about=msg("replace the file if it is there"))

@@ -30,6 +30,8 @@ ARRAY_P, ARRAY_S = "array-p", "array-s"
 REPLICATION, LAN = "link-replication", "link-lan"
 MAX_NODES_PER_SITE = 64
 MAX_VMS = 10_000
+MAX_MIGRATION_MBIT = 1_000_000
+"""The most that an adapter of a node can have."""
 _USUAL_NODE_MIB = 98_304
 _MEMORY_STEP_MIB = 16_384
 _WORDS = (

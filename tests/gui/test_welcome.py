@@ -8,7 +8,7 @@ from designer.app.dialogs.generate_dialog import GenerateDialog
 from designer.app.welcome import WelcomePage
 from designer.app.widgets.design_card import DesignCard
 from designer.assets.samples import SAMPLES
-from designer.model.blueprint import Blueprint
+from designer.model.blueprint import Blueprint, build
 
 
 @pytest.fixture
@@ -124,3 +124,61 @@ def test_a_project_is_pinned_in_the_list(page, preferences, tmp_path):
     page.pin_recent(True)
 
     assert page.recent.item(0).text().startswith("old\npinned")
+
+
+def _shown_recent(page: WelcomePage) -> list[str]:
+    items = (page.recent.item(place) for place in range(page.recent.count()))
+    return [item.text().splitlines()[0] for item in items if not item.isHidden()]
+
+
+@pytest.fixture
+def with_recent(qtbot, page, preferences, tmp_path) -> WelcomePage:
+    for name in ("Kolín záloha", "Brno"):
+        preferences.remember(tmp_path / f"{name}.geocluster")
+    page.activateWindow()
+    qtbot.waitUntil(page.isActiveWindow)
+    return page
+
+
+@pytest.mark.parametrize("start", ["card", "list"])
+def test_typing_narrows_the_recent_projects_and_enter_opens_the_first(qtbot, with_recent, start):
+    page = with_recent
+    (page.cards[0] if start == "card" else page.recent).setFocus()
+
+    for letter in "kolin":
+        qtbot.keyClicks(page.focusWidget(), letter)
+    assert _shown_recent(page) == ["Kolín záloha"]
+
+    with qtbot.waitSignal(page.path_requested) as asked:
+        qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Return)
+    assert asked.args[0].endswith("Kolín záloha.geocluster")
+
+
+def test_pinning_keeps_the_filter_and_the_row(qtbot, with_recent):
+    page = with_recent
+    page.recent_filter.setText("kolin")
+    page.recent_filter.setFocus()
+    qtbot.keyClick(page.recent_filter, Qt.Key.Key_Down)
+
+    page.pin_recent(True)
+
+    assert _shown_recent(page) == ["Kolín záloha"]
+    assert page.recent.currentItem().text().startswith("Kolín")
+
+
+def test_enter_presses_the_button_that_has_the_keyboard(qtbot, page):
+    page.empty.setFocus()
+
+    with qtbot.waitSignal(page.new_requested):
+        qtbot.keyClick(page.empty, Qt.Key.Key_Return)
+
+
+@pytest.mark.parametrize("end", ["minimum", "maximum"])
+def test_every_number_that_the_form_takes_makes_a_design(qtbot, context, end):
+    dialog = GenerateDialog(context)
+    qtbot.addWidget(dialog)
+
+    for field in (dialog.link, dialog.migration, dialog.rtt, dialog.vm_memory, dialog.node_memory):
+        field.setValue(getattr(field, end)())
+
+    assert build(dialog.blueprint()).network_links[0].rate_mbit == dialog.migration.value()

@@ -21,7 +21,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import MIB_PER_GIB, US_PER_MS
 from designer.drawing.ink import Role
-from designer.model.blueprint import MAX_NODES_PER_SITE, MAX_VMS, Blueprint, WitnessPlace, build
+from designer.model.blueprint import MAX_MIGRATION_MBIT, MAX_NODES_PER_SITE, MAX_VMS, Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import ERA_FACTS, Era
 from designer.model.policy import FailoverPolicy
@@ -103,7 +103,7 @@ class GenerateDialog(Dialog):
         form = self._form(column)
         self.link = self._number(form, msg("Replication"), start.link_mbit, 1, 10_000_000, "\u00a0Mbit/s")
         self.migration = self._number(
-            form, msg("LAN for Live Migration"), start.migration_mbit, 1, 10_000_000, "\u00a0Mbit/s"
+            form, msg("LAN for Live Migration"), start.migration_mbit, 1, MAX_MIGRATION_MBIT, "\u00a0Mbit/s"
         )
         self.rtt = QDoubleSpinBox()
         spaced(self.rtt)
