@@ -71,4 +71,15 @@ def _differences(before: Project, after: Project) -> Iterator[Message]:
         if any(getattr(old, name) != getattr(new, name) for name in ("label", "description", "waivers")):
             yield msg("{label}: the name, accepted findings or the description differ", label=new.label)
     if changes.project:
-        yield msg("Scenarios, registers, weights, figures of reliability or what the document says differ")
+        yield from _beside_designs(before, after)
+
+
+def _beside_designs(before: Project, after: Project) -> Iterator[Message]:
+    if before.title != after.title:
+        yield msg("Title: “{old}” → “{new}”", old=before.title, new=after.title)
+    for name in Project.model_fields:
+        if name not in {"title", "designs"} and getattr(before, name) != getattr(after, name):
+            yield msg("{part}: not the same", part=field_label(name))
+    old, new = ([design.id for design in project.designs] for project in (before, after))
+    if [one for one in old if one in new] != [one for one in new if one in old]:
+        yield msg("The variants stand in another order")
