@@ -78,13 +78,18 @@ def score(needle: str, hay: str) -> int | None:
 def matching(typed: str, entries: Iterable[Entry]) -> list[Entry]:
     """The entries that fit what was typed, best first; equal ones in their order.
 
-    Disabled ones come after the others, but before those that fit by single letters only: Enter must not run a stranger
-    in the place of what was named.
+    Enter must not run a stranger in the place of what was named: a disabled entry comes first where its whole name was
+    typed, else after the others, but before those that fit by single letters only.
     """
     needle = folded(typed.strip())
     found = [(rank, entry) for entry in entries if (rank := score(needle, entry.search)) is not None]
-    found.sort(key=lambda one: (one[0] >= _BY_LETTERS, bool(one[1].reason), one[0]))
+    found.sort(key=lambda one: (not _is_named(one[1], needle), one[0] >= _BY_LETTERS, bool(one[1].reason), one[0]))
     return [entry for _, entry in found[:_MOST]]
+
+
+def _is_named(entry: Entry, needle: str) -> bool:
+    """Whether a disabled entry is called just so, in either language."""
+    return bool(entry.reason) and needle in (name.removesuffix("...") for name in entry.search.split(" · "))
 
 
 def nearest(typed: str, entries: Iterable[Entry]) -> list[Entry]:

@@ -119,3 +119,14 @@ def test_the_search_button_names_the_keys_that_it_has_now(open_window, project, 
     preferences.set_own_key("tools.palette", "Ctrl+Shift+F9")
 
     assert button.findChild(QLabel).text() == "Ctrl+Shift+F9"
+
+
+def test_delete_with_nothing_selected_takes_no_variant(open_window, workspace, project) -> None:
+    search = open_window(project.evolve(designs=(*project.designs, project.designs[0].evolve(id="other")))).search
+    search.ask()
+
+    QTest.keyClicks(search.box.field, "delete")
+    QTest.keyClick(search.box.field, Qt.Key.Key_Return)
+
+    assert search.box.shown[:2] == ("Delete", "Delete variant")
+    assert workspace.controller.is_clean
