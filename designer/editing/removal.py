@@ -9,7 +9,7 @@
 - A witness takes the paths to it; the cluster then counts nodes only.
 - A replication link whose carrying line goes has a line of its own from then on.
 - A note that points at something removed points at nothing from then on.
-- Waivers that name something removed go; lists of owners, networks and LUNs forget it.
+- A waiver goes with the last of its subjects; until then it forgets them, as lists of owners, networks and LUNs do.
 """
 
 from designer.editing.parts import element_of
@@ -43,7 +43,11 @@ def without(design: Design, element_ids: tuple[str, ...]) -> Design:
         **kept,
         witness=_witness_without(design.witness, gone),
         cluster=_cluster_without(design.cluster, gone, witness_goes=_witness_goes(design, gone)),
-        waivers=tuple(waiver for waiver in design.waivers if not gone.intersection(waiver.subjects)),
+        waivers=tuple(
+            waiver.evolve(subjects=_left(waiver.subjects, gone))
+            for waiver in design.waivers
+            if not waiver.subjects or not gone.issuperset(waiver.subjects)
+        ),
         layout=design.layout.without(frozenset(gone)),
     )
 

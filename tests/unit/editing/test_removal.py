@@ -142,12 +142,13 @@ def test_a_witness_forgets_a_removed_host():
     assert after.witness.hosted_by is None
 
 
-def test_waivers_of_removed_subjects_go():
+def test_a_waiver_goes_with_the_last_of_its_subjects():
     waivers = (Waiver(rule="QU01", reason="All"), Waiver(rule="QU02", subjects=("p1", "p2"), reason="Some"))
 
     after = _without("p1", design=two_plus_one().evolve(waivers=waivers))
 
-    assert after.waivers == waivers[:1]
+    assert after.waivers == (waivers[0], waivers[1].evolve(subjects=("p2",)))
+    assert _without("p2", design=after).waivers == waivers[:1]
 
 
 def test_everything_can_be_removed_at_once():
