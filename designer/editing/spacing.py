@@ -1,7 +1,7 @@
 """Room on the canvas: sites that never come to lie over each other, and free places for what is new."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import combinations, product
+from itertools import combinations, permutations, product
 from math import hypot
 
 from designer.editing import ground
@@ -16,6 +16,7 @@ from designer.model.site import Site, SiteRole
 _DEPTH_COST = 3
 """A site grows to the side rather than down, where its arrays stand."""
 _ROOM_FOR_LINES = SITE_GAP // 2
+_FAR = 1 << 24
 _BESIDE_WORTH = 4
 """How many times as far a new site goes to stand beside another one rather than above or below it."""
 
@@ -26,7 +27,8 @@ def kept_apart(before: Design, after: Design) -> Design:
     A site that grew or moved stays; the other one gives way to the side on which it was, with what stands in it, to
     the distance it had, and the next one gives way to that. A site moved past the middle of another one changes sides
     with it. A new site goes to the nearest free ground. Sites that lay over each other already stay, and so do locked
-    ones: what has come to lie over one of those gives way to it.
+    ones: what has come to lie over one of those gives way to it. Where neither can give way, the cards that made a site
+    grow go to a free place in it.
 
     A witness that stands in no site goes to the nearest place outside the site that has come to lie under it.
     """
@@ -45,7 +47,28 @@ def _sites_apart(after: Design, old: Mapping[str, Box]) -> Design:
     for site_id in _by_firmness(after, old):
         after = _pushed_off(after, site_id, firm, old)
         firm.append(site_id)
+    for one, other in permutations(firm, 2):
+        if one in old and other in old and _crowd(old, ground.boxes(after), one, other):
+            after = _drawn_back(after, one, other, old)
     return after
+
+
+def _drawn_back(design: Design, site_id: str, other: str, old: Mapping[str, Box]) -> Design:
+    """The design with the cards of a site that have come too near to the other one at free places on their own side."""
+    far, theirs, gaps = _FAR, old[other], _gaps(old[site_id], old[other])
+    halves = (
+        Box(theirs.x - _ROOM_FOR_LINES, -far, far, 2 * far),
+        Box(-far, theirs.y - MARGIN, 2 * far, far),
+        Box(theirs.right + _ROOM_FOR_LINES - far, -far, far, 2 * far),
+        Box(-far, theirs.bottom + MARGIN + SITE_HEAD - far, 2 * far, far),
+    )
+    beyond = halves[gaps.index(max(gaps))]
+    for key in ground.members_of(design, site_id):
+        box = ground.boxes(design)[key]
+        if box != old.get(key) and ground.padded(box).meets(beyond) and not ground.is_locked(design, key):
+            frame, obstacles = surroundings(design, (key,))
+            design = shifted(design, {key: free_offset(box, [*obstacles, beyond], frame)})
+    return design
 
 
 def _witness_outside(after: Design, old: Mapping[str, Box]) -> Design:

@@ -1,9 +1,12 @@
 """Sites never come to lie over each other, and what is new finds a free place."""
 
+from contextlib import suppress
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from designer.base.errors import EditRefused
 from designer.editing.clipboard import Paste, copy
 from designer.editing.elements import AddElement, ElementKind, RemoveElements
 from designer.editing.ground import Box, boxes, members_of
@@ -197,3 +200,24 @@ def test_sites_that_are_added_without_a_place_stand_by_the_one_that_was_put_some
     assert primary.right < secondary.x
     assert third.bottom < primary.y
     assert primary.x < third.x < third.right < secondary.right
+
+
+@given(edits)
+def test_sites_that_are_both_locked_never_grow_over_each_other(edit):
+    project = SetLocked(D, ("site-p", "site-s"), locked=True).apply(project_of())
+
+    with suppress(EditRefused):
+        project = edit.apply(project)
+
+    found = boxes(project.design(D))
+    assert not found["site-p"].meets(found["site-s"])
+
+
+def test_a_copy_in_a_picture_that_is_all_locked_covers_nothing():
+    design = two_plus_one()
+    project = SetLocked(D, tuple(boxes(design)), locked=True).apply(project_of())
+
+    found = boxes(Paste(D, copy(design, ("p2",))).apply(project).design(D))
+
+    assert [key for key in found if found[key].meets(found["p3"])] == ["site-p", "p3"]
+    assert not found["site-p"].meets(found["site-s"])
