@@ -149,6 +149,12 @@ def _with_gaps_named(pieces: _Document, dropped: list[Message]) -> _Document:
         gone = [name for name in Design.model_fields if name not in design]
         where = design.setdefault("label", design.setdefault("id", f"variant-{number}"))
         dropped += [msg("{what} in {where}", what=field_label(name), where=_short(str(where))) for name in gone]
+        if design.get("groups"):  # nothing refers to a group, so nothing else would miss it
+            held = {group.get("vm") for group in design["groups"] if isinstance(group.get("vm"), str)}
+            bare = (vm for vm in design.get("vms", ()) if str(vm.get("id")) not in held)
+            dropped += [
+                msg("The resource group of {vm} in {where}", vm=_called(vm), where=_short(str(where))) for vm in bare
+            ]
     gone = [name for name in Project.model_fields if name not in pieces]
     dropped += [msg("{what} in {where}", what=field_label(name), where=msg("the project")) for name in gone]
     return pieces

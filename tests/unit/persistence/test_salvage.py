@@ -137,6 +137,16 @@ def test_a_node_that_stands_in_is_on_the_networks_of_the_cluster() -> None:
     assert {nic.network for nic in after.node("p2").nics} == {nic.network for nic in whole.node("p2").nics}
 
 
+def test_groups_that_fell_into_a_hole_are_named_by_their_vms() -> None:
+    whole = article().designs[-1]
+    data = encode(Project(designs=(whole,)))
+    start = data.index(b'"group-02"')
+
+    saved = salvage(data[:start] + bytes(20) + data[start + 20 :], "a.geocluster")
+
+    assert f"The resource group of {whole.vm('vm-02').name} in 2+1" in map(str, saved.dropped)
+
+
 def test_what_is_left_out_is_called_by_its_name() -> None:
     whole = article().designs[-1]
     document = _document(Project(designs=(whole,)))
