@@ -163,7 +163,17 @@ def sections_of(design: Design, element: Element) -> tuple[SectionSpec, ...]:
         return _lun_sections(element)
     if isinstance(element, VirtualMachine) and not element.memory.is_dynamic:
         return tuple(_without(section, _DYNAMIC) for section in _SECTIONS[VirtualMachine])
+    if isinstance(element, Witness):
+        return _witness_sections(element)
     return _SECTIONS[type(element)]
+
+
+def _witness_sections(witness: Witness) -> tuple[SectionSpec, ...]:
+    """Without the empty fields of a disk, unless it is one; a value left from being one stays in sight."""
+    if witness.kind is WitnessKind.DISK:
+        return _SECTIONS[Witness]
+    unused = frozenset(name for name in ("array", "size_mib", "disk_csv") if not getattr(witness, name))
+    return tuple(part for section in _SECTIONS[Witness] if (part := _without(section, unused)).fields)
 
 
 def _without(section: SectionSpec, paths: frozenset[str]) -> SectionSpec:

@@ -363,28 +363,42 @@ class InspectorForm(QScrollArea):
             else:
                 values = [value_at(owner, row.spec.path) for owner in owners]
                 origin = _origin(owners[0], row.spec, values[0], presets[0] if presets else None)
-            self._offer_reset(row, values[0], presets)
+            self._offer_reset(row, values, presets)
             row.show_values(design, values, elements, origin)
 
-    def _offer_reset(self, row: FieldRow, value: object, presets: tuple[Preset | None, ...]) -> None:
-        """The way back to the preset, for one element whose value differs from it."""
-        preset = presets[0] if len(presets) == 1 else None
-        wanted = ... if preset is None else preset.value(row.spec.path)
-        if preset is None or wanted is ...:
-            row.offer_reset("", "")
-            return
-        differs = not is_same(value, wanted)
-        tip = self._context.text(msg("Back to the value of {name}", name=preset.title)) if differs else ""
-        row.offer_reset(tip, self._context.text(preset.told_of(row.spec.path)))
+    def _offer_reset(self, row: FieldRow, values: list[object], presets: tuple[Preset | None, ...]) -> None:
+        """The way back, where a value differs from that of its element's preset."""
+        path = row.spec.path
+        given = [
+            (one, value) for one, value in zip(presets, values, strict=False) if one and one.value(path) is not ...
+        ]
+        differing = {preset.title for preset, value in given if not is_same(value, preset.value(path))}
+        tip: Message | str = ""
+        if len(differing) == 1:
+            tip = msg("Back to the value of {name}", name=differing.pop())
+        elif differing:
+            tip = msg("Back to the values of their presets")
+        told = given[0][0].told_of(path) if given and len(presets) == 1 else ""
+        row.offer_reset(self._context.text(tip), self._context.text(told))
 
     def _reset(self, path: str) -> None:
         design, row = self._controller.design, self.sender()
-        elements = () if design is None else selected(self._controller)
-        preset = self._context.presets.preset_of(elements[0]) if len(elements) == 1 else None
-        if design is None or preset is None or not isinstance(row, FieldRow):
+        if design is None or not isinstance(row, FieldRow):
             return
-        self._controller.run(command_for(design, elements[0], path, preset.value(path)))
-        self._end_typing()
+        presets = ((one, self._context.presets.preset_of(one)) for one in selected(self._controller))
+        wanted = ((one, preset.value(path)) for one, preset in presets if preset is not None)
+        if commands := [command_for(design, one, path, value) for one, value in wanted if value is not ...]:
+            self._controller.run(self._as_one_step(design, row, commands))
+            self._end_typing()
+
+    def _as_one_step(self, design: Design, row: FieldRow, commands: list[Command]) -> Command:
+        if len(commands) == 1:
+            return commands[0]
+        what = msg_n("{n} element", "{n} elements", len(commands))
+        name = msg("Set {field} of {what}", field=row.spec.text, what=what)
+        return Together(
+            tuple(commands), name, merge_key=("set-all", design.id, row.spec.path, self._controller.selection)
+        )
 
     def _commit(self, path: str, value: object) -> None:
         design, row = self._controller.design, self.sender()
@@ -392,13 +406,7 @@ class InspectorForm(QScrollArea):
             return
         elements = selected(self._controller)
         commands = [command_for(design, element, path, value) for element in elements]
-        command: Command = commands[0] if commands else command_for(design, None, path, value)
-        if len(commands) > 1:
-            what = msg_n("{n} element", "{n} elements", len(commands))
-            name = msg("Set {field} of {what}", field=row.spec.text, what=what)
-            command = Together(
-                tuple(commands), name, merge_key=("set-all", design.id, path, self._controller.selection)
-            )
+        command = self._as_one_step(design, row, commands or [command_for(design, None, path, value)])
         before = self._before_typing
         try:
             self._controller.attempt(command, self)
@@ -533,7 +541,7 @@ def _has_counterpart(design: Design, site: Site) -> bool:
 
 
 def _origin(owner: object, spec: FieldSpec, value: object, preset: Preset | None) -> Message | str:
-    """Where the value comes from: typed, preset, assumed, the model's default, or computed for want of one."""
+    """Where the value comes from: typed or set, preset, assumed, default, or computed for want of one (0089)."""
     if value is None:
         return msg_in("origin of a value", "computed") if spec.computed is not None else ""
     if spec.look is Look.LONG_TEXT:
@@ -543,7 +551,8 @@ def _origin(owner: object, spec: FieldSpec, value: object, preset: Preset | None
     if default_at(owner, spec.path) == value:
         is_assumed = spec.path.startswith(_ASSUMED)
         return msg_in("origin of a value", "assumed") if is_assumed else msg_in("origin of a value", "default")
-    return msg_in("origin of a value", "typed")
+    # Names, references and choices are also given by edits of other things: by placing, joining, adding a witness.
+    return msg_in("origin of a value", "typed") if spec.look is Look.QUANTITY else msg_in("origin of a value", "set")
 
 
 def _is_help(event: QEvent) -> bool:

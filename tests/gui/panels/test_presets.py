@@ -36,7 +36,7 @@ def test_choosing_a_preset_is_one_step_and_its_values_say_so(inspector, controll
     node = controller.design.node("p1")
     assert (node.sockets, node.cores_per_socket, node.memory_mib) == (4, 8, 256 * 1024)
     assert inspector.row("memory_mib").origin.text() == "preset"
-    assert inspector.row("name").origin.text() == "typed"
+    assert inspector.row("name").origin.text() == "set"
     controller.undo()
     assert controller.project is before
 
@@ -135,3 +135,19 @@ def test_an_own_preset_cannot_hide_behind_the_name_of_a_shipped_one(inspector, c
     inspector.keep_preset(before[0].name)
 
     assert context.presets.of(ElementKind.NODE) == before
+
+
+def test_several_elements_go_back_to_their_preset_in_one_step(inspector, controller) -> None:
+    controller.select(("p1", "p2"))
+    _use(inspector, "4 × 8 cores, 256 GiB")
+    row = inspector.row("memory_mib")
+    row.committed.emit("memory_mib", 512 * 1024)
+    row.left.emit()
+    typed = controller.project
+
+    assert not row.reset.isHidden()
+    QTest.mouseClick(row.reset, Qt.MouseButton.LeftButton)
+
+    assert [controller.design.node(key).memory_mib for key in ("p1", "p2")] == [256 * 1024] * 2
+    controller.undo()
+    assert controller.project is typed
