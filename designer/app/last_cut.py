@@ -1,35 +1,41 @@
-"""What was cut out of the document last, so that it comes back whole wherever it is pasted: canvas, tree or table."""
+"""Elements on the system's clipboard, and what the last of them were cut out of, so that they come back whole."""
 
-from designer.base.record import record
+from PySide6.QtCore import QMimeData
+from PySide6.QtGui import QGuiApplication
+
 from designer.editing import clipboard
 from designer.editing.clipboard import Paste
 from designer.editing.returning import Cutting
 
-
-@record
-class _Cut:
-    shown: str
-    elements: str
-    cutting: Cutting
+_ELEMENTS = "application/x-geocluster-elements"
 
 
 class LastCut:
-    """Rows of a table stand on the clipboard as cells for a spreadsheet, which do not hold all of their elements."""
+    """One for a document, shared by canvas, tree and tables."""
 
     def __init__(self) -> None:
-        self._cut: _Cut | None = None
+        self._cut: tuple[str, Cutting] | None = None
 
-    def remember(self, shown: str, elements: str, cutting: Cutting) -> None:
-        """``shown`` was put on the clipboard for what ``elements`` holds in the program's own format."""
-        self._cut = _Cut(shown, elements, cutting)
+    def put_down(self, elements: str, cutting: Cutting, *, cells: str | None = None) -> None:
+        """Put what was cut on the clipboard. Other programs get the ``cells``, which do not hold all of it."""
+        self._cut = elements, cutting
+        if cells is None:
+            QGuiApplication.clipboard().setText(elements)
+            return
+        data = QMimeData()
+        data.setText(cells)
+        data.setData(_ELEMENTS, elements.encode())
+        QGuiApplication.clipboard().setMimeData(data)
 
     def forget(self) -> None:
         """Something was copied, or another document has come."""
         self._cut = None
 
-    def paste_of(self, text: str, design_id: str, inside: str | None = None) -> Paste | None:
-        """What pastes the elements for which this text of the clipboard stands; None where it stands for none."""
-        cut = self._cut
-        if cut is not None and cut.shown.splitlines() == text.splitlines():  # systems change the ends of lines
-            return Paste(design_id, cut.elements, inside=inside, cutting=cut.cutting)
-        return Paste(design_id, text, inside=inside) if clipboard.FORMAT in text else None
+    def paste_into(self, design_id: str) -> Paste | None:
+        """What pastes the elements on the clipboard, whichever project they came from; None where it holds none."""
+        data: QMimeData | None = QGuiApplication.clipboard().mimeData()
+        beside = "" if data is None else bytes(data.data(_ELEMENTS).data()).decode(errors="replace")
+        text = beside or QGuiApplication.clipboard().text()
+        if clipboard.FORMAT not in text:
+            return None
+        return Paste(design_id, text, cutting=self._cut[1] if self._cut and self._cut[0] == text else None)

@@ -1,5 +1,6 @@
 """The four modes as one segmented control."""
 
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QPushButton, QWidget
 
 from designer.app.actions import ActionSet
@@ -33,6 +34,7 @@ class ModeSwitch(QFrame):
             button.setProperty("kind", "segment")
             button.setProperty("end", {0: "first", len(ORDER) - 1: "last"}.get(position, ""))
             button.setCheckable(True)
+            button.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the keyboard with the page
             button.setToolTip(action.toolTip())
             self._group.addButton(button, position)
             row.addWidget(button)

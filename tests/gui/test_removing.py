@@ -12,13 +12,15 @@ from pytestqt.qtbot import QtBot
 from designer.app.document_controller import DocumentController
 from designer.app.main_window import MainWindow
 from designer.app.panels.table_cells import Rows
+from designer.app.panels.table_editor import TableEditor
 from designer.app.workspace import Workspace
 from designer.drawing.geometry import around
 from designer.drawing.layers import Layer
 from designer.editing import ground
-from designer.editing.elements import AddElement, ElementKind
+from designer.editing.elements import AddElement, ElementKind, RenameElement
 from designer.editing.placement import MoveElements
 from designer.editing.wiring import Disconnect
+from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 
 NO, CTRL = Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ControlModifier
@@ -242,3 +244,61 @@ def test_a_node_of_a_locked_layer_moves_with_its_site_only(window, controller) -
 
     controller.select(("site-p",))
     assert controller.run(MoveElements(controller.design_id, ("site-p",), 0, 8))
+
+
+@pytest.fixture
+def vms(window: MainWindow) -> TableEditor:
+    tables = window.sides["bottom"].raise_panel("tables")
+    tables.show_rows(Rows.VMS)
+    tables.table.setFocus()
+    return tables
+
+
+def test_backspace_on_a_cell_takes_no_element(vms, controller) -> None:
+    vms.table.choose(1, 0)
+
+    QTest.keyClick(vms.table, Qt.Key.Key_Backspace)
+
+    assert controller.is_clean
+
+
+def test_the_table_marks_what_an_undo_has_selected(vms, controller) -> None:
+    controller.run(RenameElement(controller.design_id, "vm-01", "Other"))
+    vms.table.selectRow(3)
+
+    controller.undo()
+
+    assert controller.selection == ("vm-01",)
+    assert [one.row() for one in vms.table.selectedIndexes()] == [0]
+
+
+def test_a_cut_row_overwrites_no_other(vms, controller) -> None:
+    before = controller.design
+    vms.table.selectRow(0)
+    QTest.keyClick(vms.table, Qt.Key.Key_X, CTRL)
+
+    vms.table.selectRow(0)
+    QTest.keyClick(vms.table, Qt.Key.Key_V, CTRL)
+
+    assert controller.design == before
+    assert controller.selection == ("vm-01",)
+
+
+def test_a_cut_row_goes_into_another_project_with_its_lun(vms, controller) -> None:
+    vms.table.selectRow(0)
+    QTest.keyClick(vms.table, Qt.Key.Key_X, CTRL)
+    controller.adopt(Project(designs=(build(Blueprint(1, 1, vms=0)),)), None)
+
+    vms.paste()
+
+    assert [(vm.name, len(vm.luns)) for vm in controller.design.vms] == [("VM-01", 1)]
+
+
+def test_delete_goes_on_working_after_a_click_on_the_mode(window, controller) -> None:
+    controller.select(("p1",))
+    window.canvas.view.setFocus()
+
+    button = window.findChild(QWidget, "mode:design")
+    QTest.mouseClick(window.windowHandle(), Qt.MouseButton.LeftButton, pos=button.mapTo(window, button.rect().center()))
+
+    assert window.focusWidget() is window.canvas.view

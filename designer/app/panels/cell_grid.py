@@ -159,7 +159,7 @@ class CellGrid(QTableView):
             return self.cut_asked
         if event.matches(QKeySequence.StandardKey.Paste):
             return self.paste_asked
-        if event.key() == Qt.Key.Key_Delete and not event.modifiers():
+        if event.key() in {Qt.Key.Key_Delete, Qt.Key.Key_Backspace} and not event.modifiers():
             return self.clear_asked
         return None
 

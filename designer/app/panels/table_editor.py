@@ -46,7 +46,9 @@ from designer.app.removal_keys import holds_elements
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.base.texts import Message, msg, msg_n
 from designer.editing import clipboard
+from designer.editing.clipboard import Paste
 from designer.editing.elements import AddElement, RemoveElements
+from designer.editing.meant import foremost
 from designer.editing.returning import Cutting
 from designer.model.design import Design
 
@@ -148,8 +150,9 @@ class TableEditor(QWidget):
         self.clear()
         after = self._controller.design
         if before is not None and after is not None and chosen and chosen[0] not in after.by_id:
-            shown = QGuiApplication.clipboard().text()
-            self._controller.last_cut.remember(shown, clipboard.copy(before, chosen), Cutting(before, after, chosen))
+            self._controller.last_cut.put_down(
+                clipboard.copy(before, chosen), Cutting(before, after, chosen), cells=QGuiApplication.clipboard().text()
+            )
 
     def paste(self) -> None:
         """Take the cells on the clipboard in one step, ask what they hold, or say which of them do not fit."""
@@ -158,9 +161,8 @@ class TableEditor(QWidget):
             return
         project, language = self._controller.project, self._context.translator.language
         area = self._area()
-        whole = self._controller.last_cut.paste_of(text, self._controller.design_id)
-        if whole is not None and (whole.text == text or area.row >= len(self.model.elements)):
-            self._controller.run(whole)
+        if (whole := self._controller.last_cut.paste_into(self._controller.design_id)) is not None:
+            self._paste_elements(whole)
             return
         plan = plan_paste(project, self._controller.design_id, self.model.rows, text, onto=area, language=language)
         if plan.is_unclear:
@@ -170,6 +172,14 @@ class TableEditor(QWidget):
             question.open()
         else:
             self._carry_out(plan)
+
+    def _paste_elements(self, paste: Paste) -> None:
+        """Whole elements are added, whatever cell is chosen: they overwrite nobody."""
+        before, step = self._controller.design, paste.label(self._controller.project)
+        if before is not None and self._controller.run(paste) and (after := self._controller.design) is not None:
+            fresh = [one for one in after.by_id if one not in before.by_id]
+            self._controller.select(foremost(after, fresh))
+            self._controller.notify(Notice(msg("Done: {step}.", step=step), Severity.DONE))
 
     def paste_new(self, rows: Rows) -> None:
         """Take the sheet on the clipboard as elements of this kind."""
@@ -370,16 +380,21 @@ class TableEditor(QWidget):
         self._is_fitting = False
 
     def _show_selection(self, chosen: tuple[str, ...]) -> None:
-        if self.table.hasFocus():
-            return
+        """Mark the rows; under the keyboard, as after an undo, a cell of each, so that Delete takes no element."""
+        is_typed_in = self.table.hasFocus()
         rows = [place for place, one in enumerate(self.model.elements) if one.id in chosen]
+        if is_typed_in and {self.model.elements[row].id for row in rows} == set(self._chosen_ids()):
+            return
+        column = max(0, self.table.currentIndex().column()) if is_typed_in else 0
+        flags = _AS_WELL if is_typed_in else _AS_WELL | QItemSelectionModel.SelectionFlag.Rows
         self._is_filling = True
         self.table.clearSelection()
+        if rows and is_typed_in:
+            self.table.choose(rows[0], column)
         for row in rows:
-            flags = _AS_WELL | QItemSelectionModel.SelectionFlag.Rows
-            self.table.selectionModel().select(self.model.index(row, 0), flags)
+            self.table.selectionModel().select(self.model.index(row, column), flags)
         if rows:
-            self.table.scrollTo(self.model.index(rows[0], 0))
+            self.table.scrollTo(self.model.index(rows[0], column))
         self._is_filling = False
 
     def _take_selection(self) -> None:

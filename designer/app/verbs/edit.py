@@ -72,9 +72,8 @@ class EditVerbs(QObject):
             text = clipboard.cut(design, chosen)
             along = tuple(one for one in clipboard.machines_along(design, chosen) if one not in chosen)
             if self._controller.run(RemoveElements(design.id, (*chosen, *along))):
-                QGuiApplication.clipboard().setText(text)
                 after = self._controller.project.design(design.id)
-                self._controller.last_cut.remember(text, text, Cutting(design, after, chosen))
+                self._controller.last_cut.put_down(text, Cutting(design, after, chosen))
                 if along:
                     self._tell_along(len(along))
 
@@ -105,11 +104,12 @@ class EditVerbs(QObject):
         design, text = self._controller.design, QGuiApplication.clipboard().text()
         if design is None:
             return
-        paste = self._controller.last_cut.paste_of(text, design.id, self._target(text))
+        paste = self._controller.last_cut.paste_into(design.id)
         if paste is None and self._offer_tables(text):
             return
-        self._paste(paste or Paste(design.id, text))
-        self._pasted = None if paste is None else (replace(paste, text=text), self._controller.selection)
+        paste = Paste(design.id, text) if paste is None else replace(paste, inside=self._target(paste.text))
+        self._paste(paste)
+        self._pasted = paste, self._controller.selection
 
     def _target(self, text: str) -> str | None:
         """The one element that is selected; while that is what the last paste made, where that one went."""
