@@ -110,7 +110,7 @@ def test_no_overview_covers_what_is_presented(window: MainWindow, workspace: Wor
     view = window.canvas.view
 
     def covers() -> bool:
-        return view.go_by_minimap(view.minimap_frame().center())
+        return view.is_on_minimap(view.minimap_frame().center())
 
     QTest.keyClick(view, Key.Key_Escape)
     workspace.context.preferences.minimap = True

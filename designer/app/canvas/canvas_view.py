@@ -57,6 +57,8 @@ class CanvasView(PictureView):
         self._pan_from: QPoint | None = None
         self._pan_button = Qt.MouseButton.NoButton
         self._has_panned = False
+        self._is_steered = False
+        """Whether the button went down on the minimap, which has the pointer until it is let go."""
         self._second_press: QPoint | None = None
         """Where the button went down so soon after a click that releasing it there is a double click."""
         self.leads = False
@@ -102,12 +104,14 @@ class CanvasView(PictureView):
         self.leads = True
         position = event.position().toPoint()
         self.tip_ended.emit()
+        if event.button() is Qt.MouseButton.LeftButton and self._pan_from is None and self.is_on_minimap(position):
+            self._steer(is_on=True)
+            self.go_by_minimap(position)
+            event.accept()
+            return
         if self._starts_pan(event):
             self._pan_from, self._pan_button, self._has_panned = position, event.button(), False
             self._show_cursor()
-            event.accept()
-            return
-        if event.button() is Qt.MouseButton.LeftButton and self.go_by_minimap(position):
             event.accept()
             return
         if self._tool is not None:
@@ -130,8 +134,8 @@ class CanvasView(PictureView):
                 self._show_cursor()
             event.accept()
             return
-        is_busy = self._tool is not None and self._tool.is_busy
-        if event.buttons() & Qt.MouseButton.LeftButton and not is_busy and self.go_by_minimap(position):
+        if self._is_steered and event.buttons() & Qt.MouseButton.LeftButton:
+            self.go_by_minimap(position)
             event.accept()
             return
         if self._tool is not None:
@@ -146,7 +150,9 @@ class CanvasView(PictureView):
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """End a pan (a right click that did not pan asks for the menu) or hand the release to the tool."""
         self._edge.stop()
-        if self._pan_from is not None and event.button() is self._pan_button:
+        if self._is_steered and event.button() is Qt.MouseButton.LeftButton:
+            self._steer(is_on=False)
+        elif self._pan_from is not None and event.button() is self._pan_button:
             asked = self._pan_button is Qt.MouseButton.RightButton and not self._has_panned
             self._pan_from = None
             self._show_cursor()
@@ -167,7 +173,7 @@ class CanvasView(PictureView):
         """A press like any other, as something may be dragged right after a click; two clicks it is on release."""
         if self._tool is not None:
             self.mousePressEvent(event)
-            is_left = event.button() is Qt.MouseButton.LeftButton and self._pan_from is None
+            is_left = event.button() is Qt.MouseButton.LeftButton and self._pan_from is None and not self._is_steered
             self._second_press = event.position().toPoint() if is_left else None
         event.accept()
 
@@ -275,6 +281,10 @@ class CanvasView(PictureView):
             return True
         return super().viewportEvent(event)
 
+    def _steer(self, *, is_on: bool) -> None:
+        self._is_steered = is_on
+        self.hold_minimap(held=is_on)
+
     def _starts_pan(self, event: QMouseEvent) -> bool:
         if self._pan_from is not None:
             return False
@@ -288,11 +298,14 @@ class CanvasView(PictureView):
         return True
 
     def _drag(self, event: QDragMoveEvent) -> None:
-        point = self.point_at(event.position().toPoint())
-        if self._tool is not None and self._tool.drag_over(event.mimeData(), point):
-            event.acceptProposedAction()
-        else:
+        position = event.position().toPoint()
+        if self._tool is None or not self._tool.drag_over(event.mimeData(), self.point_at(position)):
             event.ignore()
+        elif self.is_on_minimap(position) and event.type() is QEvent.Type.DragMove:
+            self._tool.leave()  # nothing is placed where it would not be seen
+            event.ignore()
+        else:
+            event.acceptProposedAction()
 
     def _drag_on(self, dx: int, dy: int) -> None:
         """Move the picture; what is dragged stays under the pointer."""

@@ -321,6 +321,16 @@ class DesignCanvas(QWidget):
         seen = rect_f(self.view.seen())
         return all(seen.contains(rect_f(item.bounds)) for one in self.selection for item in self.picture.items_of(one))
 
+    def _sites_in_sight(self) -> tuple[str, ...]:
+        seen, sites = rect_f(self.view.seen()), () if self.design is None else self.design.sites
+        drawn = (self.picture.symbol_of(site.id) for site in sites)
+        return tuple(item.element_id for item in drawn if item and seen.contains(rect_f(item.outline.bounds())))
+
+    def _keep_in_sight(self, site_ids: tuple[str, ...]) -> None:
+        """Follow the sites that something new has pushed out of the view."""
+        if not set(site_ids) <= set(self._sites_in_sight()):
+            self.reveal(site_ids)
+
     def commit_new(self, command: Creating) -> bool:
         """Carry out a command that makes an element, and select what it made."""
         command = worded(command, self._context.wording)
@@ -328,16 +338,19 @@ class DesignCanvas(QWidget):
             new_id = command.new_id(self._controller.project)
         except DesignerError:
             return self._controller.run(command)
+        sites = self._sites_in_sight()
         done = self.commit(command, makes=new_id)
         if done:
+            self._keep_in_sight(sites)
             self.reveal((new_id,))
         return done
 
     def commit_copies(self, command: Command) -> bool:
         """Carry out a command that makes copies, select the foremost of them and show them."""
-        before = self.design
+        before, sites = self.design, self._sites_in_sight()
         if not self.commit(command):
             return False
+        self._keep_in_sight(sites)
         after = self.design
         assert before is not None
         assert after is not None

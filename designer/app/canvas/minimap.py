@@ -31,6 +31,7 @@ class Minimap(QObject):
         super().__init__(parent)
         self._canvas = canvas
         self._shown = self._latest = Scene()
+        self._held: QRectF | None = None
         self._pixels: QPixmap | None = None
         self._plate: tuple[object, QPixmap] | None = None
         """All of it but the dots, and what that was painted for."""
@@ -44,16 +45,21 @@ class Minimap(QObject):
         size = _SIZE.scaled(_SIZE.boundedTo(view.size() / _SHARE), Qt.AspectRatioMode.KeepAspectRatio)
         return QRect(view.bottomRight() - QPoint(size.width() + _GAP, size.height() + _GAP), size)
 
+    def hold(self, seen: QRectF | None) -> None:
+        """Keep the scale that it has for this seen part, as long as a drag lasts; None lets it follow again."""
+        self._held = seen
+
     def place_at(self, position: QPoint, view: QRect, seen: QRectF) -> QPointF:
-        """The place of the picture under a position in the view, of which ``seen`` is shown."""
-        scale, offset = self._map(view, seen)
-        return (QPointF(position) - offset) / scale
+        """The place of the picture under a position in the view, of which ``seen`` is shown; beside it, the nearest."""
+        (scale, offset), frame = self._map(view, seen), self.frame(view)
+        x, y = min(max(position.x(), frame.left()), frame.right()), min(max(position.y(), frame.top()), frame.bottom())
+        return (QPointF(x, y) - offset) / scale
 
     def paint(self, painter: QPainter, view: QRect, seen: QRectF, overview: Callable[[], Overview] | None) -> None:
         """Paint it over the view; ``overview`` gives what paints a picture of very many items."""
         ratio, frame = painter.device().devicePixelRatioF(), self.frame(view)
         pixels = self._small(ratio, overview)
-        look = (pixels.cacheKey(), frame, seen, ratio)
+        look = (pixels.cacheKey(), frame, seen, self._held, ratio)
         if self._plate is None or self._plate[0] != look:
             plate = QPixmap(frame.size() * ratio)
             plate.setDevicePixelRatio(ratio)
@@ -118,6 +124,6 @@ class Minimap(QObject):
     def _map(self, view: QRect, seen: QRectF) -> tuple[float, QPointF]:
         """Scale and offset that put the picture and the seen part into the frame."""
         frame = QRectF(self.frame(view)).adjusted(8, 8, -8, -8)
-        whole = rect_f(self._shown.bounds).united(seen)
+        whole = rect_f(self._shown.bounds).united(seen if self._held is None else self._held)
         scale = min(frame.width() / max(1.0, whole.width()), frame.height() / max(1.0, whole.height()))
         return scale, frame.center() - whole.center() * scale

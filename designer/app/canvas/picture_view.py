@@ -151,13 +151,11 @@ class PictureView(QGraphicsView):
     def fit(self) -> None:
         """Show the whole picture, at most at ``fits_up_to``, and keep doing so when the window changes."""
         self.fit_rect(self._canvas.value.bounds, most=self.fits_up_to)
-        if self._shows_minimap:
-            self._fit_beside_minimap()
         self._is_fitted = True
 
-    def _fit_beside_minimap(self) -> None:
-        """Where the overview covers a corner of the picture, use the room left of it or above it: the larger."""
-        whole, frame, area = self._canvas.value.bounds, self.minimap_frame(), self.viewport().rect()
+    def _fit_beside_minimap(self, whole: Rect) -> None:
+        """Where the overview covers a corner of what is fitted, use the room left of it or above it: the larger."""
+        frame, area = self.minimap_frame(), self.viewport().rect()
         if (
             whole.width <= 0
             or whole.height <= 0
@@ -195,6 +193,8 @@ class PictureView(QGraphicsView):
         self._is_fitted = False
         self._set_scale(min(most, MOST_SCALE, self._scale_of(rect)))
         self.centerOn(QPointF(*rect.centre))
+        if self._shows_minimap:
+            self._fit_beside_minimap(rect)
 
     def _scale_of(self, rect: Rect, room: QSize | None = None) -> float:
         """The scale at which this part of the picture just fits; one to the point where there is nothing to fit."""
@@ -234,15 +234,20 @@ class PictureView(QGraphicsView):
         """Where in the viewport the overview lies, if it is shown."""
         return self._minimap.frame(self.viewport().rect())
 
-    def go_by_minimap(self, position: QPoint) -> bool:
-        """Show the place that lies here in the overview in the corner; False where it does not lie."""
-        if not self._shows_minimap or not self.minimap_frame().contains(position):
-            return False
-        place = self._minimap.place_at(position, self.viewport().rect(), self._seen())
-        self._is_fitted = False
-        self.centerOn(place)
+    def is_on_minimap(self, position: QPoint) -> bool:
+        """Whether the overview is shown and lies under this position of the viewport."""
+        return self._shows_minimap and self.minimap_frame().contains(position)
+
+    def hold_minimap(self, *, held: bool) -> None:
+        """Keep the overview still while it is dragged in: else each step would carry the next one farther."""
+        self._minimap.hold(self._seen() if held else None)
         self.viewport().update()
-        return True
+
+    def go_by_minimap(self, position: QPoint) -> None:
+        """Show the place that lies here in the overview."""
+        self._is_fitted = False
+        self.centerOn(self._minimap.place_at(position, self.viewport().rect(), self._seen()))
+        self.viewport().update()
 
     def leave_room(self, margin: int) -> None:
         """Leave so many pixels free at the upper and the left edge, for rulers."""

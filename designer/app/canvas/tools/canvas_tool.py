@@ -42,7 +42,8 @@ class CanvasTool(Tool):
         if key == Qt.Key.Key_Escape:
             return self._escape()
         if key in {Qt.Key.Key_Tab, Qt.Key.Key_Backtab}:
-            return self._walk_on(back=key == Qt.Key.Key_Backtab)
+            is_for_tabs = modifiers & Qt.KeyboardModifier.ControlModifier
+            return not is_for_tabs and self._walk_on(back=key == Qt.Key.Key_Backtab)
         arrow = _ARROWS.get(key)
         if arrow is not None:
             if modifiers & _SIZING == _SIZING:
