@@ -29,12 +29,15 @@ class FileWatch(QObject):
     """The file is there no more, and the document counts as not saved."""
     same_again = Signal()
     """The file is back, or was touched, and holds what it did."""
+    left_alone = Signal()
+    """Whoever else had the file open has closed it."""
 
     def __init__(self, controller: DocumentController, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._controller = controller
         self._path: Path | None = None
         self._holder = Holder(_user(), platform.node(), os.getpid(), _now())
+        self._other: Holder | None = None
         self._stamp: _Stamp | None = None
         self._digest = ""
         self._is_changed = False
@@ -66,6 +69,8 @@ class FileWatch(QObject):
         if self._path is None:
             return
         stamp = _stamp(self._path)
+        if stamp is not None:
+            self._see_note(self._path)
         if stamp is None and self._stamp is not None:
             self._stamp, self._is_changed = None, False
             self._controller.lose_file()
@@ -95,7 +100,7 @@ class FileWatch(QObject):
         self._timer.stop()
         if self._path is not None:
             remove_note(self._path, self._holder)
-            self._path = None
+            self._path = self._other = None
 
     def _follow(self, path: Path | None) -> None:
         self.stop()
@@ -103,12 +108,20 @@ class FileWatch(QObject):
         if path is None:
             return
         self.remember()
-        other = read_note(path)
-        if other is not None and self._is_open_elsewhere(other):
-            self._controller.notify(replace(_warning(other), holds=lambda: self._path == path))
-        else:
-            write_note(path, self._holder)
+        self._see_note(path)
         self._timer.start()
+
+    def _see_note(self, path: Path) -> None:
+        """Tell of another holder, once; take the note over when that one has left, so that the next one is warned."""
+        noted = read_note(path)
+        other = noted if noted is not None and self._is_open_elsewhere(noted) else None
+        former, self._other = self._other, other
+        if other is None and noted != self._holder:
+            write_note(path, self._holder)
+        if other is not None and other != former:
+            self._controller.notify(replace(_warning(other), holds=lambda: self._other == other))
+        elif other != former:
+            self.left_alone.emit()
 
     def _is_open_elsewhere(self, other: Holder) -> bool:
         if other.machine != self._holder.machine:

@@ -126,6 +126,7 @@ class MainWindow(QMainWindow):
         self._layout.take(state, tabs)
         self.refresh()
         self.show_mode()
+        self._give_keyboard()
 
     def store_layout(self) -> None:
         """Keep size, place and docks for the next time."""

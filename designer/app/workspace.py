@@ -215,6 +215,7 @@ class Workspace(QObject):
         window = MainWindow(self.controller, self._context)
         window.files.watch = self.watch
         self.watch.same_again.connect(window.strip.see_standing)
+        self.watch.left_alone.connect(window.strip.see_standing)
         window.closed.connect(self._end)
         window.recovery_decided.connect(self._decide_recovery)
         window.recovered_asked.connect(self.show_recovered)

@@ -1,5 +1,6 @@
 """Several projects in one window: tabs, closing without losing, reopening, damaged and changed files."""
 
+import os
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -27,7 +28,7 @@ from designer.editing.elements import RenameElement
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import load, save
-from designer.persistence.lock_note import Holder, read_note, write_note
+from designer.persistence.lock_note import Holder, read_note, remove_note, write_note
 from tests.support.workbooks import rvtools
 
 
@@ -522,6 +523,27 @@ def test_a_dropped_project_is_known_by_what_is_in_it(shell: Shell, file_of) -> N
     shell.shown.window.imports.take_dropped([str(path.rename(path.with_suffix(".json")))])
 
     assert shell.shown.controller.project.title == "one"
+
+
+def test_the_canvas_has_the_keyboard_in_a_window_that_is_built_anew(shell: Shell, file_of) -> None:
+    shell.open_all((file_of("one"), file_of("two")))
+
+    shell.shown.rebuild()
+
+    assert shell.shown.window.focusWidget() is shell.shown.window.canvas.view
+
+
+def test_the_note_is_taken_over_from_who_has_left_and_the_warning_goes(shell: Shell, file_of) -> None:
+    path, other = file_of("shared"), Holder("jana", "another-machine", 4711, "2026-01-02T03:04:05Z")
+    write_note(path, other)
+    shell.open_all((path,))
+    assert shell.shown.window.strip.standing
+
+    remove_note(path, other)
+    shell.shown.watch.look()
+
+    assert read_note(path).process == os.getpid()
+    assert not shell.shown.window.strip.isVisible()
 
 
 def _import_question(shell: Shell) -> ImportDialog:
