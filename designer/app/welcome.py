@@ -58,7 +58,6 @@ _PATH = Qt.ItemDataRole.UserRole
 _FEW = 4
 """So many recent projects need no filter until somebody types."""
 _ENTER = frozenset({Qt.Key.Key_Return, Qt.Key.Key_Enter})
-_COMMANDS = (Qt.KeyboardModifier.ControlModifier, Qt.KeyboardModifier.AltModifier, Qt.KeyboardModifier.MetaModifier)
 
 
 class WelcomePage(QWidget):
@@ -161,10 +160,7 @@ class WelcomePage(QWidget):
             self.recent.addItem(self._recent_item(Path(text), now))
             if text == chosen:
                 self.recent.setCurrentRow(self.recent.count() - 1)
-        has_any = self.recent.count() > 0
-        self.recent.setVisible(has_any)
         self._filter_recent(self.recent_filter.text())
-        self._no_recent.setVisible(not has_any)
 
     # Building
 
@@ -260,9 +256,7 @@ class WelcomePage(QWidget):
         self.recent.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.recent.customContextMenuRequested.connect(self._offer_forget)
         panel.column.addWidget(self.recent, 1)
-        self._no_recent = plain_label(
-            self._context, msg("Projects you open or save will be listed here."), role=Role.DIM, wrap=True
-        )
+        self._no_recent = plain_label(self._context, "", role=Role.DIM, wrap=True)
         self._no_recent.setAlignment(Qt.AlignmentFlag.AlignTop | Qt.AlignmentFlag.AlignLeft)
         panel.column.addWidget(self._no_recent, 1)
         self.discarded = push_button(self._context, msg("Discarded work…"), icon="history")
@@ -410,13 +404,21 @@ class WelcomePage(QWidget):
         for place in range(self.recent.count()):
             item = self.recent.item(place)
             item.setHidden(needle not in folded(item.text()))
+        has_any = self._first_fitting() is not None
+        none_yet = msg("Projects you open or save will be listed here.")
+        self._no_recent.setText(self._context.text(msg("Nothing fits “{typed}”.", typed=text) if text else none_yet))
+        self._no_recent.setVisible(not has_any)
+        self.recent.setVisible(has_any)
 
     def _first_fitting(self) -> QListWidgetItem | None:
         items = (self.recent.item(place) for place in range(self.recent.count()))
         return next((item for item in items if not item.isHidden()), None)
 
     def _from_filter(self, event: QKeyEvent) -> bool:
-        """Down leads from the filter to the first project that fits, Enter opens it."""
+        """Down leads from the filter to the first project that fits, Enter opens it, Escape shows all again."""
+        if event.key() == Qt.Key.Key_Escape and self.recent_filter.text():
+            self.recent_filter.clear()
+            return True
         first = self._first_fitting()
         if first is None or event.key() not in {Qt.Key.Key_Down, *_ENTER}:
             return False
@@ -430,7 +432,7 @@ class WelcomePage(QWidget):
     def _into_filter(self, event: QKeyEvent) -> bool:
         """What is typed anywhere on the page narrows the recent projects."""
         typed = event.text()
-        if not (self.recent.count() and typed.strip() and typed.isprintable()) or event.modifiers() in _COMMANDS:
+        if not (self.recent.count() and typed.strip() and typed.isprintable()) or _is_command(event):
             return False
         self.recent_filter.setText(self.recent_filter.text() + typed)
         self.recent_filter.setFocus(Qt.FocusReason.OtherFocusReason)
@@ -440,6 +442,12 @@ class WelcomePage(QWidget):
         self._is_recent_stale |= name == "recent"
         if self._is_recent_stale and self.isVisible():  # else each file that is saved is read and drawn for nobody
             self.show_recent()
+
+
+def _is_command(event: QKeyEvent) -> bool:
+    """Control or Alt is held; both together are AltGr, which types signs."""
+    held = event.modifiers()
+    return bool(held & Qt.KeyboardModifier.ControlModifier) != bool(held & Qt.KeyboardModifier.AltModifier)
 
 
 def _age(days: int) -> Message:

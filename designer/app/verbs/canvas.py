@@ -22,6 +22,7 @@ from designer.editing.likeness import PasteProperties
 from designer.editing.parts import LINK_TYPES, caption
 from designer.editing.placement import Axis, DistributeElements, MoveIntoSite, SetWaypoints, Spread
 from designer.editing.properties import SetProperty
+from designer.editing.shifting import ends_of
 from designer.editing.spacing import way_into
 from designer.editing.together import Together
 from designer.editing.wiring import Connect
@@ -149,6 +150,8 @@ class CanvasVerbs(QObject):
             self._canvas.use_join(source, targets)
         else:
             text = msg("Nothing in this variant can be joined to {name}.", name=caption(design, source))
+            if any(source in ends_of(design, link.id) for link in design.links()):
+                text = msg("{name} is joined to all that it can be joined to.", name=caption(design, source))
             self._canvas.tell(text, beside=source)
 
     def straighten(self) -> None:
