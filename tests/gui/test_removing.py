@@ -19,6 +19,7 @@ from designer.drawing.layers import Layer
 from designer.editing import ground
 from designer.editing.elements import AddElement, ElementKind, RenameElement
 from designer.editing.placement import MoveElements
+from designer.editing.properties import SetProperty
 from designer.editing.wiring import Disconnect
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
@@ -285,13 +286,14 @@ def test_a_cut_row_overwrites_no_other(vms, controller) -> None:
 
 
 def test_a_cut_row_goes_into_another_project_with_its_lun(vms, controller) -> None:
+    controller.run(SetProperty(controller.design_id, "lun-01", "r1.size_gib", 77))
     vms.table.selectRow(0)
     QTest.keyClick(vms.table, Qt.Key.Key_X, CTRL)
     controller.adopt(Project(designs=(build(Blueprint(1, 1, vms=0)),)), None)
 
     vms.paste()
 
-    assert [(vm.name, len(vm.luns)) for vm in controller.design.vms] == [("VM-01", 1)]
+    assert [controller.design.lun(vm.luns[0]).r1.size_gib for vm in controller.design.vms] == [77]
 
 
 def test_delete_goes_on_working_after_a_click_on_the_mode(window, controller) -> None:

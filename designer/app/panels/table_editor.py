@@ -175,11 +175,12 @@ class TableEditor(QWidget):
 
     def _paste_elements(self, paste: Paste) -> None:
         """Whole elements are added, whatever cell is chosen: they overwrite nobody."""
-        before, step = self._controller.design, paste.label(self._controller.project)
+        before = self._controller.design
         if before is not None and self._controller.run(paste) and (after := self._controller.design) is not None:
-            fresh = [one for one in after.by_id if one not in before.by_id]
-            self._controller.select(foremost(after, fresh))
-            self._controller.notify(Notice(msg("Done: {step}.", step=step), Severity.DONE))
+            fresh = foremost(after, (one for one in after.by_id if one not in before.by_id))
+            self._controller.select(fresh)
+            told = msg_n("{n} element was pasted.", "{n} elements were pasted.", len(fresh))
+            self._controller.notify(Notice(told, Severity.DONE))
 
     def paste_new(self, rows: Rows) -> None:
         """Take the sheet on the clipboard as elements of this kind."""

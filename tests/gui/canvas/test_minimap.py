@@ -42,6 +42,7 @@ def test_a_hand_that_rests_at_the_edge_of_the_minimap_moves_the_view_no_further(
 
 
 def test_a_double_click_on_the_minimap_does_not_reach_the_picture(canvas) -> None:
+    canvas.view.zoom_to(0.2)
     offered = []
     canvas.insert_offered.disconnect()
     canvas.insert_offered.connect(lambda *place: offered.append(place))
