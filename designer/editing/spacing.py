@@ -17,6 +17,7 @@ _DEPTH_COST = 3
 """A site grows to the side rather than down, where its arrays stand."""
 _ROOM_FOR_LINES = SITE_GAP // 2
 _FAR = 1 << 24
+"""The extent of what has no end; nothing is put behind it."""
 _BESIDE_WORTH = 4
 """How many times as far a new site goes to stand beside another one rather than above or below it."""
 
@@ -54,21 +55,51 @@ def _sites_apart(after: Design, old: Mapping[str, Box]) -> Design:
 
 
 def _drawn_back(design: Design, site_id: str, other: str, old: Mapping[str, Box]) -> Design:
-    """The design with the cards of a site that have come too near to the other one at free places on their own side."""
-    far, theirs, gaps = _FAR, old[other], _gaps(old[site_id], old[other])
-    halves = (
-        Box(theirs.x - _ROOM_FOR_LINES, -far, far, 2 * far),
-        Box(-far, theirs.y - MARGIN, 2 * far, far),
-        Box(theirs.right + _ROOM_FOR_LINES - far, -far, far, 2 * far),
-        Box(-far, theirs.bottom + MARGIN + SITE_HEAD - far, 2 * far, far),
-    )
-    beyond = halves[gaps.index(max(gaps))]
-    for key in ground.members_of(design, site_id):
+    """The design with the cards of a site that have come too near to the other one back on their own side.
+
+    Those that were moved in it stop at the limit together; what has come into it goes to a free place.
+    """
+    side, beyond = _beyond_reach(old[site_id], old[other])
+    found = ground.boxes(design)
+    members = ground.members_of(design, site_id)
+    changed = [key for key in members if found[key] != old.get(key) and not ground.is_locked(design, key)]
+    moved = [key for key in changed if key in old and _is_inside(old[key], old[site_id])]
+    design = _stopped(design, moved, beyond, side, old=old)
+    for key in changed:
         box = ground.boxes(design)[key]
-        if box != old.get(key) and ground.padded(box).meets(beyond) and not ground.is_locked(design, key):
+        if ground.padded(box).meets(beyond):
             frame, obstacles = surroundings(design, (key,))
-            design = shifted(design, {key: free_offset(box, [*obstacles, beyond], frame)})
+            others = (old[site.id] for site in design.sites if site.id != site_id and site.id in old)
+            halves = (_beyond_reach(old[site_id], one)[1] for one in others if not one.meets(old[site_id]))
+            # A site reaches that far beyond its cards.
+            obstacles += [ground.padded(half.around(_at(half, 0, SITE_HEAD))) for half in halves]
+            design = shifted(design, {key: free_offset(box, obstacles, frame)})
     return design
+
+
+def _beyond_reach(own: Box, other: Box) -> tuple[int, Box]:
+    """On which side the other site is, as in :func:`_gaps`, and all ground from the room before it on."""
+    gaps = _gaps(own, other)
+    side = gaps.index(max(gaps))
+    room = min(gaps[side], _ROOM_FOR_LINES)
+    return side, (
+        Box(other.x - room, -_FAR, _FAR, 2 * _FAR),
+        Box(-_FAR, other.y - room, 2 * _FAR, _FAR),
+        Box(other.right + room - _FAR, -_FAR, _FAR, 2 * _FAR),
+        Box(-_FAR, other.bottom + room - _FAR, 2 * _FAR, _FAR),
+    )[side]
+
+
+def _stopped(design: Design, moved: Sequence[str], beyond: Box, side: int, *, old: Mapping[str, Box]) -> Design:
+    """The design with the cards drawn back out of ``beyond`` alike; to where they were, if they would cover others."""
+    found = ground.boxes(design)
+    over = max((-_gaps(ground.padded(found[key]), beyond)[side] for key in moved), default=0)
+    if over <= 0:
+        return design
+    way = ((-over, 0), (0, -over), (over, 0), (0, over))[side]
+    if room_for(design, moved).nearest(*way) == way:
+        return shifted(design, dict.fromkeys(moved, way))
+    return shifted(design, {key: (old[key].x - found[key].x, old[key].y - found[key].y) for key in moved})
 
 
 def _witness_outside(after: Design, old: Mapping[str, Box]) -> Design:
@@ -92,7 +123,8 @@ def free_offset(block: Box, obstacles: Sequence[Box], frame: Box | None) -> tupl
     if frame is not None:
         across |= {frame.x + SITE_PADDING - block.x, frame.right - SITE_PADDING - block.right}
         down |= {frame.y + SITE_HEAD - block.y, frame.bottom - SITE_PADDING - block.bottom}
-    offsets = sorted(product(across, down), key=lambda way: _dearness(block, way[0], way[1], frame))
+    near = (way for way in product(across, down) if max(map(abs, way)) < _FAR // 2)
+    offsets = sorted(near, key=lambda way: _dearness(block, way[0], way[1], frame))
     for dx, dy in offsets:
         moved = _at(block, dx, dy)
         if not any(_overlap(moved, box, COLUMN_GAP) for box in obstacles):

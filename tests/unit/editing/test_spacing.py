@@ -221,3 +221,14 @@ def test_a_copy_in_a_picture_that_is_all_locked_covers_nothing():
 
     assert [key for key in found if found[key].meets(found["p3"])] == ["site-p", "p3"]
     assert not found["site-p"].meets(found["site-s"])
+
+
+@pytest.mark.parametrize("chosen", [("p2",), ("p1", "p2")])
+@pytest.mark.parametrize("dx", [120, 400])
+def test_cards_stop_together_before_a_site_that_cannot_give_way(chosen, dx):
+    project = SetLocked(D, ("site-p", "site-s"), locked=True).apply(project_of())
+
+    before, after = boxes(project.design(D)), boxes(MoveElements(D, chosen, dx, 0).apply(project).design(D))
+
+    # Of the 184 points between the sites, half are left for the lines.
+    assert [after[key].x - before[key].x for key in chosen] == [92] * len(chosen)
