@@ -12,10 +12,13 @@
 - A waiver goes with the last of its subjects; until then it forgets them, as lists of owners, networks and LUNs do.
 """
 
+from collections.abc import Sequence
+
 from designer.editing.parts import element_of
 from designer.model.array import LunPair
 from designer.model.design import COLLECTIONS, Design
 from designer.model.node import Node
+from designer.model.note import Waiver
 from designer.model.policy import ClusterSettings, QuorumMode
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine, changed_alike
@@ -43,13 +46,23 @@ def without(design: Design, element_ids: tuple[str, ...]) -> Design:
         **kept,
         witness=_witness_without(design.witness, gone),
         cluster=_cluster_without(design.cluster, gone, witness_goes=_witness_goes(design, gone)),
-        waivers=tuple(
-            waiver.evolve(subjects=_left(waiver.subjects, gone))
-            for waiver in design.waivers
-            if not waiver.subjects or not gone.issuperset(waiver.subjects)
-        ),
+        waivers=tuple(narrowed(design.waivers, gone).values()),
         layout=design.layout.without(frozenset(gone)),
     )
+
+
+def narrowed(waivers: Sequence[Waiver], gone: set[str]) -> dict[Waiver, Waiver]:
+    """Each waiver that stays with what it becomes; one does not where another already speaks of just what is left."""
+    taken = {(one.rule, one.subjects) for one in waivers}
+    found: dict[Waiver, Waiver] = {}
+    for waiver in waivers:
+        left = _left(waiver.subjects, gone)
+        if left == waiver.subjects:
+            found[waiver] = waiver
+        elif left and (waiver.rule, left) not in taken:
+            found[waiver] = waiver.evolve(subjects=left)
+            taken.add((waiver.rule, left))
+    return found
 
 
 def _closure(design: Design, element_ids: tuple[str, ...]) -> set[str]:

@@ -5,7 +5,7 @@ is as it was before, where nobody has changed it since: where VMs run, the secon
 Where that cannot be, the caller pastes copies: something of it is in the design again, or cannot stand there any more.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import TypeVar
 
 from designer.base.frozen import Frozen
@@ -15,13 +15,14 @@ from designer.editing.additions import groups_with_owners
 from designer.editing.naming import free_name, names_in
 from designer.editing.parts import element_of, with_element
 from designer.editing.placement import put_into_site
-from designer.editing.removal import without
+from designer.editing.removal import narrowed, without
 from designer.editing.shifting import shifted
 from designer.editing.spacing import free_way, settled
 from designer.model.array import LunPair
 from designer.model.design import COLLECTIONS, Design, Element
 from designer.model.layout import Place, Route
 from designer.model.node import Node
+from designer.model.note import Waiver
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.resilience.following import with_storage_following
@@ -91,12 +92,20 @@ def _merged(design: Design, was: Design, left: Design, cut: tuple[str, ...]) -> 
         **changes,
         witness=was.witness if back else _as_it_was(was.witness, left.witness, design.witness),
         cluster=_as_it_was(was.cluster, left.cluster, design.cluster),
-        waivers=_as_it_was(was.waivers, left.waivers, design.waivers),
+        waivers=_waivers_as_they_were(was.waivers, cut, design.waivers),
         layout=design.layout.evolve(
             places=_in_order(was.layout.places, cut, design.layout.places),
             routes=_in_order(was.layout.routes, cut, design.layout.routes),
         ),
     )
+
+
+def _waivers_as_they_were(was: Sequence[Waiver], cut: tuple[str, ...], now: Sequence[Waiver]) -> tuple[Waiver, ...]:
+    """Those that the cut narrowed or took as they were, unless somebody has changed them since; newer ones last."""
+    became = narrowed(was, set(cut))
+    back = tuple(one for one in was if one not in became or became[one] in now)
+    spoken = {(one.rule, one.subjects) for one in back}
+    return (*back, *(one for one in now if one not in became.values() and (one.rule, one.subjects) not in spoken))
 
 
 def _in_order(was: Iterable[_Member], cut: tuple[str, ...], members: Iterable[_Member]) -> tuple[_Member, ...]:

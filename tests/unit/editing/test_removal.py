@@ -4,6 +4,7 @@ import pytest
 
 from designer.base.errors import EditRefused
 from designer.editing.elements import RemoveElements
+from designer.editing.returning import Cutting, returned
 from designer.model.blueprint import WitnessPlace
 from designer.model.design import check_integrity
 from designer.model.note import Waiver
@@ -171,3 +172,20 @@ def test_removing_nothing_changes_nothing_and_strangers_are_refused():
 @pytest.mark.parametrize(("ids", "label"), [(("p1",), "Remove P1"), (("p1", "p2"), "Remove 2 elements")])
 def test_the_step_says_what_is_removed(ids, label):
     assert str(RemoveElements(D, ids).label(project_of())) == label
+
+
+def test_no_two_waivers_come_to_speak_of_the_same():
+    both, one = (Waiver(rule="QU02", subjects=ids, reason="Why") for ids in (("p1", "p2"), ("p2",)))
+
+    assert _without("p1", design=two_plus_one().evolve(waivers=(both, one))).waivers == (one,)
+
+
+def test_what_is_cut_comes_back_into_its_waivers_also_after_another_one_was_given():
+    waivers = tuple(Waiver(rule="QU02", subjects=ids, reason="Why") for ids in (("p1", "p2"), ("p1",)))
+    before, newer = two_plus_one().evolve(waivers=waivers), Waiver(rule="QU01", reason="Since")
+    after = _without("p1", design=before)
+
+    now = after.evolve(waivers=(*after.waivers, newer))
+    back = returned(now, Cutting(before, after, ("p1",)), offset=None, inside=None)
+
+    assert back.waivers == (*waivers, newer)
