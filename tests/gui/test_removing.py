@@ -304,3 +304,22 @@ def test_delete_goes_on_working_after_a_click_on_the_mode(window, controller) ->
     QTest.mouseClick(window.windowHandle(), Qt.MouseButton.LeftButton, pos=button.mapTo(window, button.rect().center()))
 
     assert window.focusWidget() is window.canvas.view
+
+
+def test_what_is_typed_goes_into_the_row_that_is_marked(window, vms, controller) -> None:
+    vms.table.choose(0, 0)
+    window.canvas.view.setFocus()
+    controller.select(("vm-03",))
+    assert vms.table.currentIndex().row() == 2
+
+    controller.select(("p1",))
+    assert not vms.table.currentIndex().isValid()
+
+
+def test_a_row_that_is_added_is_what_is_selected(vms, controller) -> None:
+    vms.table.choose(1, 0)
+    vms.add.setFocus()
+
+    vms.add.click()
+
+    assert controller.selection == ("vm-07",)

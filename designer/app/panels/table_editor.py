@@ -277,6 +277,7 @@ class TableEditor(QWidget):
         if self._controller.design_id and self._controller.run(
             AddElement(self._controller.design_id, self.model.rows.value)
         ):
+            self._controller.select((self.model.elements[-1].id,))
             self.table.choose(len(self.model.elements) - 1)
             self.table.setFocus(Qt.FocusReason.OtherFocusReason)
 
@@ -386,12 +387,14 @@ class TableEditor(QWidget):
         rows = [place for place, one in enumerate(self.model.elements) if one.id in chosen]
         if is_typed_in and {self.model.elements[row].id for row in rows} == set(self._chosen_ids()):
             return
-        column = max(0, self.table.currentIndex().column()) if is_typed_in else 0
+        present = self.table.currentIndex()
+        column = max(0, present.column())
         flags = _AS_WELL if is_typed_in else _AS_WELL | QItemSelectionModel.SelectionFlag.Rows
         self._is_filling = True
         self.table.clearSelection()
-        if rows and is_typed_in:
-            self.table.choose(rows[0], column)
+        if present.row() not in rows:  # what is typed next must go where the mark is
+            first = self.model.index(rows[0], column) if rows else QModelIndex()
+            self.table.selectionModel().setCurrentIndex(first, QItemSelectionModel.SelectionFlag.NoUpdate)
         for row in rows:
             self.table.selectionModel().select(self.model.index(row, column), flags)
         if rows:
