@@ -109,6 +109,8 @@ class CanvasView(PictureView):
             self.go_by_minimap(position)
             event.accept()
             return
+        if self._is_steered:  # by another button; or a menu has taken the release
+            self._steer(is_on=False)
         if self._starts_pan(event):
             self._pan_from, self._pan_button, self._has_panned = position, event.button(), False
             self._show_cursor()

@@ -326,11 +326,6 @@ class DesignCanvas(QWidget):
         drawn = (self.picture.symbol_of(site.id) for site in sites)
         return tuple(item.element_id for item in drawn if item and seen.contains(rect_f(item.outline.bounds())))
 
-    def _keep_in_sight(self, site_ids: tuple[str, ...]) -> None:
-        """Follow the sites that something new has pushed out of the view."""
-        if not set(site_ids) <= set(self._sites_in_sight()):
-            self.reveal(site_ids)
-
     def commit_new(self, command: Creating) -> bool:
         """Carry out a command that makes an element, and select what it made."""
         command = worded(command, self._context.wording)
@@ -338,19 +333,16 @@ class DesignCanvas(QWidget):
             new_id = command.new_id(self._controller.project)
         except DesignerError:
             return self._controller.run(command)
-        sites = self._sites_in_sight()
         done = self.commit(command, makes=new_id)
         if done:
-            self._keep_in_sight(sites)
             self.reveal((new_id,))
         return done
 
     def commit_copies(self, command: Command) -> bool:
         """Carry out a command that makes copies, select the foremost of them and show them."""
-        before, sites = self.design, self._sites_in_sight()
+        before = self.design
         if not self.commit(command):
             return False
-        self._keep_in_sight(sites)
         after = self.design
         assert before is not None
         assert after is not None
@@ -459,7 +451,11 @@ class DesignCanvas(QWidget):
 
     def _show_change(self, change: Change) -> None:
         self._end_flash()
+        here = change.change_set.of(self._controller.design_id)
+        seen = self._sites_in_sight() if here is not None and here.added and self.isVisible() else ()
         self._drawn.show_document()
+        if seen and not set(seen) <= set(self._sites_in_sight()):  # something new has pushed one out of the view
+            self.reveal(seen)
 
     def _forget_lookouts(self) -> None:
         """Another project may have variants of the same ids."""

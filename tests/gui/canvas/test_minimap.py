@@ -66,7 +66,7 @@ def test_the_view_follows_a_site_that_new_nodes_push_aside(canvas) -> None:
     canvas.view.fit()
 
     for _ in range(3):
-        canvas.commit_new(AddElement(canvas.design.id, ElementKind.NODE, inside="site-p"))
+        canvas.commit(AddElement(canvas.design.id, ElementKind.NODE, inside="site-p"))
 
     assert canvas.picture.symbol_of("site-s").outline.bounds().right <= canvas.view.seen().right
 
@@ -75,3 +75,15 @@ def test_control_and_tab_is_not_for_the_canvas(canvas) -> None:
     QTest.keyClick(canvas.view, Qt.Key.Key_Tab, Qt.KeyboardModifier.ControlModifier)
 
     assert canvas.selection == ()
+
+
+def test_a_release_that_a_menu_took_does_not_leave_the_pointer_with_the_minimap(canvas) -> None:
+    view = canvas.view
+    QTest.mousePress(view.viewport(), LEFT, NO, view.minimap_frame().center())
+    before = view.middle()
+
+    QTest.mousePress(view.viewport(), LEFT, NO, QPoint(60, 20))
+    _drag_to(canvas, QPoint(90, 50))
+
+    assert view.middle() == before
+    QTest.mouseRelease(view.viewport(), LEFT, NO, QPoint(90, 50))
