@@ -398,6 +398,10 @@ class MainWindow(QMainWindow):
     def _shows_docks(self) -> bool:
         return self._controller.is_open and self._controller.mode is Mode.DESIGN and not self.presenter.is_on
 
+    @property
+    def _shows_minimap(self) -> bool:
+        return self._context.preferences.minimap and not self.presenter.is_on
+
     def show_mode(self) -> None:
         """Show the page of the mode with what belongs to it."""
         mode, is_open = self._controller.mode, self._controller.is_open
@@ -405,6 +409,8 @@ class MainWindow(QMainWindow):
         if not self._shows_docks:
             self.panels.show(shown=False)  # before a page that wants their room could narrow them
         self._pages.turn_to(page)
+        if self._pages.has("simulate"):
+            self.simulate.canvas.show_minimap(shown=self._shows_minimap)
         has_tabs = is_open and mode in {Mode.DESIGN, Mode.SIMULATE} and not self.presenter.is_on
         self.variants.setVisible(has_tabs)
         self._line.setVisible(has_tabs)
@@ -485,7 +491,7 @@ class MainWindow(QMainWindow):
     def _see_presentation(self) -> None:
         """Give the picture the whole screen, where it is only looked at, or take up work again."""
         self.canvas.view.fits_up_to = _ON_A_SCREEN if self.presenter.is_on else 1.0
-        self.canvas.view.show_minimap(shown=self._context.preferences.minimap and not self.presenter.is_on)
+        self.canvas.view.show_minimap(shown=self._shows_minimap)
         self.show_mode()
         if not self.presenter.is_on:
             self.strip.hide()

@@ -119,3 +119,15 @@ def test_no_overview_covers_what_is_presented(window: MainWindow, workspace: Wor
     assert not covers()
     QTest.keyClick(view, Key.Key_Escape)
     assert covers()
+
+
+def test_no_overview_covers_a_run_that_is_presented(window: MainWindow, workspace: Workspace) -> None:
+    workspace.context.preferences.minimap = True
+    window.actions_set.trigger("mode.simulate")
+    view = window.simulate.canvas
+    assert window.presenter.is_on
+    assert not view.is_on_minimap(view.minimap_frame().center())
+
+    QTest.keyClick(view, Key.Key_Escape)
+
+    assert view.is_on_minimap(view.minimap_frame().center())
