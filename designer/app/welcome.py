@@ -329,6 +329,9 @@ class WelcomePage(QWidget):
         """Keys between the filter and the list; by themselves the page would scroll and the list would jump."""
         if not isinstance(event, QKeyEvent) or event.type() is not QEvent.Type.KeyPress:
             return False
+        if event.key() == Qt.Key.Key_Escape and self.recent_filter.text():
+            self.recent_filter.clear()
+            return True
         return self._from_filter(event) if watched is self.recent_filter else self._into_filter(event)
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
@@ -415,10 +418,7 @@ class WelcomePage(QWidget):
         return next((item for item in items if not item.isHidden()), None)
 
     def _from_filter(self, event: QKeyEvent) -> bool:
-        """Down leads from the filter to the first project that fits, Enter opens it, Escape shows all again."""
-        if event.key() == Qt.Key.Key_Escape and self.recent_filter.text():
-            self.recent_filter.clear()
-            return True
+        """Down leads from the filter to the first project that fits, Enter opens it."""
         first = self._first_fitting()
         if first is None or event.key() not in {Qt.Key.Key_Down, *_ENTER}:
             return False
