@@ -48,7 +48,7 @@ def _sites_apart(after: Design, old: Mapping[str, Box]) -> Design:
     for site_id in _by_firmness(after, old):
         after = _pushed_off(after, site_id, firm, old)
         firm.append(site_id)
-    for one, other in permutations(firm, 2):
+    for one, other in permutations((key for key in firm if _is_locked(after, key)), 2):
         if one in old and other in old and _crowd(old, ground.boxes(after), one, other):
             after = _drawn_back(after, one, other, old)
     return after
@@ -61,11 +61,10 @@ def _drawn_back(design: Design, site_id: str, other: str, old: Mapping[str, Box]
     """
     side, beyond = _beyond_reach(old[site_id], old[other])
     found = ground.boxes(design)
-    members = ground.members_of(design, site_id)
-    changed = [key for key in members if found[key] != old.get(key) and not ground.is_locked(design, key)]
-    moved = [key for key in changed if key in old and _is_inside(old[key], old[site_id])]
+    free = [key for key in ground.members_of(design, site_id) if not ground.is_locked(design, key)]
+    moved = [key for key in free if key in old and found[key] != old[key] and _is_inside(old[key], old[site_id])]
     design = _stopped(design, moved, beyond, side, old=old)
-    for key in changed:
+    for key in free:
         box = ground.boxes(design)[key]
         if ground.padded(box).meets(beyond):
             frame, obstacles = surroundings(design, (key,))
@@ -230,7 +229,7 @@ def _by_firmness(design: Design, old: Mapping[str, Box]) -> list[str]:
 
 
 def _pushed_off(design: Design, site_id: str, firm: Sequence[str], old: Mapping[str, Box]) -> Design:
-    """The design with one site moved off the firm ones; where that goes round in circles, it stays after a few."""
+    """The design with one site moved off the firm ones; to the nearest free ground where that goes in circles."""
     if _is_locked(design, site_id):
         return design
     if site_id not in old:
@@ -244,7 +243,11 @@ def _pushed_off(design: Design, site_id: str, firm: Sequence[str], old: Mapping[
         first = hits[0]
         reach = (old[first], old[site_id]) if first in old else (found[first], own)
         design = shifted(design, {site_id: _away(reach, found[first], own)})
-    return design
+    found = ground.boxes(design)
+    room = Room(
+        [(found[site_id], found[key]) for key in firm if not _lay_over(old, key, site_id)], gaps=(MARGIN, MARGIN)
+    )
+    return shifted(design, {site_id: room.nearest(0, 0)})
 
 
 def _nearest_ground(design: Design, site_id: str) -> tuple[int, int]:

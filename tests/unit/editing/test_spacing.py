@@ -3,7 +3,7 @@
 from contextlib import suppress
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from designer.base.errors import EditRefused
@@ -52,6 +52,13 @@ def _clashes(design):
     return [(a, b) for n, a in enumerate(sites) for b in sites[n + 1 :] if _meet(found[a], found[b])]
 
 
+@example(  # the third site is pushed from one of the others onto the other
+    [
+        MoveElements(D, ("site-p",), -144, 0),
+        AddElement(D, ElementKind.NODE, x=0, y=0, inside="site-p"),
+        MoveElements(D, ("p1", "p2", "site-s"), -113, -41),
+    ]
+)
 @given(st.lists(edits, min_size=1, max_size=3))
 def test_sites_that_lay_apart_lie_apart_after_any_edit(commands):
     project = project_of()
@@ -202,6 +209,7 @@ def test_sites_that_are_added_without_a_place_stand_by_the_one_that_was_put_some
     assert primary.x < third.x < third.right < secondary.right
 
 
+@example(MoveIntoSite(D, ("p1",), "site-s"))
 @given(edits)
 def test_sites_that_are_both_locked_never_grow_over_each_other(edit):
     project = SetLocked(D, ("site-p", "site-s"), locked=True).apply(project_of())
