@@ -68,10 +68,9 @@ class SetProperty:
 
 def _at_site(design: Design, element: Node | Array | Witness, site_id: str) -> Design:
     """The design with the element at the site, its symbol at a free place there."""
-    put = put_into_site(design, (element.id,), site_id)
     if element.site == site_id or not design.layout.places:  # what nobody has laid out is arranged anew
-        return put
-    return moved_into_site(design, (element.id,), site_id, way_into(design, (element.id,), site_id))
+        return put_into_site(design, (element.id,), site_id)
+    return moved_into_site(design, (element.id,), site_id, way_into(design, (element.id,), design.site(site_id).id))
 
 
 @record

@@ -48,7 +48,7 @@ def _sites_apart(after: Design, old: Mapping[str, Box]) -> Design:
     for site_id in _by_firmness(after, old):
         after = _pushed_off(after, site_id, firm, old)
         firm.append(site_id)
-    for one, other in permutations((key for key in firm if _is_locked(after, key)), 2):
+    for one, other in permutations((key for key in firm if _cannot_give_way(after, key)), 2):
         if one in old and other in old and _crowd(old, ground.boxes(after), one, other):
             after = _drawn_back(after, one, other, old)
     return after
@@ -217,7 +217,7 @@ def surroundings(design: Design, element_ids: tuple[str, ...]) -> tuple[Box | No
 def _by_firmness(design: Design, old: Mapping[str, Box]) -> list[str]:
     """The sites in the order in which they keep their place: locked ones, changed ones, those near, new ones."""
     found = ground.boxes(design)
-    locked = [site.id for site in design.sites if _is_locked(design, site.id)]
+    locked = [site.id for site in design.sites if _cannot_give_way(design, site.id)]
     known = [site.id for site in design.sites if site.id in old and site.id not in locked]
     changed = [key for key in known if old[key] != found[key]]
     near = sorted(
@@ -230,7 +230,7 @@ def _by_firmness(design: Design, old: Mapping[str, Box]) -> list[str]:
 
 def _pushed_off(design: Design, site_id: str, firm: Sequence[str], old: Mapping[str, Box]) -> Design:
     """The design with one site moved off the firm ones; to the nearest free ground where that goes in circles."""
-    if _is_locked(design, site_id):
+    if _cannot_give_way(design, site_id):
         return design
     if site_id not in old:
         return shifted(design, {site_id: _nearest_ground(design, site_id)})
@@ -321,7 +321,7 @@ def _lay_over(old: Mapping[str, Box], one: str, other: str) -> bool:
     return one in old and other in old and _overlap(old[one], old[other])
 
 
-def _is_locked(design: Design, site_id: str) -> bool:
+def _cannot_give_way(design: Design, site_id: str) -> bool:
     """Whether the site or anything in it is to stay where it is."""
     known = ground.places(design)
     return any(known[key].locked for key in (site_id, *ground.members_of(design, site_id)))
