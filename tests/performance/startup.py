@@ -47,6 +47,20 @@ window.show()
 application.exec()
 """
 )
+_LIBRARIES = (
+    """
+import gc
+gc.disable()
+from designer.app.bindings import leave_sources_unread
+leave_sources_unread()
+from designer.base.frozen import Frozen
+import babel.numbers
+class Value(Frozen):
+    number: int
+"""
+    + _BARE
+)
+"""The bare window after what the program cannot start without, loaded as sparingly as it loads it."""
 _OURS = (
     _TOLD
     + """
@@ -60,17 +74,19 @@ main([sys.argv[1]])
 
 
 def main(words: list[str]) -> int:
-    """Print both medians and their ratio."""
+    """Print the medians, and the ratio of ours to the bare one."""
     times = int(words[0]) if words else 7
-    bare, ours = [], []
+    bare, libraries, ours = [], [], []
     with tempfile.TemporaryDirectory() as home:
         for _ in range(times + 1):
             bare.append(_seconds(_BARE, home))
+            libraries.append(_seconds(_LIBRARIES, home))
             ours.append(_seconds(_OURS, home))
     for place, what in enumerate(("time passed", "processor time")):
-        bare_s, ours_s = ([one[place] for one in starts[1:]] for starts in (bare, ours))
+        bare_s, least_s, ours_s = ([one[place] for one in starts[1:]] for starts in (bare, libraries, ours))
         print(what)
         print(f"  bare window with one graphics view   {median(bare_s):.3f} s, quickest {min(bare_s):.3f} s")
+        print(f"  the same with pydantic and Babel     {median(least_s):.3f} s, quickest {min(least_s):.3f} s")
         print(f"  the article's project                {median(ours_s):.3f} s, quickest {min(ours_s):.3f} s")
         print(f"  ratio                                {median(ours_s) / median(bare_s):.2f} (wanted: at most 4)")
         print(f"  ratio of the quickest                {min(ours_s) / min(bare_s):.2f}")
