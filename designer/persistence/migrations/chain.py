@@ -17,13 +17,14 @@ from designer.persistence.migrations import (
     v004_to_v005,
     v005_to_v006,
     v006_to_v007,
+    v007_to_v008,
 )
 
 Document = dict[str, Any]
 Migration = Callable[[Document], Document]
 
 _MAX_DIGITS = 40
-SCHEMA = 7
+SCHEMA = 8
 """The schema that this version writes."""
 
 STEPS: Mapping[int, Migration] = {
@@ -33,6 +34,7 @@ STEPS: Mapping[int, Migration] = {
     4: v004_to_v005.upgrade,
     5: v005_to_v006.upgrade,
     6: v006_to_v007.upgrade,
+    7: v007_to_v008.upgrade,
 }
 """Migrations by the schema that they start from; the first schema is 1."""
 
