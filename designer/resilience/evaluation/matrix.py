@@ -30,7 +30,11 @@ def events_of(design: Design) -> tuple[str, ...]:
     primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
     if primary is None or secondary is None:
         return ()
-    return (*_events(design, primary.id, secondary.id), *_pool_events(design, primary.id, secondary.id))
+    return (
+        *_events(design, primary.id, secondary.id),
+        *_pool_events(design, primary.id, secondary.id),
+        *_third_site_events(design, primary.id),
+    )
 
 
 def matrix(design: Design, progress: Callable[[float], None] | None = None) -> tuple[Row, ...]:
@@ -105,6 +109,14 @@ def _pool_events(design: Design, primary: str, secondary: str) -> Iterator[str]:
     theirs = design.nodes_in(secondary)
     if len(theirs) > 1:
         yield from (f"site:{primary}{joint}node:{theirs[0].id}" for joint in "+>")
+
+
+def _third_site_events(design: Design, primary: str) -> Iterator[str]:
+    """Yield the loss of the third site, which takes witness and mediator at once, alone and before the primary site."""
+    third = design.site_with_role(SiteRole.THIRD)
+    if third is not None:
+        yield f"site:{third.id}"
+        yield f"site:{third.id}>site:{primary}"
 
 
 def _link_events(design: Design) -> Iterator[str]:

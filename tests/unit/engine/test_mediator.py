@@ -156,11 +156,22 @@ def test_a_mediator_on_the_storage_that_it_arbitrates_cannot_answer():
 def test_only_a_design_with_a_mediator_has_its_events():
     without = metro(mediator=MediatorPlace.NONE)
 
-    assert events_of(metro())[:-5] == events_of(without)
+    assert events_of(metro(mediator=MediatorPlace.SECONDARY))[:-5] == events_of(without)
     assert "mediator" in events_of(metro())
     assert "mediator" in single_faults(metro())
     with pytest.raises(UnknownElement, match="no mediator"):
         row(without, "mediator")
+
+
+def test_the_third_site_has_the_last_two_rows():
+    design, events = metro(PURE, witness=WitnessPlace.THIRD), ("site:site-w", "site:site-w>site:site-p")
+
+    alone, then = (row(design, event).verdict for event in events)
+
+    assert events_of(design)[-2:] == events
+    assert alone.outcome == "N"
+    assert then.outcome in {"QT", "M-T"}
+    assert not any(differences(design, event) for event in events)
 
 
 def test_the_paths_to_the_mediator_do_not_lead_to_a_share_at_the_primary_site():

@@ -26,6 +26,12 @@ def upgraded(design: Design) -> Design:
     return Design.model_validate_json(json.dumps(document["designs"][0]))
 
 
+def outcomes(design: Design) -> list[tuple[object, ...]]:
+    """Without the third site's rows, which the old format did not have: its mediator was at no site."""
+    rows = (found for found in matrix(design) if "site-w" not in found.event)
+    return [(found.event, found.verdict.outcome, found.verdict.rto_us) for found in rows]
+
+
 @pytest.mark.parametrize("witness", [place for place in WitnessPlace if place is not WitnessPlace.DISK])
 def test_the_mediator_gets_a_place_and_no_outcome_changes(witness):
     old = old_design(witness)
@@ -35,9 +41,7 @@ def test_the_mediator_gets_a_place_and_no_outcome_changes(witness):
     assert new.mediator.site == ("site-w" if witness is WitnessPlace.THIRD else None)
     assert new.layout.place_of("mediator") is not None
     assert new.cluster.metro_witness
-    assert [(found.event, found.verdict.outcome, found.verdict.rto_us) for found in matrix(new)] == [
-        (found.event, found.verdict.outcome, found.verdict.rto_us) for found in matrix(old)
-    ]
+    assert outcomes(new) == outcomes(old)
 
 
 def test_a_witness_disk_among_active_active_volumes_survives_either_site():

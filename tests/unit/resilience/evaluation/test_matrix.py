@@ -133,17 +133,18 @@ ONE_PLUS_ONE_SHARE_AT_PRIMARY = ONE_PLUS_ONE_SHARE | {  # and with the primary o
     "link:link-replication+link:link-lan": "Nu",
     "link:link-replication>site:site-p": "QTu",
 }
+THIRD_SITE = {"site:site-w": "N", "site:site-w>site:site-p": "QTu"}  # as the loss of the share that it holds
 ADJUSTED = {"no_votes": ("p2",), "witness": WitnessPlace.THIRD}
 CASES = [
     (Blueprint(1, 1), ONE_PLUS_ONE),
-    (Blueprint(1, 1, witness=WitnessPlace.THIRD), ONE_PLUS_ONE_SHARE),
+    (Blueprint(1, 1, witness=WitnessPlace.THIRD), ONE_PLUS_ONE_SHARE | THIRD_SITE),
     (Blueprint(1, 1, witness=WitnessPlace.PRIMARY), ONE_PLUS_ONE_SHARE_AT_PRIMARY),
     (Blueprint(2, 2), TWO_PLUS_TWO),
-    (Blueprint(2, 2, witness=WitnessPlace.THIRD), TWO_PLUS_TWO_SHARE),
+    (Blueprint(2, 2, witness=WitnessPlace.THIRD), TWO_PLUS_TWO_SHARE | THIRD_SITE),
     (Blueprint(2, 2, witness=WitnessPlace.SECONDARY), TWO_PLUS_TWO_SHARE_AT_SECONDARY),
     (Blueprint(2, 1), TWO_PLUS_ONE),
-    (Blueprint(2, 1, witness=WitnessPlace.THIRD), TWO_PLUS_ONE_SHARE),
-    (Blueprint(2, 1, **ADJUSTED), TWO_PLUS_ONE_ADJUSTED),
+    (Blueprint(2, 1, witness=WitnessPlace.THIRD), TWO_PLUS_ONE_SHARE | THIRD_SITE),
+    (Blueprint(2, 1, **ADJUSTED), TWO_PLUS_ONE_ADJUSTED | THIRD_SITE),
 ]
 
 
@@ -203,6 +204,8 @@ def test_events_come_in_the_order_of_the_contract():
         "witness>node:s1",
         "witness>site:site-p",
         "link:link-replication>site:site-p",
+        "site:site-w",
+        "site:site-w>site:site-p",
     )
 
 
