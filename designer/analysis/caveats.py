@@ -13,6 +13,7 @@ from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
 from designer.resilience.storage.active_active import is_active_active
 from designer.resilience.storage.storage_replica import is_replica
+from designer.topology.pool import copies_per_node, has_four_copies
 
 
 class Result(Enum):
@@ -74,6 +75,25 @@ CAVEATS: tuple[Caveat, ...] = (
         msg(
             "Failures of single drives are not counted, and a node that returns is assumed to have current copies at "
             "once. In reality the pool has fewer copies until its repair ends."
+        ),
+    ),
+    Caveat(
+        "pool-four-copies",
+        _FAILOVER,
+        lambda design: has_four_copies(design) and copies_per_node(design) == 1,
+        msg(
+            "Four copies are taken to survive a rack and then one drive or node, as Microsoft states. Its general rule "
+            "of pool quorum disagrees, and one laboratory had to force quorum on the last node and bring the volumes "
+            "online by hand. Test this before production."
+        ),
+    ),
+    Caveat(
+        "pool-nested-mirror",
+        _FAILOVER,
+        lambda design: copies_per_node(design) > 1,
+        msg(
+            "Four copies on 1+1 are taken as a nested two-way mirror that survives a node and one more drive, as "
+            "Microsoft describes it. Its campus deployment guide covers only 2+2. Test this before production."
         ),
     ),
     Caveat(

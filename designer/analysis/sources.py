@@ -289,6 +289,14 @@ SOURCES: dict[str, Source] = {
         "Microsoft: Deploy Storage Spaces Direct",
         "learn.microsoft.com/windows-server/storage/storage-spaces/deploy-storage-spaces-direct",
     ),
+    "S110": Source(
+        "Microsoft: Nested resiliency for Storage Spaces Direct",
+        "learn.microsoft.com/windows-server/storage/storage-spaces/nested-resiliency",
+    ),
+    "S111": Source(
+        "L. Manojlovic: S2D Campus Cluster, disaster scenarios, part 3",
+        "luka.manojlovic.net/category/ms-windows-server/windows-server-2025/storage-spaces-direct-windows-server-2025",
+    ),
 }
 
 

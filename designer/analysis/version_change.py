@@ -152,7 +152,7 @@ def _quorum_in(design: Design, quorum: QuorumSettings, old: Era, era: Era) -> Qu
     usual = None if primary is None else primary.id
     if before.preferred_site and not after.dynamic_witness and quorum.preferred_site == usual:
         changes["preferred_site"] = None
-    elif after.preferred_site and not before.preferred_site and quorum.preferred_site is None:
+    elif after.preferred_site and not before.preferred_site and quorum.preferred_site is None and not design.pools:
         changes["preferred_site"] = usual
     return quorum.evolve(**changes)
 

@@ -332,7 +332,7 @@ def _default_thresholds(steps: FixBuilder, subjects: tuple[str, ...]) -> Message
 
 def _prefer_primary(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:  # noqa: ARG001 - fix signature
     primary = steps.design.site_with_role(SiteRole.PRIMARY)
-    if primary is None or not any(node.votes for node in steps.design.nodes_in(primary.id)):
+    if primary is None or steps.design.pools or not any(node.votes for node in steps.design.nodes_in(primary.id)):
         return None
     steps.set_cluster("quorum.preferred_site", primary.id)
     return msg("Prefer {site}", site=primary.name)

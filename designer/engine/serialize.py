@@ -7,8 +7,9 @@ from typing import Any
 from designer.base.texts import Translator, msg
 from designer.base.units import KIB_PER_MIB, US_PER_S
 from designer.engine.kernel.fingerprint import state_digests
-from designer.engine.kernel.state import PairCondition, PairWrites
+from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites
 from designer.engine.kernel.timeline import Step, Timeline
+from designer.engine.operations.pool_repair import pool_health
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
@@ -38,7 +39,7 @@ def run_json(timeline: Timeline, translator: Translator, design: Design | None =
             for sent in timeline.rounds
         ],
         "steps": [step_json(step, translator) | _state_names(step, design) for step in timeline.steps],
-        **_end_json(timeline),
+        **_end_json(timeline, design),
         "safety": {
             "violations": [
                 {"step": violation.step, "promise": violation.promise, "subject": violation.subject}
@@ -89,7 +90,7 @@ def trace_lines(timeline: Timeline, translator: Translator) -> Iterator[dict[str
         yield {**step_json(step, translator), "state": digest}
 
 
-def _end_json(timeline: Timeline) -> dict[str, Any]:
+def _end_json(timeline: Timeline, design: Design | None) -> dict[str, Any]:
     end, dropped = timeline.end, timeline.dropped_sessions
     return {
         "vms": {
@@ -97,12 +98,15 @@ def _end_json(timeline: Timeline) -> dict[str, Any]:
                 "node": vm.node,
                 "state": vm.condition.value,
                 "restarted": vm.restarted,
-                "outage_s": _seconds(vm.outage_us),
+                "outage_s": _seconds(vm.outage_us) if vm.down_since_us is None else None,
                 "sessions_dropped": vm.id in dropped,
             }
             for vm in end.vms
         },
-        "pairs": {pair.id: pair_json(pair, account) for pair, account in zip(end.pairs, end.writes, strict=True)},
+        "pairs": {
+            pair.id: pair_json(pair, account) | _pool_json(pair, end, design)
+            for pair, account in zip(end.pairs, end.writes, strict=True)
+        },
         "resources": {
             group.vm: {
                 timeline.resource_name(group.vm, resource.kind): resource.status.label for resource in group.resources
@@ -110,6 +114,14 @@ def _end_json(timeline: Timeline) -> dict[str, Any]:
             for group in end.groups
         },
     }
+
+
+def _pool_json(pair: PairCondition, end: ClusterState, design: Design | None) -> dict[str, Any]:
+    """Give a pool's volume the status of the pool, unless that is healthy."""
+    if design is None or not design.is_pooled(design.lun(pair.id)):
+        return {}
+    health = pool_health(design, end)
+    return {} if health == "Healthy" else {"state": health, "writable": None if end.pool_offline else pair.writable}
 
 
 def pair_json(pair: PairCondition, account: PairWrites) -> dict[str, Any]:

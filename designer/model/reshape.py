@@ -144,7 +144,7 @@ def reshape(design: Design, shape: Shape) -> Design:
 
 def _product_for(design: Design, product_id: str) -> StorageProduct:
     product = product_named(product_id)
-    reason = misfit(usual_choice(product, 1, 1), oldest_era(design), 1)
+    reason = misfit(usual_choice(product, 1, 1), oldest_era(design))
     if reason is not None:
         raise DesignerError("storage-misfit", reason, subjects=(design.id,))
     return product
@@ -168,7 +168,7 @@ def _on_product(design: Design, product: StorageProduct) -> Design:
 def _with_fitting_pool(design: Design, before: Shape, after: Shape) -> Design:
     """Let the copies and the inter-rack link follow the rack size where they had the usual values, and add drives."""
     old, new = (usual_copies(min(shape.primary, shape.secondary)) for shape in (before, after))
-    pools = tuple(pool.evolve(copies=new if pool.copies == old else min(pool.copies, new)) for pool in design.pools)
+    pools = tuple(pool.evolve(copies=new if pool.copies == old else pool.copies) for pool in design.pools)
     port = max((nic.rate_mbit for nic in design.nodes[0].nics), default=0)
     usual, wanted = (rack_link_mbit(max(shape.primary, shape.secondary), port) for shape in (before, after))
     links = tuple(link.evolve(rate_mbit=wanted) if link.rate_mbit == usual else link for link in design.network_links)

@@ -11,7 +11,7 @@ from designer.base.texts import msg
 from designer.model.array import Array, ReplicationMode
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import COLLECTIONS, Design
-from designer.model.era import Era
+from designer.model.era import Era, facts
 from designer.model.layout import Layout
 from designer.model.layout_update import updated_layout
 from designer.model.link import LinkProtocol, ReplicationLink, SanLink, WitnessPath
@@ -301,6 +301,15 @@ class _Change:
             for letter, site in self._ends.items()
         )
 
+    def _preferred_site(self) -> str | None:
+        """Drop the preference for racks, which share one site, and prefer the primary when they become sites again."""
+        design, preferred = self._design, self._design.cluster.quorum.preferred_site
+        if self._pooled:
+            return None
+        if preferred is None and design.pools and facts(oldest_era(design)).preferred_site:
+            return self._ends["P"]
+        return preferred
+
     def _cluster(self, witness: Witness | None) -> ClusterSettings:
         cluster = self._design.cluster.evolve(metro_witness=False)
         if self._same_product and cluster.enabler.product is self._product.enabler:
@@ -310,7 +319,7 @@ class _Change:
         fitting = [release for release in limits.ENABLER_RELEASES if eras <= release.eras]
         if enabler.product is not EnablerProduct.NONE and limits.enabler_release(enabler.version) not in fitting:
             enabler = enabler.evolve(version=fitting[0].text)
-        quorum = cluster.quorum
+        quorum = cluster.quorum.evolve(preferred_site=self._preferred_site())
         if witness is not None and self._design.witness is not None and witness.kind is not self._design.witness.kind:
             quorum = quorum.evolve(mode=QuorumMode.NODE_AND_CLOUD)
         return cluster.evolve(enabler=enabler, quorum=quorum, timings=cluster.timings.evolve(io_pause_ms=None))

@@ -59,8 +59,8 @@ def runs_on(product: StorageProduct, era: Era) -> bool:
     return order.index(era) >= order.index(product.first_era)
 
 
-def misfit(choice: StorageChoice, era: Era, site_nodes: int) -> Message | None:
-    """Say why the choice cannot be built on this Windows version with ``site_nodes`` nodes at the smaller site."""
+def misfit(choice: StorageChoice, era: Era) -> Message | None:
+    """Say why the choice cannot be built on this Windows version."""
     product, arbitration = choice.product, choice.product.arbitration
     if not runs_on(product, era):
         return msg(
@@ -73,8 +73,6 @@ def misfit(choice: StorageChoice, era: Era, site_nodes: int) -> Message | None:
         return msg("{product} needs paths from every node to both arrays; use uniform paths.", product=product.label)
     if arbitration is not None and choice.mediator is MediatorPlace.CLOUD and not arbitration.in_cloud:
         return msg("{product} has no mediator in the cloud; place it at a third site.", product=product.label)
-    if product.switching is Switching.POOL and choice.copies > usual_copies(site_nodes):
-        return msg("Four copies need at least two nodes in each rack; use two copies or add nodes.")
     return None
 
 

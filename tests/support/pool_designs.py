@@ -29,6 +29,11 @@ def with_nodes(design, count=None, **fields):
     return design.evolve(nodes=tuple(node.evolve(**fields) if node in changed else node for node in design.nodes))
 
 
+def preferring(design, site):
+    cluster = design.cluster
+    return design.evolve(cluster=cluster.evolve(quorum=cluster.quorum.evolve(preferred_site=site)))
+
+
 POOL_CASES = {
     "SD01": (lambda: with_nodes(campus(), os=Era.W2022), campus),
     "SD02": (lambda: with_nodes(campus(), 1, edition=Edition.STANDARD), campus),
@@ -36,7 +41,7 @@ POOL_CASES = {
     "SD04": (lambda: campus(link={"rtt_us": 1001}), campus),
     "SD05": (lambda: with_nodes(campus(), drives=3), lambda: with_nodes(campus(platform=AZURE), drives=2)),
     "SD06": (lambda: with_nodes(campus(), 1, drives=5), lambda: with_nodes(campus(), drives=5)),
-    "SD07": (lambda: campus(1, 4), lambda: campus(2, 4)),
+    "SD07": (lambda: campus(1, 4, platform=AZURE), lambda: campus(1, 4)),
     "SD08": (lambda: campus(witness=WitnessPlace.PRIMARY), lambda: campus(witness=WitnessPlace.CLOUD)),
     "SD09": (lambda: campus(gib=3001), lambda: campus(gib=3000)),
     "SD10": (lambda: campus(link={"rate_mbit": 19_999}), lambda: campus(link={"rate_mbit": 20_000})),

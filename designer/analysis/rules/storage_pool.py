@@ -18,6 +18,7 @@ from designer.model.products import products_of
 from designer.model.reference.limits import Standing
 from designer.model.storage.pool_capacity import pool_capacity, racks_of
 from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage_choice import usual_copies
 from designer.model.witness import WitnessKind
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
@@ -159,15 +160,15 @@ def unequal_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
 
 
 def unsupported_copies(design: Design, pool: StoragePool) -> Iterator[Observation]:
-    """SD07: two copies in a rack need two nodes there, and Azure Local then always keeps two."""
+    """SD07: Azure Local fixes the copies by rack size; Windows Server also nests four on 1+1."""
     smallest = min(_rack_sizes(design), default=0)
-    if 0 < smallest < pool.copies // _RACKS:
+    if pool.platform is not PoolPlatform.AZURE_LOCAL or not smallest or pool.copies == usual_copies(smallest):
+        return
+    if smallest == 1:
         yield Observation(
-            (pool.id,),
-            msg("Four copies need at least two nodes in each rack."),
-            msg("Use two copies, or add nodes."),
+            (pool.id,), msg("On 1+1, Azure Local keeps two copies."), msg("Use two copies, or add nodes.")
         )
-    elif pool.platform is PoolPlatform.AZURE_LOCAL and pool.copies == _RACKS and smallest > 1:
+    else:
         yield Observation((pool.id,), msg("From 2+2 on, Azure Local keeps four copies."), msg("Use four copies."))
 
 
@@ -244,7 +245,7 @@ RULES: tuple[Rule, ...] = (
     Rule("SD04", _ERROR, msg("Latency between the racks too high"), _for_pool(high_latency), _CAMPUS),
     Rule("SD05", _ERROR, msg("Too few drives in a node"), _for_pool(too_few_drives), ("S102",)),
     Rule("SD06", _ERROR, msg("Nodes with different drives"), _for_pool(unequal_drives), ("S102",)),
-    Rule("SD07", _ERROR, msg("Unsupported number of copies"), _for_pool(unsupported_copies), _CAMPUS),
+    Rule("SD07", _ERROR, msg("Unsupported number of copies"), _for_pool(unsupported_copies), ("S88",)),
     Rule("SD08", _ERROR, msg("No suitable witness for the pool"), _for_pool(unsuitable_witness), ("S87", "S101")),
     Rule("SD09", _ERROR, msg("Volumes exceed the pool's capacity"), _for_pool(volumes_exceed_capacity), ("S100",)),
     Rule(

@@ -13,6 +13,7 @@ from designer.resilience.cluster.votes import (
     has_preferred_site,
     initial_votes,
     lower_priority_node,
+    preferred_site,
     settled_votes,
     tie_break_candidates,
 )
@@ -20,8 +21,20 @@ from designer.topology.down import Down
 
 
 def preference_without_effect(design: Design) -> Iterator[Observation]:
-    """QU17: PreferredSite exists from 2016 on; 2012 R2 has a substitute that needs dynamic quorum."""
+    """QU17: PreferredSite exists from 2016 on; 2012 R2 has a substitute that needs dynamic quorum. Racks have none."""
     site, era = design.cluster.quorum.preferred_site, oldest_era(design)
+    if site is not None and design.pool is not None:
+        yield Observation(
+            (site,),
+            msg(
+                "{rack} is set as the preferred site, but both racks of a campus cluster are in one site. The "
+                "preference has no effect.",
+                rack=design.name_of(site),
+            ),
+            msg("Remove the preference."),
+            Severity.INFO,
+        )
+        return
     if site is None or era is None or has_preferred_site(design) or has_dynamic_witness(design):
         return
     name = design.name_of(site)
@@ -50,7 +63,7 @@ def preference_without_effect(design: Design) -> Iterator[Observation]:
 
 def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
     """QU18: without a preference the cluster removes the vote of a random node, so either site may be the weaker."""
-    preferred = design.cluster.quorum.preferred_site
+    preferred = preferred_site(design)
     if not is_stretched(design) or any(node.votes and node.site == preferred for node in design.nodes):
         return
     votes = settled_votes(design, tuple(node.id for node in design.nodes), Down(witness=True))
@@ -71,7 +84,9 @@ def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
             "No witness votes and no preferred site breaks a tie. The cluster removes the vote of a random node, so "
             "chance decides which site can keep quorum alone."
         ),
-        msg("Set a preferred site that has voting nodes."),
+        msg("Set a preferred site that has voting nodes.")
+        if design.pool is None
+        else msg("A preferred site cannot tell racks apart. Keep a witness available, and monitor it."),
         severity=Severity.INFO if has_witness else None,
     )
 
@@ -94,15 +109,13 @@ def preference_through_lower_priority(design: Design) -> Iterator[Observation]:
     )
 
 
-_BEFORE_2016 = eras_before(Era.W2016)
 RULES: tuple[Rule, ...] = (
     Rule(
         "QU17",
         Severity.WARNING,
         msg("Preferred site has no effect"),
         preference_without_effect,
-        ("S46",),
-        eras=_BEFORE_2016,
+        ("S46", "S87"),
     ),
     Rule(
         "QU18",

@@ -1,7 +1,5 @@
 """The command that changes a design's storage product or its options."""
 
-from collections import Counter
-
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -32,8 +30,7 @@ class ChangeStorage:
     def apply(self, project: Project) -> Project:
         """Refuse a product or an option that does not fit the design, and a design without two sites."""
         design = project.design(self.design_id)
-        site_nodes = min(Counter(node.site for node in design.nodes).values(), default=0)
-        reason = misfit(self.choice, oldest_era(design), site_nodes)
+        reason = misfit(self.choice, oldest_era(design))
         if reason is not None:
             raise refusal("storage-misfit", reason, design.id)
         try:

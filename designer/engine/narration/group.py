@@ -179,6 +179,15 @@ def restarts_over_saying(vm: str, node: str) -> Narration:
     )
 
 
+def no_copy_reached_saying(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("{vm}: restart attempts on {node} are exhausted, and no other node can start it", vm=vm, node=node),
+        msg("No node of the cluster can access a copy of its disk."),
+        msg("Its group would fail over to a node that can access the disk."),
+        "docs/model/failover.md; S5, S6",
+    )
+
+
 def retry_saying(vm: str) -> Narration:
     return Narration(
         msg("The cluster retries starting {vm}", vm=vm),

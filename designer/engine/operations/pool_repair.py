@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.base.units import US_PER_S
-from designer.engine.kernel.compile import Plan, down_of, rate_kib_s
+from designer.engine.kernel.compile import down_of, rate_kib_s
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.state import Act, ClusterState, NodeState, Phase, Procedure, ProcedureKind, Stage
 from designer.engine.narration.pool import (
@@ -19,6 +19,7 @@ from designer.engine.narration.pool import (
     repair_saying,
     repaired_saying,
 )
+from designer.model.design import Design
 from designer.resilience.evaluation.pool_reasons import offline_text
 from designer.resilience.network.fair_share import BITS_PER_KIB
 from designer.resilience.storage.pool import can_rebuild, drive_kib, left_behind, missed_kib, repair_kib_s
@@ -29,11 +30,11 @@ from designer.topology.reach import nodes_with_pool
 _DRIVE, _WRITES = "drive", "writes"
 
 
-def pool_health(plan: Plan, state: ClusterState) -> str:
+def pool_health(design: Design, state: ClusterState) -> str:
     """Return the operational status of the pool's volumes: Healthy, In Service, Degraded or Offline."""
     if state.pool_offline:
         return "Offline"
-    if any(state.procedure_of(pool.id) is not None for pool in plan.design.pools):
+    if any(state.procedure_of(pool.id) is not None for pool in design.pools):
         return "In Service"
     return "Degraded" if any(node.missed_us or node.unrebuilt for node in state.nodes) else "Healthy"
 
@@ -50,7 +51,10 @@ def tell_without_room(turn: EventContext, down: Down) -> None:
     for node_id in sorted(down.drives):
         if not can_rebuild(turn.plan.design, down_of(turn.state), turn.plan.nodes[node_id]):
             _tell(
-                turn, no_room_saying(turn.plan.name(node_id)), Phase.DETECT, before=pool_health(turn.plan, turn.state)
+                turn,
+                no_room_saying(turn.plan.name(node_id)),
+                Phase.DETECT,
+                before=pool_health(turn.plan.design, turn.state),
             )
 
 
@@ -89,7 +93,7 @@ def _switch_volumes(turn: EventContext) -> None:
     offline = not serves_pool(design, down, quorum.living)
     if offline is turn.state.pool_offline:
         return
-    before, name = pool_health(turn.plan, turn.state), design.pools[0].name
+    before, name = pool_health(turn.plan.design, turn.state), design.pools[0].name
     turn.set(pool_offline=offline)
     why = offline_text(design, down, quorum.living) if quorum.living else msg("The cluster has no quorum.")
     _tell(turn, offline_saying(name, why) if offline else online_saying(name), Phase.REGROUP, before=before)
@@ -101,7 +105,7 @@ def _mark_absent(turn: EventContext) -> None:
     nodes = [node for node in turn.state.nodes if node.id in absent]
     if not nodes:
         return
-    before = pool_health(plan, turn.state)
+    before = pool_health(plan.design, turn.state)
     for node in nodes:
         turn.put_node(replace(node, missed_us=(turn.now_us,)))
     saying = left_behind_saying(plan.design.pools[0].name, tuple(plan.name(node.id) for node in nodes))
@@ -156,5 +160,5 @@ def _rate_kib_s(turn: EventContext, node: NodeState) -> int:
 
 
 def _tell(turn: EventContext, saying: Narration, phase: Phase, *, before: str) -> None:
-    after = pool_health(turn.plan, turn.state)
+    after = pool_health(turn.plan.design, turn.state)
     turn.tell(saying, phase=phase, subject=turn.plan.design.pools[0].id, before=before, after=after)

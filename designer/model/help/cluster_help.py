@@ -108,7 +108,8 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     "QuorumSettings.preferred_site": Meaning(
         msg(
             "The site that keeps quorum when the votes split evenly: PreferredSite from 2016 on, "
-            "LowerQuorumPriorityNodeID in 2012 R2. Without it the cluster picks at random."
+            "LowerQuorumPriorityNodeID in 2012 R2. Without it the cluster picks at random. It has no effect on the "
+            "racks of a campus cluster."
         ),
         ("S46",),
     ),

@@ -507,9 +507,9 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "StoragePool.copies": Meaning(
         msg(
             "The number of copies of each block; each rack holds half. Two copies survive the loss of a rack. Four "
-            "also survive the loss of one node in each rack, and keep the data after a rack and one more node."
+            "also survive a rack and then one more drive or node. On 1+1, each node holds two of the four."
         ),
-        ("S87", "S88"),
+        ("S87", "S88", "S110"),
     ),
     "StoragePool.repair_mib_s": Meaning(msg("How fast missing copies are rebuilt after a loss."), standing=JUDGEMENT),
     "Mediator.site": Meaning(

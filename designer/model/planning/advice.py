@@ -70,7 +70,7 @@ def check_fit(blueprint: Blueprint) -> None:
     choice = blueprint.storage
     if choice is None:
         return
-    reason = misfit(choice, blueprint.era, min(blueprint.primary, blueprint.secondary)) or _misfit(blueprint, choice)
+    reason = misfit(choice, blueprint.era) or _misfit(blueprint, choice)
     if reason is not None:
         raise DesignerError("storage-misfit", reason)
 

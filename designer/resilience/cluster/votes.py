@@ -162,7 +162,7 @@ def _apply_tie_break(design: Design, current: tuple[tuple[str, int], ...]) -> tu
     voting = [node_id for node_id, vote in current if vote]
     if not voting:
         return current
-    spared = design.cluster.quorum.preferred_site or core_group_site(design)
+    spared = preferred_site(design) or core_group_site(design)
     loser = (_outside(design, voting, spared) or voting)[-1]
     return tuple((node_id, 0 if node_id == loser else vote) for node_id, vote in current)
 
@@ -173,7 +173,7 @@ def _outside(design: Design, node_ids: Iterable[str], site_id: str | None) -> li
 
 def lower_priority_node(design: Design) -> str | None:
     """The node for ``LowerQuorumPriorityNodeID`` (2012 R2): the last voting one outside the preferred site."""
-    preferred = design.cluster.quorum.preferred_site
+    preferred = preferred_site(design)
     if preferred is None or not has_dynamic_witness(design):
         return None
     voting = [node_id for node_id, vote in _configured(design) if vote]
@@ -190,7 +190,7 @@ def tie_break_candidates(design: Design, votes: Votes) -> tuple[str, ...]:
     if len(voting) == votes.total:
         return ()
     if has_preferred_site(design):
-        return tuple(_outside(design, voting, design.cluster.quorum.preferred_site) or voting)
+        return tuple(_outside(design, voting, preferred_site(design)) or voting)
     named = lower_priority_node(design)
     return (named,) if named is not None and named in voting else tuple(voting)
 
@@ -210,12 +210,17 @@ def decisive_pick(design: Design, votes: Votes, groups: Iterable[Iterable[str]])
 
 def favoured_site(design: Design) -> str | None:
     """Return the site assumed to win a witness race: the preferred site (2016 and newer), else the core group's."""
-    return design.cluster.quorum.preferred_site if has_preferred_site(design) else core_group_site(design)
+    return preferred_site(design) if has_preferred_site(design) else core_group_site(design)
+
+
+def preferred_site(design: Design) -> str | None:
+    """Return the preferred site that is set. The racks of a campus cluster share one site, so it has none (S87)."""
+    return design.cluster.quorum.preferred_site if design.pool is None else None
 
 
 def has_preferred_site(design: Design) -> bool:
     """Whether a preferred site is set and supported (2016 and newer)."""
-    preferred = design.cluster.quorum.preferred_site
+    preferred = preferred_site(design)
     return preferred is not None and all(facts(node.os).preferred_site for node in design.nodes)
 
 

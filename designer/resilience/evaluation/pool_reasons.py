@@ -7,7 +7,7 @@ from designer.model.design import Design
 from designer.model.storage.pool_capacity import racks_of
 from designer.resilience.storage.pool import is_pool_unprotected, settled_pool
 from designer.topology.down import Down
-from designer.topology.pool import complete_racks, drive_votes, has_pool_quorum, serves_pool
+from designer.topology.pool import complete_racks, drive_votes, has_half_of_drives, has_pool_quorum, serves_pool
 
 
 def offline_text(design: Design, down: Down, node_ids: Collection[str]) -> Message:
@@ -38,7 +38,25 @@ def pool_text(design: Design, down: Down, living: Collection[str], survivors: Co
         said.append(msg("One rack no longer holds a current copy of all data, until the pool is repaired."))
     elif after.stale or after.unrebuilt:
         said.append(msg("The volumes stay online with fewer copies."))
+    if not has_half_of_drives(design, down, survivors):
+        said.append(_minority_text(design, down, living, survivors))
     lost_rack = any(all(node.id not in survivors for node in nodes) for nodes in racks.values())
     if design.pool.copies == len(racks) and lost_rack and complete_racks(design, down, survivors):
         said.append(msg("Microsoft's pages disagree on whether two copies survive the loss of a rack; it is assumed."))
     return sentences(*said) if said else None
+
+
+def _minority_text(design: Design, down: Down, living: Collection[str], survivors: Collection[str]) -> Message:
+    """Say what the result rests on where four copies stay usable on fewer than half of the drives."""
+    if not living:
+        return msg(
+            "Microsoft states that four copies survive a rack and a node at once, but the cluster's votes do not "
+            "suffice for that. After forced quorum, the volumes may have to be brought online by hand."
+        )
+    held, total = drive_votes(design, down, survivors)
+    return msg(
+        "{held} of {total} drives are left. Microsoft states that four copies survive this, although its general rule "
+        "of pool quorum needs half of the drives.",
+        held=held,
+        total=total,
+    )

@@ -189,9 +189,9 @@ def detection_us(design: Design, lost: Sequence[str], survivors: Sequence[str]) 
 
 
 def heartbeat_between_sites(design: Design) -> tuple[int, int]:
-    """Return the heartbeat delay in ms and the threshold between nodes at different sites."""
+    """Return the heartbeat delay in ms and the threshold between nodes at different sites; racks share one site."""
     heartbeat = design.cluster.heartbeat
-    if design.nodes and all(facts(era).preferred_site for era in design.eras):
+    if design.nodes and design.pool is None and all(facts(era).preferred_site for era in design.eras):
         return heartbeat.cross_site_delay_ms, heartbeat.cross_site_threshold
     if not any(network.stretched for network in design.networks):
         return heartbeat.cross_subnet_delay_ms, heartbeat.cross_subnet_threshold

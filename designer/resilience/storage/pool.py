@@ -12,7 +12,7 @@ from designer.model.node import Node
 from designer.model.storage.pool_capacity import racks_of
 from designer.model.workload import VirtualMachine
 from designer.topology.down import Down
-from designer.topology.pool import complete_racks, copies_per_rack, serves_pool
+from designer.topology.pool import complete_racks, copies_per_node, copies_per_rack, serves_pool
 from designer.topology.reach import partitions
 
 
@@ -34,8 +34,8 @@ def can_rebuild(design: Design, down: Down, node: Node) -> bool:
         return True
     rack = racks_of(design).get(node.site, ())
     left = [(other.drives - (other.id in down.drives)) * other.drive_gib for other in rack]
-    copies, volumes = copies_per_rack(design).get(node.site, 0), _volumes_gib(design)
-    # A node never holds two copies of one slab.
+    copies, volumes = copies_per_rack(design).get(node.site, 0), _volumes_gib(design) * copies_per_node(design)
+    # No node can take more than its own copies of each slab.
     return sum(min(room, volumes) for room in left) >= copies * volumes
 
 
@@ -93,7 +93,8 @@ def repair_kib_s(design: Design, down: Down, node: Node, living: Collection[str]
 def _share(design: Design, node: Node, kib: int) -> int:
     """Return how much of this data has a copy on the node."""
     rack_gib = sum(other.drives * other.drive_gib for other in racks_of(design)[node.site])
-    return min(kib * copies_per_rack(design)[node.site] * node.drives * node.drive_gib // rack_gib, kib)
+    share = kib * copies_per_rack(design)[node.site] * node.drives * node.drive_gib // rack_gib
+    return min(share, kib) * copies_per_node(design)
 
 
 def _volumes_gib(design: Design) -> int:

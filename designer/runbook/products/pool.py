@@ -9,10 +9,12 @@ from designer.model.pool import PoolPlatform, StoragePool
 from designer.runbook.loops import repeated
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import Command, Role, Step
+from designer.topology.pool import copies_per_node
 
 _SOURCES = ("S87", "S60")
 _TESTS = ("Storage Spaces Direct", "Inventory", "Network", "System Configuration")
 _HEALTH = Command("Get-VirtualDisk\nGet-StorageJob", ("S60",))
+_NESTED = msg("Microsoft gives this command for 2+2. If 1+1 refuses it, create the volumes as a nested two-way mirror.")
 
 
 def pool_conditions(design: Design) -> Iterator[Message]:
@@ -61,6 +63,7 @@ def pool_steps(design: Design) -> Iterator[Step]:
             (_volumes(pool, volumes),),
             (Command("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus"),),
             msg("Every volume is Healthy and has {copies} copies.", copies=pool.copies),
+            notes=(_NESTED,) if copies_per_node(design) > 1 else (),
             owner=Role.STORAGE,
         )
 
@@ -85,7 +88,10 @@ def degraded_step(design: Design) -> Iterator[Step]:
             msg("Check that the volumes are online"),
             looks=(Command("Get-ClusterSharedVolume"), _HEALTH),
             seen=msg("Every volume is Online. It is reported as degraded until the other rack returns."),
-            notes=(msg("Do not retire or remove the drives of a rack that is expected to return."),),
+            notes=(
+                msg("After forced quorum, bring any volume that stays Offline online in Failover Cluster Manager."),
+                msg("Do not retire or remove the drives of a rack that is expected to return."),
+            ),
             owner=Role.STORAGE,
         )
 

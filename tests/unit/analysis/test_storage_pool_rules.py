@@ -2,10 +2,11 @@
 
 import pytest
 
+from designer.analysis.caveats import Result, caveats
 from designer.analysis.run import analyse
 from designer.model.blueprint import WitnessPlace
 from designer.model.storage.pool_capacity import pool_capacity
-from tests.support.pool_designs import AZURE, campus, with_nodes
+from tests.support.pool_designs import AZURE, campus, preferring, with_nodes
 
 
 @pytest.mark.parametrize(
@@ -34,14 +35,25 @@ def test_the_smaller_rack_limits_the_capacity():
         (lambda: campus(witness=WitnessPlace.NONE), "SD08", "error"),
         (lambda: with_nodes(campus(), 1, drive_gib=2000), "SD06", "warning"),
         (lambda: with_nodes(campus(), drives=0), "SD05", "error"),
+        (lambda: preferring(campus(), "site-p"), "QU17", "info"),
+        (lambda: preferring(campus(), "site-p"), "QU18", "info"),
     ],
 )
 def test_findings(make, rule, severity):
     assert [finding.severity for finding in analyse(make()) if finding.rule == rule] == [severity]
 
 
-@pytest.mark.parametrize(("nodes", "copies"), [(1, 2), (2, 4)])
+@pytest.mark.parametrize(("nodes", "copies"), [(1, 2), (1, 4), (2, 4)])
 def test_a_supported_campus_has_no_error_and_no_array_finding(nodes, copies):
     found = analyse(campus(nodes, copies))
 
     assert [finding.rule for finding in found if finding.severity == "error" or finding.rule.startswith("ST")] == []
+
+
+@pytest.mark.parametrize(
+    ("nodes", "copies", "expected"), [(2, 2, []), (2, 4, ["pool-four-copies"]), (1, 4, ["pool-nested-mirror"])]
+)
+def test_results_that_rest_on_microsofts_word_have_a_caveat(nodes, copies, expected):
+    found = caveats(campus(nodes, copies), Result.RECOVERY)
+
+    assert [caveat.id for caveat in found if caveat.id.startswith("pool")] == expected

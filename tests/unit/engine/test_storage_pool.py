@@ -5,16 +5,19 @@ from dataclasses import replace
 import pytest
 
 from designer.base.errors import UnknownElement
+from designer.base.texts import ENGLISH
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.safety import violations
+from designer.engine.serialize import run_json
 from designer.engine.verify.explore import explore, with_first_vms
 from designer.resilience.cluster.access import access
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant
+from designer.resilience.failover.durations import heartbeat_between_sites
 from tests.support.agreement import differences
-from tests.support.pool_designs import campus
+from tests.support.pool_designs import campus, preferring
 from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on
 
 LAN = "link:link-lan"
@@ -34,8 +37,20 @@ LOSSES = [
     (2, 2, "site:site-p", "L", True, "none"),
     (2, 4, "site:site-p", "L", True, "none"),
     (2, 4, "site:site-s", "N", True, "none"),
-    (2, 4, "site:site-p+node:s1", "O", True, "none"),
-    (2, 4, "site:site-p>node:s1", "O", True, "none"),
+    (2, 2, "site:site-p>node:s1", "O", True, "none"),
+    (2, 2, "site:site-s>drive:p1", "O", True, "possible"),
+    # Microsoft's table (S88): with four copies, the surviving rack sustains one more drive or node.
+    *((nodes, 4, "site:site-s>drive:p1", "N", True, "none") for nodes in (2, 3, 4)),
+    *((nodes, 4, "site:site-s>node:p1", "L", True, "none") for nodes in (2, 3, 4)),
+    *((nodes, 4, "site:site-p+node:s1", "Q", True, "none") for nodes in (2, 3, 4)),
+    (2, 4, "site:site-s+drive:p1", "N", True, "none"),
+    (2, 4, "site:site-s>drive:p1>drive:p2", "O", True, "none"),
+    (3, 4, "site:site-s>node:p3>node:p2", "O", True, "none"),
+    # A nested two-way mirror (S110) survives two drives, or a node and a drive.
+    (1, 4, "drive:p1+drive:s1", "N", False, "none"),
+    (1, 4, "node:s1+drive:p1", "N", True, "none"),
+    (1, 4, "node:p1", "L", True, "none"),
+    (1, 2, "node:s1+drive:p1", "O", True, "none"),
     (1, 2, LAN, "R", True, "none"),
     (2, 4, LAN, "R", True, "none"),
     (2, 4, f"race:site-s+{LAN}", "L", True, "none"),
@@ -43,7 +58,7 @@ LOSSES = [
     (2, 4, f"{LAN}+witness", "Q", True, "none"),
     (2, 4, f"witness>{LAN}", "N", True, "none"),
     (2, 4, f"race:site-p+{LAN}>site:site-p", "O", True, "possible"),
-    (2, 4, "drive:s1>site:site-p", "O", True, "none"),
+    (2, 4, "drive:s1>site:site-p", "L", True, "none"),
     (2, 2, "drive:p1+drive:s1", "O", True, "possible"),
     (2, 2, "drive:p1>drive:p1+drive:s1", "N", False, "none"),
     (2, 2, "drive:p1>drive:s1", "N", False, "none"),
@@ -66,13 +81,66 @@ def test_a_rack_and_a_node_at_once_leave_two_of_five_votes():
     assert (quorum.gathered, quorum.total, quorum.living) == (2, 5, ())
 
 
-@pytest.mark.parametrize(("nodes", "copies"), [(1, 2), (2, 2), (2, 4)])
+@pytest.mark.parametrize(("nodes", "copies"), [(1, 2), (1, 4), (2, 2), (2, 4)])
 def test_the_matrix_agrees_with_single_rows_and_the_engine(nodes, copies):
     cluster = campus(nodes, copies)
 
     for found in matrix(cluster):
         assert found.verdict == row(cluster, found.event).verdict
         assert differences(cluster, found.event) == [], found.event
+
+
+@pytest.mark.parametrize(
+    ("event", "words"),
+    [("site:site-s>drive:p1", "7 of 16 drives are left. Microsoft states"), ("site:site-p+node:s1", "by hand")],
+)
+def test_a_row_says_where_it_rests_on_microsofts_word(event, words):
+    assert words in str(row(campus(2, 4), event).verdict.reason)
+
+
+def test_a_rack_fails_a_day_after_a_drive():
+    timeline = ran(campus(2, 4), None, fails("drive:p1"), fails("site:site-s", 86_400))
+
+    assert running_on(timeline) == {"vm-01": "p1", "vm-02": "p2"}
+
+
+def test_forced_quorum_starts_the_vms_on_the_last_node():
+    timeline = ran(campus(2, 4), None, fails("site:site-s+node:p2"), repairs("quorum:p1", 600))
+
+    assert running_on(timeline) == {"vm-01": "p1", "vm-02": "p1"}
+
+
+@pytest.mark.parametrize("site", ["site-p", "site-s"])
+def test_a_preferred_site_changes_nothing_between_racks(site):
+    plain, stored = campus(2, 4), preferring(campus(2, 4), site)
+
+    assert [found.verdict for found in matrix(stored)] == [found.verdict for found in matrix(plain)]
+    assert "This is not certain" in str(row(stored, "witness>site:site-s").verdict.reason)
+    assert differences(stored, LAN) == []
+
+
+def test_racks_do_not_use_the_cross_site_heartbeat():
+    cluster = campus().cluster
+    heartbeat = cluster.heartbeat.evolve(same_subnet_threshold=12, cross_site_threshold=40)
+
+    assert heartbeat_between_sites(campus().evolve(cluster=cluster.evolve(heartbeat=heartbeat))) == (1000, 12)
+
+
+def test_a_run_that_ends_with_the_pool_offline_says_so():
+    cluster = campus()
+    timeline = ran(cluster, None, fails("site:site-s"), fails("drive:p1", 600))
+    record = run_json(timeline, ENGLISH, cluster)
+
+    assert {(pair["state"], pair["writable"]) for pair in record["pairs"].values()} == {("Offline", None)}
+    assert [vm["outage_s"] for vm in record["vms"].values()] == [None, None]
+    assert "No node of the cluster can access a copy of its disk." in [step["why"] for step in record["steps"]]
+
+
+def test_a_nested_mirror_rebuilds_a_drive_within_its_node():
+    timeline = ran(campus(1, 4, gib=500, link={"rate_mbit": 1000}), None, fails("drive:p1"))
+
+    # Two copies of 1,000 GiB over four drives, at the pool's rate and not the link's.
+    assert repair_times_s(timeline) == [pytest.approx(500 * 1024 / 500)]
 
 
 def test_the_matrix_has_drives_instead_of_arrays():

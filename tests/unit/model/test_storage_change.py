@@ -170,12 +170,25 @@ def test_sweep_varies_the_product_and_keeps_racks_equal():
         ({"era": Era.W2022}, "needs Windows Server 2025"),
         ({"primary": 3}, "equal racks"),
         ({"witness": WitnessPlace.DISK}, "no disk witness"),
-        ({"primary": 1, "secondary": 1}, "two nodes in each rack"),
     ],
 )
 def test_misfit_is_refused(changes, words):
     with pytest.raises(DesignerError, match=words):
         check_fit(replace(Blueprint(2, 2, era=Era.W2025, storage=StorageChoice(S2D_CAMPUS, copies=4)), **changes))
+
+
+def test_four_copies_fit_one_node_in_each_rack():
+    blueprint = Blueprint(1, 1, era=Era.W2025, storage=StorageChoice(S2D_CAMPUS, copies=4))
+    check_fit(blueprint)
+
+    assert build(blueprint).pool.copies == 4
+
+
+def test_racks_have_no_preferred_site_and_sites_get_theirs_back():
+    racks = build(Blueprint(2, 2, era=Era.W2025, storage=StorageChoice(S2D_CAMPUS)))
+
+    assert racks.cluster.quorum.preferred_site is None
+    assert with_storage(racks, StorageChoice(STORAGE_REPLICA)).cluster.quorum.preferred_site == "site-p"
 
 
 def test_sizes_by_arithmetic():

@@ -6,7 +6,7 @@ from designer.analysis.availability.logic.losses import ArrayPair
 from designer.model.node import Node
 from designer.model.storage.pool_capacity import racks_of
 from designer.topology.down import Down
-from designer.topology.pool import copies_per_rack, serves_pool
+from designer.topology.pool import copies_per_rack, has_four_copies, serves_pool
 
 
 class StorageAccess:
@@ -58,7 +58,9 @@ class StorageAccess:
                 self._holds(company, [(node, 1) for node in nodes], len(nodes) - copies[site] + 1)
                 for site, nodes in racks.items()
             )
-            self._serves[company] = self.diagram.both(self._holds(company, drives, -(-total // 2)), complete)
+            # With four copies a complete rack lacks at most one node, and so has pool quorum.
+            quorum = TRUE if has_four_copies(self.design) else self._holds(company, drives, -(-total // 2))
+            self._serves[company] = self.diagram.both(quorum, complete)
         return self._serves[company]
 
     def _holds(self, company: int, weights: list[tuple[Node, int]], at_least: int) -> int:

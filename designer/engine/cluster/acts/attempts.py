@@ -5,6 +5,7 @@ from dataclasses import replace
 from designer.base.texts import msg
 from designer.engine.cluster.pausing import pause_instead, time_out
 from designer.engine.cluster.restart_policy import fail_resource, fault_saying, hold, take_down_with
+from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
@@ -27,6 +28,7 @@ from designer.engine.narration.group import (
     disk_back_saying,
     given_up_saying,
     left_failed_saying,
+    no_copy_reached_saying,
     no_service_saying,
     restarts_over_saying,
     service_restart_saying,
@@ -34,6 +36,7 @@ from designer.engine.narration.group import (
     stopped_saying,
 )
 from designer.model.workload import RestartAction
+from designer.topology.reach import reachable_arrays
 
 
 def stall(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -200,6 +203,8 @@ def end_tries(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         saying = no_service_saying(name(vm_id), name(turn.vm(vm_id).node))
     elif _is_served_to_no_node(turn, vm_id):
         saying = no_side_serves_saying(name(vm_id), name(procedure.source))
+    elif only_here and _has_unreachable_disk(turn, vm_id):
+        saying = no_copy_reached_saying(name(vm_id), name(procedure.source))
     turn.tell(saying, phase=stage.phase, subject=vm_id, before="failed", after="failed")
 
 
@@ -209,6 +214,14 @@ def _is_served_to_no_node(turn: EventContext, vm_id: str) -> bool:
     if not any(lun.id in plan.vms[vm_id].luns for lun in plan.active_active):
         return False
     return not any(is_up(state, node_id) and has_storage(plan, state, vm_id, node_id) for node_id in plan.nodes)
+
+
+def _has_unreachable_disk(turn: EventContext, vm_id: str) -> bool:
+    """Whether no running node reaches an array or pool that holds a copy of one of the VM's disks."""
+    plan, down = turn.plan, down_of(turn.state)
+    running = (node for node in plan.design.nodes if is_up(turn.state, node.id))
+    reached = {store for node in running for store in reachable_arrays(plan.design, down, node)}
+    return any(plan.luns[lun_id].arrays.isdisjoint(reached) for lun_id in plan.vms[vm_id].luns)
 
 
 def _is_left_failed(turn: EventContext, vm_id: str, kind: ResourceKind) -> bool:

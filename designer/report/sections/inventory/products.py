@@ -13,9 +13,15 @@ from designer.model.storage.pool_capacity import pool_capacity
 from designer.model.storage.product import Arbitration, StorageProduct, Switching
 from designer.report.content import Block, Facts, Look, Paragraph, Text
 from designer.resilience.evaluation.name_lists import named
+from designer.topology.pool import has_four_copies
 
 _Fact = tuple[Text, Text]
 _EXPLAINED = frozenset({Switching.BOTH_ACTIVE, Switching.CLUSTER, Switching.POOL})
+_FOUR_COPIES = msg(
+    "For four copies Microsoft states more, and the results follow it: the surviving rack tolerates one further failed "
+    "drive, or node if it has several. The cluster still needs its own quorum, which a rack and a node failing at the "
+    "same moment take away."
+)
 
 
 def explained_products(design: Design) -> tuple[StorageProduct, ...]:
@@ -72,6 +78,8 @@ def arbitration_paragraphs(design: Design) -> Iterator[Paragraph]:
                 "half and the owner of the pool. It follows the cluster's decision, so the two cannot choose "
                 "different racks."
             )
+            if has_four_copies(design):
+                text = sentences(text, _FOUR_COPIES)
         elif product.arbitration is None:
             text = msg(
                 "{product} has no arbitration of its own: the volumes come online at the site that has quorum.",
