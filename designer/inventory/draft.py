@@ -29,6 +29,8 @@ class ImportOptions:
 
     ``clusters`` names the clusters to take (all by default) and ``excluded`` the VMs to leave out, exactly or by
     pattern. With a ``target``, the VMs go onto new nodes and the hosts' sites do not matter.
+
+    In a drawing, ``hosts`` and ``guests`` are the shapes to take as hosts and as VMs, by key or by pattern.
     """
 
     primary: tuple[str, ...] = ()
@@ -42,6 +44,17 @@ class ImportOptions:
     clusters: tuple[str, ...] = ()
     excluded: tuple[str, ...] = ()
     target: Target | None = None
+    hosts: tuple[str, ...] = ()
+
+
+@record
+class DoubtfulShape:
+    """A shape that is only taken on request: as ``subject``, unless the user says otherwise. ``place`` is its box."""
+
+    key: str
+    name: str
+    subject: Subject
+    place: str = ""
 
 
 @record

@@ -13,6 +13,7 @@ from designer.cli.projects import PreparedOutput, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs, one_of
 from designer.editing.commands.importing import ImportDesign
 from designer.inventory.diagrams.reading import DrawnReading
+from designer.inventory.diagrams.recognition import NOT_TAKEN
 from designer.inventory.draft import Draft, ImportOptions, Line
 from designer.inventory.formats import FORMATS, mapping_of, read
 from designer.inventory.import_summary import describe
@@ -50,6 +51,8 @@ def add_options(options: Options) -> None:
     add("--secondary", metavar="PATTERN", action="append", default=[], about=pattern)
     servers = msg("servers to import as VMs if the inventory does not distinguish them from hosts; repeatable")
     add("--as-vm", metavar="PATTERN", action="append", default=[], about=servers)
+    shapes = msg("shapes of a drawing to import as hosts; repeatable")
+    add("--as-host", metavar="PATTERN", action="append", default=[], about=shapes)
     add("--switched-off", action="store_true", about=msg("also import powered-off VMs"))
     add("--anonymise", action="store_true", about=msg("replace names with numbered placeholders"))
     add_target_options(options)
@@ -77,6 +80,7 @@ def run(arguments: Namespace, console: Console) -> int:
         primary=tuple(arguments.primary),
         secondary=tuple(arguments.secondary),
         guests=tuple(arguments.as_vm),
+        hosts=tuple(arguments.as_host),
         switched_off=arguments.switched_off,
         pseudonyms=arguments.anonymise,
         wording=default_names_in(console.translator),
@@ -148,6 +152,9 @@ def _print_summary(draft: Draft, file: str, console: Console) -> None:
         if len(skipped) > _MAX_SHOWN:
             shown.append(("…", msg_n("{n} more", "{n} more", len(skipped) - _MAX_SHOWN)))
         console.table((msg("skipped"), msg("reason")), shown)
+        console.line("")
+    if any(line.reason == NOT_TAKEN for line in draft.skipped):
+        console.say(msg("To take a skipped shape, name it with --as-host or --as-vm."))
         console.line("")
     console.say(msg("Assumptions (added to the assumptions register):"))
     for assumption in draft.assumptions:

@@ -73,10 +73,8 @@ class _Naming:
         self._name_from_outside(blank, is_under=False)
 
     def _name_from_inside(self, shape: Shape) -> None:
-        """Take the uppermost text, preferring those that say what the shape is."""
-        texts = [text for text in self._texts.get(shape.id, ()) if text.id not in self._taken]
-        telling = [text for text in texts if vocabulary.is_place(text.label) or vocabulary.is_host(text.label)]
-        self._name(shape, telling or texts)
+        """Take the uppermost text."""
+        self._name(shape, [text for text in self._texts.get(shape.id, ()) if text.id not in self._taken])
 
     def _name_from_outside(self, shapes: list[Shape], *, is_under: bool) -> None:
         """Pair shapes with the texts under or above them, the closest pairs first."""

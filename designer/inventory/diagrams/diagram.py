@@ -5,6 +5,7 @@ from dataclasses import replace
 from math import hypot
 
 from designer.base.record import record
+from designer.inventory.parsing.errors import MOST_LEVELS
 
 Facts = tuple[tuple[str, str], ...]
 """Shape data as (name, text) pairs in file order."""
@@ -131,8 +132,15 @@ def title_of(one: Shape | Connection) -> str:
     return " ".join((first or _UNNAMED).split())[:_MAX_TITLE]
 
 
+class NestedTooDeeply(RecursionError):
+    """A shape has more than ``MOST_LEVELS`` containers."""
+
+
 def containers_of(shapes: tuple[Shape, ...]) -> dict[str, list[str]]:
-    """List each shape's containers, innermost first: declared parents and the boxes that it lies on."""
+    """List each shape's containers, innermost first: declared parents and the boxes that it lies on.
+
+    Raises ``NestedTooDeeply``.
+    """
     known = {shape.id: shape for shape in shapes}
     neighbours: dict[str | None, list[Shape]] = {}
     for shape in sorted(shapes, key=lambda candidate: candidate.box.area):
@@ -148,6 +156,8 @@ def containers_of(shapes: tuple[Shape, ...]) -> dict[str, list[str]]:
         way: dict[str, None] = {}
         holder = holder_of[shape.id]
         while holder in known and holder not in way:
+            if len(way) == MOST_LEVELS:
+                raise NestedTooDeeply
             way[holder] = None
             holder = holder_of[holder]
         ways[shape.id] = list(way)

@@ -13,13 +13,15 @@ from urllib.parse import unquote
 from xml.etree.ElementTree import Element
 
 from designer.base.record import record
-from designer.inventory.diagrams.diagram import NOWHERE, Box, Connection, Diagram, Facts, Point, Shape
+from designer.inventory.diagrams.diagram import NOWHERE, Box, Connection, Diagram, Facts, NestedTooDeeply, Point, Shape
 from designer.inventory.diagrams.limits import too_large_unpacked
 from designer.inventory.diagrams.markup import number, outermost, parsed, text_of_html
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
 
 _MAX_UNPACKED = 64 * 1024 * 1024
+_ROOT_CELLS = 2
+"""The page and a layer, which are above every shape."""
 _SHAPE_KEYS = frozenset({"shape", "image", "resicon", "pricon", "gricon"})
 """Style keys that name what a shape depicts."""
 _NO_FACTS = frozenset({"id", "label", "placeholders"})
@@ -178,6 +180,8 @@ class _PageGeometry:
         """List the cell and its ancestors, innermost first, stopping at a cycle."""
         way: dict[str, None] = {}
         while cell_id in self._cells and cell_id not in way:
+            if len(way) > errors.MOST_LEVELS + _ROOT_CELLS:
+                raise NestedTooDeeply
             way[cell_id] = None
             cell_id = self._cells[cell_id].parent
         return list(way)

@@ -1,11 +1,12 @@
 """Extract an inventory from a third-party diagram: hosts, their sites and their VMs.
 
-A shape is classified by its label or caption, else by its stencil. Boxes around hosts are sites. Geometry is used
-only where the file has no explicit relationship.
+A shape is a host or VM only if ``recognition`` says so. Boxes around hosts are sites. Geometry is used only where the
+file has no explicit relationship.
 """
 
 from collections.abc import Iterable
 from contextlib import suppress
+from dataclasses import replace
 from itertools import count
 
 from designer.base.record import record
@@ -15,12 +16,15 @@ from designer.inventory.diagrams.captions import is_group, is_text, with_caption
 from designer.inventory.diagrams.diagram import Diagram, Shape, attach_loose_ends, containers_of, title_of
 from designer.inventory.diagrams.facts import KIND
 from designer.inventory.diagrams.kinds import Kind
+from designer.inventory.diagrams.recognition import NOT_TAKEN, certain_kind, chosen_kind, doubtful
+from designer.inventory.draft import DoubtfulShape, ImportOptions
 from designer.inventory.inventory import Host, Inventory, Machine, Origin, Skipped, Subject
 
 _SNAP_DISTANCE = 12.0
 """Snap distance for a loose connector end, in points."""
 _SITE_FACTS = ("site", "location", "datacenter", "datacentre", "lokalita")
 _ELEMENTS = (Kind.NODE, Kind.VM, Kind.ARRAY, Kind.WITNESS, Kind.FRAME)
+_MACHINES = (Kind.NODE, Kind.VM)
 
 
 @record
@@ -32,15 +36,16 @@ class Survey:
     kinds: dict[str, Kind]
     places: dict[str, str]
     hosts: dict[str, str]
+    doubtful: tuple[DoubtfulShape, ...] = ()
 
 
-def survey(diagram: Diagram, origin: Origin) -> Survey:
+def survey(diagram: Diagram, origin: Origin, wishes: ImportOptions | None = None) -> Survey:
     named, questions = with_captions(attach_loose_ends(diagram, _SNAP_DISTANCE))
-    return _Extractor(named).survey(origin, questions)
+    return _Extractor(named, wishes or ImportOptions()).survey(origin, questions)
 
 
 class _Extractor:
-    def __init__(self, diagram: Diagram) -> None:
+    def __init__(self, diagram: Diagram, wishes: ImportOptions) -> None:
         self._diagram = diagram
         self._shapes = {shape.id: shape for shape in diagram.shapes}
         self._above = containers_of(diagram.shapes)
@@ -48,12 +53,20 @@ class _Extractor:
         for shape in diagram.shapes:
             for holder in self._above[shape.id]:
                 self._inside.setdefault(holder, []).append(shape)
-        self._kinds = {shape.id: kind for shape in diagram.shapes if (kind := self._kind(shape)) is not None}
-        for shape in diagram.shapes:
-            if self._enclosing_node(shape) is not None:
-                self._kinds.pop(shape.id, None)
-                if shape.label.strip():
-                    self._kinds[shape.id] = Kind.CAPTION if is_text(shape) else Kind.VM
+        self._drawn = {shape.id for shape in diagram.shapes if not is_text(shape) and not is_group(shape)}
+        drawn = [shape for shape in diagram.shapes if shape.id in self._drawn]
+        offered = [shape for shape in drawn if shape.label.strip() or vocabulary.kind_of(shape) in _MACHINES]
+        self._titles = dict(zip((shape.id for shape in offered), _names(offered, "Shape", []), strict=True))
+        self._chosen = {
+            shape_id: chosen_kind(replace(self._shapes[shape_id], label=title), wishes)
+            for shape_id, title in self._titles.items()
+        }
+        self._named_hosts = {shape.id for shape in drawn if self._is_named_host(shape)}
+        self._kinds: dict[str, Kind] = {}
+        for shape in sorted(diagram.shapes, key=lambda shape: len(self._above[shape.id])):
+            if (kind := self._kind(shape)) is not None:
+                self._kinds[shape.id] = kind
+        self._drop_repeated_hosts()
 
     def survey(self, origin: Origin, questions: dict[str, Message]) -> Survey:
         """Collect hosts from left to right, their VMs, and a skip reason for every other labelled shape."""
@@ -66,33 +79,74 @@ class _Extractor:
             places |= self._unnamed_places(nodes, asked)
         vms = self._of(Kind.VM)
         machines = [self._machine(vm, name, hosts) for vm, name in zip(vms, _names(vms, "VM", asked), strict=True)]
-        skipped = [
+        doubts = self._doubtful()
+        skipped = [Skipped(Subject.SHAPE, shape.name, NOT_TAKEN) for shape in doubts.values()]
+        skipped += (
             Skipped(Subject.SHAPE, title_of(shape), msg("not a cluster element"))
             for shape in self._diagram.shapes
-            if shape.label.strip() and self._kinds.get(shape.id) not in {*_ELEMENTS, Kind.CAPTION}
-        ]
+            if shape.label.strip()
+            and shape.id not in doubts
+            and self._kinds.get(shape.id) not in {*_ELEMENTS, Kind.CAPTION}
+        )
         found = tuple(self._host(node, hosts[node.id], places.get(node.id, "")) for node in nodes)
         estate = Inventory(origin, found, tuple(machines), skipped=tuple(skipped), assumptions=tuple(asked))
-        return Survey(self._diagram, estate, self._kinds, places, hosts)
+        return Survey(self._diagram, estate, self._kinds, places, hosts, tuple(doubts.values()))
 
     def _of(self, kind: Kind) -> list[Shape]:
         return [shape for shape in self._diagram.shapes if self._kinds.get(shape.id) is kind]
 
+    def _is_named_host(self, shape: Shape) -> bool:
+        return (self._chosen.get(shape.id) or certain_kind(shape, is_on_host=False)) is Kind.NODE
+
     def _kind(self, shape: Shape) -> Kind | None:
-        """Classify a shape. A box around hosts is a frame; a box around other labelled shapes may be a host."""
+        """Classify a shape after its containers. A box around hosts or other labelled shapes is a frame."""
         with suppress(ValueError):
             own = Kind(shape.fact(KIND) or "")
             return Kind.FRAME if own is Kind.SITE else own
-        kind = None if is_text(shape) else vocabulary.kind_of(shape)
-        inner = [child for child in self._inside.get(shape.id, ()) if child.label.strip() and not is_text(child)]
-        kinds = {vocabulary.kind_of(child) for child in inner}
-        if not inner:
-            return Kind.FRAME if kind is None and vocabulary.is_place(shape.label) and not is_text(shape) else kind
-        is_host = kind is Kind.NODE or (kind is None and kinds == {Kind.VM} and not is_group(shape))
-        holds_hosts = Kind.ARRAY in kinds or any(vocabulary.is_host(child.label) for child in inner)
-        if is_host and not holds_hosts and not vocabulary.is_bundle(shape.label):
-            return Kind.NODE
-        return kind if kind is Kind.ARRAY and not holds_hosts else Kind.FRAME
+        is_on_host = self._enclosing_node(shape) is not None
+        if is_text(shape):
+            return Kind.CAPTION if is_on_host else None
+        if (chosen := self._chosen.get(shape.id)) is not None:
+            return chosen
+        is_on_vm = any(self._kinds.get(parent) is Kind.VM for parent in self._above[shape.id])
+        kind = None if is_on_vm else certain_kind(shape, is_on_host=is_on_host)
+        inner = [child for child in self._inside.get(shape.id, ()) if child.id in self._drawn]
+        hosts = sum(child.id in self._named_hosts for child in inner)
+        # A host's box may hold its own icon, and a VM the node of a guest cluster.
+        if is_on_host or kind is Kind.VM or (kind is Kind.NODE and hosts <= 1) or (kind is Kind.ARRAY and not hosts):
+            return kind
+        if hosts or any(child.label.strip() for child in inner):
+            return Kind.FRAME
+        return kind or (Kind.FRAME if vocabulary.is_place(shape.label) else None)
+
+    def _drop_repeated_hosts(self) -> None:
+        """Take a name once in a site: a second shape may show the same host again."""
+        nodes = self._of(Kind.NODE)
+        places = self._places(nodes) or self._unnamed_places(nodes, [])
+        first: dict[tuple[str | None, str], Shape] = {}
+        for node in nodes:
+            is_stated = node.fact(KIND) or self._chosen.get(node.id) or not node.label.strip()
+            if first.setdefault((places.get(node.id), node.label.strip()), node) is not node and not is_stated:
+                del self._kinds[node.id]
+
+    def _doubtful(self) -> dict[str, DoubtfulShape]:
+        """Offer the shapes that could be machines, by id; those whose words suggest one come first."""
+        around = {parent for node in self._of(Kind.NODE) for parent in self._above[node.id]}
+        shapes = [
+            shape
+            for shape in map(self._shapes.__getitem__, self._titles)
+            if shape.id not in around and shape.fact(KIND) is None and self._kinds.get(shape.id) in {None, Kind.FRAME}
+        ]
+        return {
+            shape.id: doubtful(
+                shape, self._titles[shape.id], self._box_title(shape), is_on_host=bool(self._enclosing_node(shape))
+            )
+            for shape in sorted(shapes, key=lambda shape: vocabulary.kind_of(shape) not in _MACHINES)
+        }
+
+    def _box_title(self, shape: Shape) -> str:
+        around = (self._shapes[parent] for parent in self._above[shape.id])
+        return next((title_of(box) for box in around if box.label.strip()), "")
 
     def _enclosing_node(self, shape: Shape) -> str | None:
         return next((parent for parent in self._above[shape.id] if self._kinds.get(parent) is Kind.NODE), None)

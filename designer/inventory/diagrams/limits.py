@@ -37,8 +37,3 @@ def too_large_unpacked(name: str, most_bytes: int) -> InventoryUnreadable:
         limit=most_bytes // 2**20,
     )
     return InventoryUnreadable("inventory-swollen", message)
-
-
-def too_deep(name: str) -> InventoryUnreadable:
-    message = msg("The groups in {name} are nested too deeply. Ungroup them and import it again.", name=name)
-    return InventoryUnreadable("inventory-swollen", message)

@@ -1,6 +1,7 @@
 """Import one page of a diagram: restore a design exported by this program, or draft one from any other."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import replace
 
 from designer.base.record import record
@@ -8,23 +9,23 @@ from designer.base.texts import msg
 from designer.inventory.diagrams import limits
 from designer.inventory.diagrams.diagram import Diagram
 from designer.inventory.diagrams.drafting import draft_of
-from designer.inventory.diagrams.extraction import survey
-from designer.inventory.diagrams.restoring import is_ours, restore
+from designer.inventory.diagrams.extraction import Survey, survey
+from designer.inventory.diagrams.restoring import doubtful_additions, is_ours, restore
 from designer.inventory.diagrams.site_assignment import apply_site_assignments, rehome_moved_nodes
-from designer.inventory.draft import Draft, ImportOptions, Line, Reading
+from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Line, Reading
 from designer.inventory.inventory import Origin, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
+
+_MOST_LISTED = 8
 
 
 def drawings(product: str, read: Callable[[Contents], tuple[Diagram, ...]]) -> Callable[[Contents], Reading]:
     """Adapt a page reader to the interface used in ``formats``."""
 
     def reading(contents: Contents) -> Reading:
-        try:
+        with _refusing_depth(contents.name):
             return DrawnReading(contents.name, Origin(product), read(contents))
-        except RecursionError:
-            raise limits.too_deep(contents.name) from None
 
     return reading
 
@@ -43,24 +44,63 @@ class DrawnReading:
         When anonymising, an exported page is read like a third-party one, because its shape data could identify the
         customer.
         """
-        ours = next(filter(is_ours, self.pages), None)
-        if ours is not None and not wishes.pseudonyms:
-            page, left_out = apply_site_assignments(ours, wishes)
-            draft = restore(page, self.origin, self.name)
-            if page == ours:
-                return draft
-            design = rehome_moved_nodes(restore(ours, self.origin, self.name).design, draft.design)
-            return replace(draft, design=design, lines=(*draft.lines, *left_out))
-        most = max((len(page.shapes) for page in self.pages), default=0)
-        if most > limits.MOST_SHAPES_ON_PAGE:
-            raise limits.too_many_shapes(self.name, most)
-        surveys = [survey(page, self.origin) for page in self.pages]
-        best = max(
-            surveys, key=lambda candidate: len(candidate.estate.hosts) + len(candidate.estate.machines), default=None
-        )
-        if best is None:
-            raise errors.empty(self.name)
-        draft = draft_of(best, wishes, self.name)
-        others = (candidate.diagram.name for candidate in surveys if candidate is not best)
+        with _refusing_depth(self.name):
+            ours = next(filter(is_ours, self.pages), None)
+            return self._surveyed(wishes) if ours is None or wishes.pseudonyms else self._restored(ours, wishes)
+
+    def doubtful_shapes(self) -> tuple[DoubtfulShape, ...]:
+        """List the shapes that are only taken on request. Raises ``InventoryUnreadable``."""
+        with _refusing_depth(self.name):
+            ours = next(filter(is_ours, self.pages), None)
+            return self._best_page()[1].doubtful if ours is None else doubtful_additions(ours)
+
+    def _restored(self, ours: Diagram, wishes: ImportOptions) -> Draft:
+        page, left_out = apply_site_assignments(ours, wishes)
+        draft = restore(page, self.origin, self.name, wishes)
+        if page == ours:
+            return draft
+        design = rehome_moved_nodes(restore(ours, self.origin, self.name, wishes).design, draft.design)
+        return replace(draft, design=design, lines=(*draft.lines, *left_out))
+
+    def _surveyed(self, wishes: ImportOptions) -> Draft:
+        page, found = self._best_page()
+        if wishes.hosts or wishes.guests:
+            found = survey(page, self.origin, wishes)
+        if found.doubtful and not _machine_count(found):
+            raise _nothing_certain(self.name, found.doubtful)
+        draft = draft_of(found, wishes, self.name)
+        others = (other.name for other in self.pages if other is not page)
         left = tuple(Line(Subject.SHAPE, title, reason=msg("on another page of the diagram")) for title in others)
         return replace(draft, lines=(*draft.lines, *left))
+
+    def _best_page(self) -> tuple[Diagram, Survey]:
+        """Choose the page without the user's choices, so that taking a shape does not change it."""
+        if not self.pages:
+            raise errors.empty(self.name)
+        most = max(len(page.shapes) for page in self.pages)
+        if most > limits.MOST_SHAPES_ON_PAGE:
+            raise limits.too_many_shapes(self.name, most)
+        surveys = ((page, survey(page, self.origin)) for page in self.pages)
+        return max(surveys, key=lambda pair: (_machine_count(pair[1]), len(pair[1].doubtful)))
+
+
+def _machine_count(found: Survey) -> int:
+    return len(found.estate.hosts) + len(found.estate.machines)
+
+
+def _nothing_certain(name: str, shapes: tuple[DoubtfulShape, ...]) -> errors.InventoryUnreadable:
+    message = msg(
+        "No shape in {name} is clearly a host or VM. Tick the right ones in the import dialog, or name them with "
+        "--as-host and --as-vm. The shapes include {shapes}.",
+        name=name,
+        shapes=tuple(shape.name for shape in shapes[:_MOST_LISTED]),
+    )
+    return errors.InventoryUnreadable("inventory-empty", message)
+
+
+@contextmanager
+def _refusing_depth(name: str) -> Iterator[None]:
+    try:
+        yield
+    except RecursionError:
+        raise errors.too_deep(name) from None

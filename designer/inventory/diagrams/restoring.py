@@ -1,7 +1,7 @@
 """Round-trip import: restore a design from an exported diagram, including edits made in the other program.
 
-Shapes may have been moved, renamed, copied, deleted or added, and their data edited. An added shape is classified by
-its label or stencil, or else becomes a note.
+Shapes may have been moved, renamed, copied, deleted or added, and their data edited. An added shape becomes a note,
+unless ``recognition`` says what it is.
 """
 
 import re
@@ -12,12 +12,12 @@ from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.ids import ID_PATTERN, next_id
 from designer.base.texts import Message, msg
-from designer.inventory.diagrams import vocabulary
 from designer.inventory.diagrams.diagram import Connection, Diagram, Shape, containers_of, title_of
 from designer.inventory.diagrams.elements import TYPES, Raw, fitted, without
 from designer.inventory.diagrams.facts import ELEMENT, KIND, fields_from
 from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, Kind
-from designer.inventory.draft import Draft, Line
+from designer.inventory.diagrams.recognition import NOT_TAKEN, certain_kind, chosen_kind, doubtful
+from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Line
 from designer.inventory.inventory import Origin, Subject
 from designer.inventory.names import sanitize_name
 from designer.inventory.parsing import errors
@@ -70,14 +70,20 @@ def is_ours(diagram: Diagram) -> bool:
     return dict(diagram.facts).get(KIND) == "design"
 
 
-def restore(diagram: Diagram, origin: Origin, name: str) -> Draft:
+def restore(diagram: Diagram, origin: Origin, name: str, wishes: ImportOptions | None = None) -> Draft:
     """Restore the design. Raises ``InventoryUnreadable``, citing the file ``name``, for inconsistent shape data."""
-    return _Restoration(diagram).draft(origin, name)
+    return _Restoration(diagram, wishes or ImportOptions()).draft(origin, name)
+
+
+def doubtful_additions(diagram: Diagram) -> tuple[DoubtfulShape, ...]:
+    """List the shapes added to a site or a node that become notes unless the user takes them."""
+    return tuple(_Restoration(diagram, ImportOptions()).doubtful.values())
 
 
 class _Restoration:
-    def __init__(self, diagram: Diagram) -> None:
+    def __init__(self, diagram: Diagram, wishes: ImportOptions) -> None:
         self._diagram = diagram
+        self._wishes = wishes
         self._page, _ = fields_from(Design, dict(diagram.facts))
         order = re.findall(r'"([^"]+)"', dict(diagram.facts).get("order", ""))
         self._order = {element_id: place for place, element_id in enumerate(order)}
@@ -87,7 +93,14 @@ class _Restoration:
         self._above = containers_of(diagram.shapes)
         self._kinds = {shape.id: self._kind(shape) for shape in diagram.shapes}
         self._element_of: dict[str | None, str] = {}
-        self._reasons: dict[str, Message] = {}
+        self.doubtful = {
+            shape.id: doubtful(shape, title_of(shape), title_of(holder), is_on_host=holder.fact(KIND) == Kind.NODE)
+            for shape in diagram.shapes
+            if shape.fact(KIND) is None
+            and self._kinds[shape.id] is Kind.NOTE
+            and (holder := self._holder(shape, Kind.SITE, Kind.NODE)) is not None
+        }
+        self._reasons: dict[str, Message] = dict.fromkeys(self.doubtful, NOT_TAKEN)
 
     def draft(self, origin: Origin, name: str) -> Draft:
         """Build the draft, with the outcome of every shape and connector."""
@@ -108,11 +121,12 @@ class _Restoration:
     # Shapes
 
     def _kind(self, shape: Shape) -> Kind | None:
-        """Use the declared kind, else the inferred kind if its container allows it, else a note."""
+        """Use the declared kind, else the chosen or certain kind if its container allows it, else a note."""
         with suppress(ValueError):
             return Kind(shape.fact(KIND) or "")
-        found = vocabulary.kind_of(shape)
-        holder = self._holder(shape, *(Kind(kind) for _, kind in _HOLDERS.values()))
+        holder = self._holder(shape, Kind.SITE, Kind.NODE)
+        is_on_host = holder is not None and holder.fact(KIND) == Kind.NODE
+        found = chosen_kind(shape, self._wishes) or certain_kind(shape, is_on_host=is_on_host)
         if found is Kind.WITNESS or (found in _HOLDERS and holder and holder.fact(KIND) == _HOLDERS[found][1]):
             return found
         return Kind.NOTE if shape.label.strip() else None
@@ -303,7 +317,7 @@ class _Restoration:
             kind, element_id = self._kinds[shape.id], self._element_of.get(shape.id)
             if kind is None or kind is Kind.COPY:
                 continue
-            taken = element_id if element_id in design.by_id else None
+            taken = element_id if element_id in design.by_id and shape.id not in self.doubtful else None
             reason = self._reasons.get(shape.id) or (None if taken else msg("its parent element is missing"))
             role = design.site(design.node(taken).site).role if taken and kind is Kind.NODE else None
             place = self._holder(shape, Kind.SITE)

@@ -36,8 +36,20 @@ _KINDS: tuple[tuple[Kind, frozenset[str]], ...] = (
 )
 """The first kind with a matching word wins. “SAN” alone means the fabric, not the storage."""
 _KIND_FACTS = frozenset({"type", "kind", "class", "role", "typ", "druh"})
-_VM_WORDS = dict(_KINDS)[Kind.VM]
-_HOST_WORDS = _set("host node nod uzel hostitel hypervisor hyperv hv esx esxi")
+HOST_WORDS = _set("host node nod uzel hostitel hypervisor hyperv hv esx esxi")
+_HOST = "|".join(sorted(HOST_WORDS))
+_HOST_TITLE = re.compile(
+    rf"""(?:
+        (?:(?:hyperv|esxi?|cluster|physical|azure\ local|hci)\ )?(?:{_HOST})(?:[ ]?\#?[a-z]?\d+|[ -][a-z])  # Node 1
+        | (?:(?:[a-z0-9]+[-_])*(?:hv|hyperv|esxi?)|{_HOST})(?:[-_][a-z0-9]+[-_]|[-_][a-z]*)?\d+[a-z]?  # prg-hv-01
+        | (?:{_HOST})(?=:)
+    )(?:\.[a-z][\w.-]*)?(?::\ ?[a-z][\w.-]+|\ [-–—]\ [a-z][\w.-]*\d)?(?:\ \([^()]*\))?(?:(?:\ [|·]|,)\ .*)?""",
+    re.VERBOSE,
+)
+_ACCESSORY_WORDS = _set(
+    "bmc idrac ilo ipmi oob mgmt management nic nics vnic port ports vlan network networks net switch vswitch storage"
+    " disk disks vhd vhdx volume lun csv pool traffic workload workloads template witness"
+)
 _BUNDLE_WORDS = _set(
     "cluster klastr rack racks skrin chassis pool servers servery hosts nodes uzly hostitele storages arrays"
 )
@@ -65,7 +77,8 @@ _MIB = re.compile(r'mib"?: *(\d{1,9})\b')
 _MEMORY = re.compile(r"\b(?:ram|memory|pamet\w*)\b")
 _RATE = re.compile(r"(?i)(?<![\d.,])(\d{1,6}(?:[.,]\d{1,3})?)\s*([gm])(?:bit(?:/s)?|bps|b/s|be|b|fc)?\b")
 _DELAY = re.compile(r"(?i)(?<![\d.,])(\d{1,5}(?:[.,]\d{1,3})?)\s*ms\b")
-_ROLE_AND_NAME = re.compile(r"(?i)(?:node|nod|uzel|host|hostitel|server) ?\d*: ?([a-z][\w.-]+)")
+_ROLE_AND_NAME = re.compile(r"(?i)(?:node|nod|uzel|host|hostitel|server) ?\d*: ?([a-z][\w.-]+)(?: [|·] .*)?")
+_MAX_LINE = 120
 _PICTURE = re.compile(r"\.(?:svg|png|gif|jpg)$")
 
 
@@ -82,19 +95,30 @@ def words_of(text: str) -> frozenset[str]:
 
 
 def kind_of(shape: Shape) -> Kind | None:
-    """Classify a shape by its label, then its shape data, then its stencil; None if nothing matches.
+    """Suggest a kind by a shape's label, then its shape data, then its stencil; None if nothing matches.
 
     The last part of a stencil name is the most specific and is tried first.
     """
     looks = [_PICTURE.sub("", look.lower()) for look in shape.words]
-    declared = (text for name, text in shape.facts if name.lower() in _KIND_FACTS)
-    texts = [shape.label, *declared, *(text for look in looks for text in (re.split(r"[./]", look)[-1], look))]
+    texts = [shape.label, *types_of(shape), *(text for look in looks for text in (re.split(r"[./]", look)[-1], look))]
     return next((kind for text in texts if (kind := _kind(words_of(text.replace("_", " ")))) is not None), None)
 
 
+def types_of(shape: Shape) -> list[str]:
+    """List the values of shape data such as “Type” or “Role”."""
+    return [text for name, text in shape.facts if name.lower() in _KIND_FACTS]
+
+
 def is_host(label: str) -> bool:
-    """Return whether the label names a hypervisor host."""
-    return bool(words_of(label) & _HOST_WORDS)
+    """Return whether the label's first line, and no other, designates one hypervisor host."""
+    first, *others = [plain(line)[:_MAX_LINE] for line in label.splitlines() if line.strip()] or [""]
+    is_alone = not any(_HOST_TITLE.fullmatch(line) for line in others if " " in line)
+    return bool(_HOST_TITLE.fullmatch(first)) and is_alone and not is_accessory(first)
+
+
+def is_accessory(title: str) -> bool:
+    """Return whether the title names something that a machine has or uses, such as a port or a disk."""
+    return bool(words_of(title) & _ACCESSORY_WORDS)
 
 
 def host_name_of(title: str) -> str:
@@ -161,7 +185,7 @@ def without_figures(text: str) -> str:
 
 
 def _kind(found: frozenset[str]) -> Kind | None:
-    if found & _HOST_WORDS and found & _VM_WORDS:
+    if found & HOST_WORDS and found & dict(_KINDS)[Kind.VM]:
         return Kind.NODE
     return next((kind for kind, known in _KINDS if found & known), None)
 

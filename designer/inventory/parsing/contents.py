@@ -85,11 +85,6 @@ class Contents:
         """The workbook, or None if the file is not one."""
         if "xl/workbook.xml" not in self.members:
             return None
-        # Counting is much quicker than parsing. The longest sheets of an RVTools export are not read at all.
-        if b"vInfo" not in self.member("xl/workbook.xml"):
-            sheets = (self.member(name) for name in self.members if name.startswith("xl/worksheets/"))
-            if any(sheet.count(b"</c></row>") > errors.MOST_ROWS for sheet in sheets):
-                raise errors.too_many_rows(self.name)
         return open_workbook(self.data, self.name)
 
     @property
@@ -128,9 +123,14 @@ class Contents:
         if self.text is None or self._first_character not in {"{", "["}:
             return None
         try:
-            return json.loads(self.text)
-        except (ValueError, RecursionError) as error:
+            value = json.loads(self.text)
+        except ValueError as error:
             raise errors.damaged(self.name) from error
+        except RecursionError:
+            raise errors.too_deep(self.name) from None
+        if _levels(value) > errors.MOST_LEVELS:
+            raise errors.too_deep(self.name)
+        return value
 
     @property
     def _first_character(self) -> str:
@@ -174,6 +174,15 @@ def decoded(data: bytes) -> str | None:
     if text is not None and text.count("\0", 0, 4096) * 4 < len(text[:4096]):
         text = _DEBRIS.sub("", text)
     return None if text is None or _CONTROL.search(text, 0, 4096) else text
+
+
+def _levels(value: object) -> int:
+    """Measure how deeply JSON arrays and objects are nested, breadth first."""
+    depth, level = 0, [value]
+    while containers := [item for item in level if isinstance(item, dict | list)]:
+        depth += 1
+        level = [child for item in containers for child in (item.values() if isinstance(item, dict) else item)]
+    return depth
 
 
 def _or_none(data: bytes, encoding: str) -> str | None:

@@ -6,6 +6,8 @@ from designer.base.texts import Message, msg, sentences
 MOST_MIB, MOST_UNPACKED_MIB = 128, 1024
 MOST_ROWS, MOST_CELLS = 100_000, 10_000_000
 """The limits of a text file or of one sheet."""
+MOST_LEVELS = 100
+"""The deepest nesting of shapes in a drawing, or of values in JSON."""
 
 _MOST_LISTED = 20
 
@@ -36,6 +38,15 @@ def too_many_rows(name: str) -> InventoryUnreadable:
         name=name,
         rows=MOST_ROWS,
         cells=MOST_CELLS,
+    )
+    return InventoryUnreadable("inventory-swollen", message)
+
+
+def too_deep(name: str) -> InventoryUnreadable:
+    message = msg(
+        "{name} is nested too deeply: the limit is {levels} levels. Flatten it and import it again.",
+        name=name,
+        levels=MOST_LEVELS,
     )
     return InventoryUnreadable("inventory-swollen", message)
 

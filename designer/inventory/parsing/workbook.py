@@ -16,6 +16,7 @@ if TYPE_CHECKING:
 
 _MAX_CELLS = errors.MOST_CELLS
 _SAMPLE_ROWS = 1000
+_RVTOOLS_SHEET = "vinfo"
 # What openpyxl raises for missing, truncated, inconsistent or malicious parts.
 _BROKEN = (
     ArithmeticError,
@@ -33,9 +34,10 @@ _BROKEN = (
 
 
 class Workbook:
-    """A workbook whose sheets are read on demand."""
+    """A workbook whose sheets are read on demand. Reading one of the ``oversized`` sheets is refused."""
 
-    def __init__(self, book: "openpyxl.Workbook", name: str) -> None:
+    def __init__(self, book: "openpyxl.Workbook", name: str, oversized: frozenset[str] = frozenset()) -> None:
+        self._oversized = oversized
         self._book = book
         self._name = name
         self.names: tuple[str, ...] = tuple(book.sheetnames)
@@ -74,6 +76,8 @@ class Workbook:
         return next((name for name in self.names if name.strip().casefold() in {plain, f"tab{plain}"}), None)
 
     def _rows(self, name: str) -> Iterator[Cells]:
+        if name in self._oversized:
+            raise errors.too_many_rows(self._name)
         try:
             sheet = self._book[name]
             if not hasattr(sheet, "iter_rows"):  # a chart
@@ -98,6 +102,36 @@ def open_workbook(data: bytes, name: str) -> Workbook:
     try:
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")
-            return Workbook(openpyxl.load_workbook(io.BytesIO(data), read_only=True, data_only=True), name)
+            oversized = frozenset(_oversized_sheets(data, name))
+            return Workbook(openpyxl.load_workbook(io.BytesIO(data), read_only=True, data_only=True), name, oversized)
     except _BROKEN as error:
         raise errors.damaged(name) from error
+
+
+def _oversized_sheets(data: bytes, name: str) -> Iterator[str]:
+    """Yield the oversized sheets that can stay unread, and raise ``InventoryUnreadable`` for any other.
+
+    Only the further sheets of an RVTools export can, and only with a dimension element: without one, openpyxl parses
+    the whole sheet while it opens the workbook.
+    """
+    from openpyxl.reader.excel import ExcelReader  # noqa: PLC0415 - slow to import, and only workbooks need it
+
+    reader = ExcelReader(io.BytesIO(data), read_only=True, keep_links=False)
+    reader.read_manifest()
+    reader.read_workbook()
+    paths = {sheet.name: link.target for sheet, link in reader.parser.find_sheets()}
+    main = {title for title in paths if _RVTOOLS_SHEET in title.casefold()}
+    for title, path in paths.items():
+        if path in reader.valid_files and _is_oversized(xml := reader.archive.read(path)):
+            if not main or title in main or b"dimension " not in xml[: xml.find(b"sheetData")]:
+                raise errors.too_many_rows(name)
+            yield title
+
+
+def _is_oversized(xml: bytes) -> bool:
+    """Count cells and filled rows by the ends of their tags, with any prefix. That is much quicker than parsing."""
+    if xml.count(b"/c>") + xml.count(b":c>") > _MAX_CELLS:
+        return True
+    if xml.count(b"row>") <= errors.MOST_ROWS:
+        return False
+    return sum(b"v>" in row or b"is>" in row for row in xml.split(b"row>")) > errors.MOST_ROWS

@@ -12,8 +12,10 @@ from PySide6.QtWidgets import QFileDialog
 from designer.app.dialogs.import_wizard.host_rows import Place
 from designer.app.dialogs.import_wizard.wizard import ImportWizard
 from designer.app.window.main_window import MainWindow
+from designer.inventory.inventory import Subject
 from designer.model.project import Project
 from designer.report.diagram.files import diagram
+from tests.support.drawings import drawio, model, vertex
 from tests.support.workbooks import VINFO, rows, rvtools, vm
 
 pytestmark = pytest.mark.mostly_slow
@@ -181,6 +183,24 @@ def test_an_inventory_imported_once_more_tells_what_is_new(window, export):
     assert [latest.vm(vm.id).name for vm in former.vms if vm.name != "web-01"] == ["sql-01", "web-02"]
 
 
+def test_a_doubtful_shape_is_taken_and_left_again_with_the_space_bar(window, tmp_path):
+    path = tmp_path / "plan.drawio"
+    path.write_bytes(drawio(("Plan", model(vertex("a", "alfa"), vertex("b", "beta", (200, 0, 80, 40))))).data)
+    drop(window, path)
+    dialog = shown(window)
+    rows = dialog.existing.shapes.rows
+    assert (dialog.focusWidget(), dialog.next.isEnabled()) == (rows, False)
+
+    for key in (Qt.Key.Key_End, Qt.Key.Key_Space):
+        QTest.keyClick(rows, key)
+    assert dialog.command().design.nodes[0].name == "beta"
+    assert (dialog.focusWidget(), dialog.next.isEnabled()) == (rows, True)
+
+    QTest.keyClick(rows, Qt.Key.Key_Space)
+    assert (dialog.command(), dialog.existing.tabs.isVisible()) == (None, False)
+    dialog.reject()
+
+
 def test_what_is_uncertain_in_a_drawing_is_asked(window, tmp_path):
     servers = "".join(
         f'<mxCell id="n{at}" value="" style="shape=mxgraph.networks.server" vertex="1" parent="1">'
@@ -192,6 +212,9 @@ def test_what_is_uncertain_in_a_drawing_is_asked(window, tmp_path):
     path.write_text(f"<mxfile><diagram><mxGraphModel><root>{cells}</root></mxGraphModel></diagram></mxfile>")
 
     drop(window, path)
+    shapes = shown(window).existing.shapes
+    shapes.rows.selectAll()
+    QTest.mouseClick(shapes.takers[Subject.HOST], LEFT)
     question = shown(window).existing.question
 
     assert question.isVisible()

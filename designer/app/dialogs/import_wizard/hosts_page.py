@@ -29,6 +29,7 @@ from designer.app.dialogs.import_wizard.host_rows import (
     vm_rows,
 )
 from designer.app.dialogs.import_wizard.jobs import Proposal
+from designer.app.dialogs.import_wizard.shape_list import ShapeList
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactTable
 from designer.app.widgets.parts import PADDING, plain_label, push_button
@@ -64,11 +65,12 @@ class HostsPage(QWidget):
     def applied_to(self, wishes: ImportOptions) -> ImportOptions:
         """Return the options with this page's assignments."""
         assignments = self._places.items()
-        return replace(
+        assigned = replace(
             wishes,
             places=tuple((name, place.value) for name, place in assignments if place is not Place.VM),
             guests=tuple(escape(name) for name, place in assignments if place is Place.VM),
         )
+        return self.shapes.applied_to(assigned)
 
     def _build(self) -> QSplitter:
         across = QSplitter(Qt.Orientation.Horizontal)
@@ -85,7 +87,13 @@ class HostsPage(QWidget):
         self.assumed.setWordWrap(True)
         self.assumed.setSelectionMode(QAbstractItemView.SelectionMode.NoSelection)
         self._hosts_page = self._build_hosts()
-        across.addWidget(self.tabs)
+        self.shapes = ShapeList(self._context)
+        self.shapes.changed.connect(self.changed)
+        lists = QSplitter(Qt.Orientation.Vertical)
+        lists.setChildrenCollapsible(False)
+        lists.addWidget(self.tabs)
+        lists.addWidget(self.shapes)
+        across.addWidget(lists)
         side = QWidget()
         column = QVBoxLayout(side)
         column.setContentsMargins(PADDING, 0, 0, 0)
@@ -120,7 +128,14 @@ class HostsPage(QWidget):
         column.addLayout(row)
         return page
 
+    def show_no_proposal(self) -> None:
+        """Hide the last proposal, which no longer matches the ticked shapes."""
+        for part in (self.tabs, self.picture, self.summary):
+            part.hide()
+
     def show_proposal(self, proposal: Proposal) -> None:
+        for part in (self.tabs, self.picture, self.summary):
+            part.show()
         draft, context = proposal.draft, self._context
         self._draft = draft
         moved = {host.name for host in self._hosts if self._places.get(host.name) is Place.VM}

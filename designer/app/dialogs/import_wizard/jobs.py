@@ -9,7 +9,8 @@ from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene
 from designer.inventory.column_mapping import ColumnChoices, TableMapping
-from designer.inventory.draft import Draft, ImportOptions, Reading
+from designer.inventory.diagrams.reading import DrawnReading
+from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Reading
 from designer.inventory.formats import EstateReading, mapping_of, preview, read
 from designer.inventory.inventory import Inventory
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
@@ -28,6 +29,7 @@ class Source:
     product: str = ""
     reading: Reading | None = None
     refusal: DesignerError | None = None
+    shapes: tuple[DoubtfulShape, ...] = ()
 
     @property
     def estate(self) -> Inventory | None:
@@ -54,7 +56,8 @@ def read_source(path: Path, choices: ColumnChoices) -> Source:
         if not any(len(sheet.columns) > 1 for sheet in mapping.sheets):
             raise
         return Source(mapping, refusal=refusal)
-    return Source(mapping_of(reading), found.product, reading)
+    shapes = reading.doubtful_shapes() if isinstance(reading, DrawnReading) else ()
+    return Source(mapping_of(reading), found.product, reading, shapes=shapes)
 
 
 def propose_variants(reading: Reading, wishes: ImportOptions) -> Proposal:

@@ -146,6 +146,7 @@ class ImportWizard(Wizard):
             source = Source(self._source.mapping, refusal=refusal)
         self._source = source
         self.columns.show_source(source)
+        self.existing.shapes.show_shapes(source.shapes)
         if source.estate is not None:
             self.selection.show_estate(source.estate)
         if is_first and source.reading is not None and (source.estate is None or not source.estate.machines):
@@ -214,6 +215,8 @@ class ImportWizard(Wizard):
     def _refuse(self, reason: Message) -> None:
         self._obstacle = reason
         self.target.show_draft(None)
+        if self._source is not None and self._source.shapes:
+            self.existing.show_no_proposal()
 
     def _finish(self) -> None:
         """Accept now, or as soon as the draft arrives."""
@@ -261,7 +264,9 @@ class ImportWizard(Wizard):
         )
 
     def _focus_page(self) -> None:
-        last = self.target.era if self.sized.isChecked() else self.existing.hosts
+        has_shapes = self._source is not None and bool(self._source.shapes)
+        existing = self.existing.shapes.rows if has_shapes else self.existing.hosts
+        last = self.target.era if self.sized.isChecked() else existing
         (self.columns.grid, self.selection.filter, last)[self.steps.currentRow()].setFocus()
 
 

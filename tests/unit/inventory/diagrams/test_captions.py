@@ -25,8 +25,8 @@ def drawing(*cells: Cell) -> Contents:
     return Contents("plan.drawio", page.encode())
 
 
-def estate(*cells: Cell) -> Inventory:
-    return survey(drawio.read(drawing(*cells))[0], Origin("draw.io")).estate
+def estate(*cells: Cell, hosts: tuple[str, ...] = ()) -> Inventory:
+    return survey(drawio.read(drawing(*cells))[0], Origin("draw.io"), ImportOptions(hosts=hosts)).estate
 
 
 def two_boxes() -> tuple[Cell, ...]:
@@ -44,6 +44,7 @@ def test_texts_name_sites_and_the_servers_in_them(y: int, style: str) -> None:
         ("alfa", style, 25, 84, 80, 20),
         ("", SERVER, 440, 30, 50, 50),
         ("beta", style, 425, 84, 80, 20),
+        hosts=("alfa", "beta"),
     )
     assert [(host.name, host.site) for host in found.hosts] == [("alfa", "Ostrava"), ("beta", "Zlín")]
     assert (found.skipped, found.assumptions) == ((), ())
@@ -57,7 +58,7 @@ def test_figures_describe_a_host_and_do_not_name_it() -> None:
 
 
 def test_shapes_without_captions_are_numbered_and_asked_about() -> None:
-    found = estate(*two_boxes(), ("", SERVER, 40, 30, 50, 50), ("Host 1", SERVER, 440, 30, 50, 50))
+    found = estate(*two_boxes(), ("", SERVER, 40, 30, 50, 50), ("Host 1", SERVER, 440, 30, 50, 50), hosts=("Shape 1",))
     assert [(host.name, host.site, host.cluster) for host in found.hosts] == [
         ("Host 2", "Site 1", ""),
         ("Host 1", "Site 2", ""),
@@ -93,7 +94,7 @@ def test_questions_do_not_reveal_names_when_anonymising(*, pseudonyms: bool) -> 
 
 
 def test_a_distant_text_names_nothing() -> None:
-    found = estate(("", SERVER, 0, 0, 50, 50), ("Draft", TEXT, 0, 200, 50, 20))
+    found = estate(("", SERVER, 0, 0, 50, 50), ("Draft", TEXT, 0, 200, 50, 20), hosts=("Shape 1",))
     assert ([host.name for host in found.hosts], [left.name for left in found.skipped]) == (["Host 1"], ["Draft"])
 
 

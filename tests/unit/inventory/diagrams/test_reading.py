@@ -112,7 +112,7 @@ def test_what_stands_in_a_host_or_is_joined_with_it_runs_there():
         vertex("v2", "VM web", (0, 600, 60, 20)),
         edge("e", "v2", "h1"),
     )
-    design = draft(*PLACES, *HOSTS, box, *cells).design
+    design = draft(*PLACES, *HOSTS, box, *cells, guests=("SQL server", "VM web")).design
 
     assert [(vm.name, design.node(vm.node).name) for vm in design.vms] == [
         ("SQL server", "HV-BRN-02"),
@@ -140,7 +140,7 @@ def test_what_is_no_element_is_listed_with_its_reason():
     found = draft(*PLACES, *HOSTS, vertex("x", "SAN switch", (10, 700, 60, 30)), vertex("y", "Budget", style=TEXT))
 
     left = {line.name: str(line.reason) for line in found.skipped}
-    assert left == {"SAN switch": "not a cluster element", "Budget": "not a cluster element"}
+    assert left == {"SAN switch": "not clearly a host or VM", "Budget": "not a cluster element"}
 
 
 def test_of_several_pages_the_one_with_the_hosts_is_taken():

@@ -94,7 +94,7 @@ def test_a_copied_node_is_a_node_more_that_may_own_what_all_may(drawing):
 
 def test_a_shape_that_was_added_is_what_its_words_say(drawing):
     for cell in (
-        vertex("n1", "Server S2", parent="site-site-s"),
+        vertex("n1", "Node S2", parent="site-site-s"),
         vertex("n2", "VM print", (20, 70, 60, 20), parent="node-s1"),
         vertex("n3", "Ask for a price", (900, 900, 80, 40)),
     ):
@@ -103,10 +103,20 @@ def test_a_shape_that_was_added_is_what_its_words_say(drawing):
     found = drawing.draft()
 
     design = found.design
-    assert [(node.name, node.site) for node in design.nodes][-1] == ("Server S2", "site-s")
+    assert [(node.name, node.site) for node in design.nodes][-1] == ("Node S2", "site-s")
     assert [(vm.name, vm.node) for vm in design.vms][-1] == ("VM print", "s1")
     assert design.group_of(design.vms[-1].id).possible_owners == ("p1", "p2", "s1", design.nodes[-1].id)
     assert [note.text for note in design.notes] == ["Ask for a price"]
+
+
+def test_a_doubtful_addition_stays_a_note_unless_it_is_taken(drawing):
+    drawing.root.append(fromstring(vertex("n1", "Utility Server", parent="site-site-s")))
+
+    found, taken = drawing.draft(), drawing.draft(hosts=("utility*",)).design
+
+    assert (len(found.design.nodes), [note.text for note in found.design.notes]) == (3, ["Utility Server"])
+    assert [(line.name, str(line.reason)) for line in found.skipped] == [("Utility Server", "not clearly a host or VM")]
+    assert (taken.nodes[-1].name, taken.notes) == ("Utility Server", ())
 
 
 def test_a_line_is_tied_anew(drawing):

@@ -1,0 +1,92 @@
+"""The import wizard's list of the shapes in a drawing that are only taken when ticked."""
+
+from dataclasses import replace
+from functools import partial
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
+
+from designer.app.services.context import AppContext
+from designer.app.widgets.check_list import CheckList
+from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.parts import PADDING, plain_label, push_button
+from designer.base.texts import msg
+from designer.drawing.graphics.ink import Face, Role
+from designer.inventory.draft import DoubtfulShape, ImportOptions
+from designer.inventory.inventory import Subject
+
+_COLUMNS = ((msg("Shape"), 0), (msg("Drawn in"), 170), (msg("Taken as"), 120))
+_TAKEN_AS = {Subject.HOST: msg("Host"), Subject.VM: msg("VM"), None: msg("not taken")}
+
+
+class ShapeList(QWidget):
+    """A tick takes a shape as what it most likely is; the buttons take the selected shapes as hosts or VMs."""
+
+    changed = Signal()
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self._shapes: dict[str, DoubtfulShape] = {}
+        self._taken: dict[str, Subject] = {}
+        title = msg("Not clearly a host or VM: tick the shapes to take")
+        self.rows = CheckList(context, title, _COLUMNS)
+        self.rows.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
+        self.rows.ticked.connect(self._tick)
+        self.rows.itemSelectionChanged.connect(self._update_buttons)
+        self.takers: dict[Subject, QPushButton] = {
+            Subject.HOST: push_button(context, msg("Take as host")),
+            Subject.VM: push_button(context, msg("Take as VM")),
+        }
+        row = QHBoxLayout()
+        row.setSpacing(8)
+        for subject, button in self.takers.items():
+            button.setAutoDefault(False)
+            button.clicked.connect(partial(self._take_selected, subject))
+            row.addWidget(button)
+        row.addStretch(1)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, PADDING, 0, 0)
+        column.addWidget(plain_label(context, title, face=Face.SEMIBOLD))
+        column.addWidget(self.rows, 1)
+        column.addLayout(row)
+
+    def show_shapes(self, shapes: tuple[DoubtfulShape, ...]) -> None:
+        self._shapes = {shape.key: shape for shape in shapes}
+        self.setVisible(bool(shapes))
+        self._fill()
+        self._update_buttons()
+
+    def applied_to(self, wishes: ImportOptions) -> ImportOptions:
+        """Add the ticked shapes to the options."""
+        hosts = tuple(key for key, subject in self._taken.items() if subject is Subject.HOST)
+        guests = tuple(key for key, subject in self._taken.items() if subject is Subject.VM)
+        return replace(wishes, hosts=hosts, guests=(*wishes.guests, *guests))
+
+    def _fill(self) -> None:
+        self.rows.show_rows(list(map(self._row, self._shapes.values())), self._shapes.keys() - self._taken.keys())
+
+    def _row(self, shape: DoubtfulShape) -> Row:
+        subject = self._taken.get(shape.key)
+        outcome = Cell(self._context.text(_TAKEN_AS[subject]), Role.DIM if subject is None else Role.TEXT)
+        return Row(
+            (Cell(shape.name, hint=shape.name), Cell(shape.place, Role.DIM, hint=shape.place), outcome), shape.key
+        )
+
+    def _tick(self, key: str, is_taken: bool) -> None:
+        if is_taken:
+            self._taken[key] = self._shapes[key].subject
+        else:
+            self._taken.pop(key, None)
+        self._fill()
+        self.changed.emit()
+
+    def _take_selected(self, subject: Subject) -> None:
+        keys = list(self._shapes)
+        self._taken |= {keys[index.row()]: subject for index in self.rows.selectionModel().selectedRows()}
+        self._fill()
+        self.changed.emit()
+
+    def _update_buttons(self) -> None:
+        for button in self.takers.values():
+            button.setEnabled(bool(self.rows.selectedItems()))
