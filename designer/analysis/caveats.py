@@ -1,4 +1,4 @@
-"""Known simplifications of the model that make a design's figures look better than the real cluster's.
+"""Simplifications that flatter a design's figures, and cautious assumptions where the vendors leave a result open.
 
 Each is shown beside the figures that it affects and in the document's assumptions, but only for designs it applies to.
 """
@@ -9,10 +9,12 @@ from enum import Enum, auto
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
+from designer.model.products import mediator_of
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
 from designer.resilience.storage.active_active import is_active_active
 from designer.resilience.storage.storage_replica import is_replica
+from designer.topology.mediation import lacks_preference
 from designer.topology.pool import copies_per_node, has_four_copies
 
 
@@ -66,6 +68,24 @@ CAVEATS: tuple[Caveat, ...] = (
         msg(
             "A race between the arrays is assumed to go to the preferred one, and their I/O pause not to delay the "
             "restart of VMs."
+        ),
+    ),
+    Caveat(
+        "metro-isolated-array",
+        _FAILOVER,
+        lambda design: mediator_of(design) is not None and any(is_active_active(lun) for lun in design.luns),
+        msg(
+            "An array that loses its peer and the mediator at once is assumed to stop, even the preferred one. This is "
+            "the cautious result; not every vendor confirms it."
+        ),
+    ),
+    Caveat(
+        "metro-no-preference",
+        _FAILOVER,
+        lambda design: any(lacks_preference(lun) for lun in design.luns),
+        msg(
+            "Either array can win a volume without a preferred side. The figures assume the worse ending: the array "
+            "away from the site that normally keeps quorum wins."
         ),
     ),
     Caveat(

@@ -42,6 +42,7 @@ from designer.model.design import Design
 from designer.model.products import product_of, switching_of
 from designer.model.storage.product import Switching
 from designer.resilience.storage.active_active import is_active_active
+from designer.topology.mediation import lacks_preference
 from designer.topology.reach import reachable_arrays
 
 _REPLICATING = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT, PairState.SYNC_IN_PROGRESS})
@@ -126,7 +127,7 @@ class Storage:
             yield item(f"{lun.id}:{site.id}", lun.id, lun_marks(look, lun_box(site, row), self._lettering))
 
     def _role_name(self, lun: LunPair, pair: PairCondition, array_id: str) -> Message | str:
-        if lun.r2 is None:
+        if lun.r2 is None or lacks_preference(lun):
             return ""
         words = product_of(self._design, lun).words
         leading = leading_array(lun, Condition(pairs={lun.id: pair_look(self._design, pair)}))

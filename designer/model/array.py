@@ -123,6 +123,7 @@ class LunPair(Frozen):
 
     ``link_limbo_ms`` is the link limbo period: how long writes wait before a link failure is declared (S32).
     ``autolink_recovery`` resumes replication automatically when the link returns (S32, S62).
+    ``no_preference`` means that neither of two active arrays has a head start in their race to the mediator (S80).
     """
 
     id: IdText
@@ -143,6 +144,7 @@ class LunPair(Frozen):
     write_mib_s: float | None = Field(default=None, ge=0, le=1_000_000)
     peak_write_mib_s: float | None = Field(default=None, ge=0, le=1_000_000)
     consistency_group: IdText | None = None
+    no_preference: bool = False
 
     @cached_property
     def make(self) -> str:

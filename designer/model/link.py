@@ -37,9 +37,13 @@ class LinkProtocol(StrEnum):
     ISCSI = "iscsi"
     SRDF_GIGE = "srdf-gige"
     SMB = "smb"
+    IP = "ip"
 
 
-IP_PROTOCOLS = frozenset({LinkProtocol.FCIP, LinkProtocol.ISCSI, LinkProtocol.SRDF_GIGE, LinkProtocol.SMB})
+PLAIN_IP_PROTOCOLS = frozenset({LinkProtocol.ISCSI, LinkProtocol.SMB, LinkProtocol.IP})
+"""Transports whose link is an ordinary IP network, which carries the others of them too."""
+
+IP_PROTOCOLS = PLAIN_IP_PROTOCOLS | {LinkProtocol.FCIP, LinkProtocol.SRDF_GIGE}
 """Transports that can run over an inter-site IP link."""
 
 

@@ -14,7 +14,7 @@ from designer.model.design import COLLECTIONS, Design
 from designer.model.era import Era, facts
 from designer.model.layout import Layout
 from designer.model.layout_update import updated_layout
-from designer.model.link import LinkProtocol, ReplicationLink, SanLink, WitnessPath
+from designer.model.link import IP_PROTOCOLS, LinkProtocol, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import Waiver
@@ -66,9 +66,9 @@ def with_enough_drives(design: Design) -> Design:
 
 
 def port_mbit(product: StorageProduct | None, era: Era) -> int:
-    """Return the speed of one replication port: a network adapter's where the nodes replicate, else Fibre Channel's."""
+    """Return the speed of one replication port: a network adapter's for replication over IP, else Fibre Channel's."""
     hardware = hardware_of(era)
-    return hardware.nic_mbit if product is not None and product.protocol is LinkProtocol.SMB else hardware.hba_mbit
+    return hardware.nic_mbit if product is not None and product.protocol in IP_PROTOCOLS else hardware.hba_mbit
 
 
 def oldest_era(design: Design) -> Era:
@@ -202,7 +202,7 @@ class _Change:
             return ()
         links = tuple(
             link.evolve(protocol=protocol, round_trips=None, shares_host_fabric=False)
-            if not self._same_product and LinkProtocol.SMB in {protocol, link.protocol}
+            if not self._same_product and {LinkProtocol.SMB, LinkProtocol.IP} & {protocol, link.protocol}
             else link
             for link in design.replication_links
         )

@@ -7,7 +7,7 @@ from designer.base.record import record
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.mediator import Mediator
-from designer.model.products import mediator_of, product_of, switching_of
+from designer.model.products import mediator_of, product_for, product_of, switching_of
 from designer.model.site import SiteRole
 from designer.model.storage.product import Arbitration, Switching
 from designer.model.witness import WitnessKind
@@ -20,8 +20,8 @@ class Ground(StrEnum):
 
     ``PREFERENCE``: the preferred array needs nobody's consent, or has the mediator's. ``RACE``: both can reach the
     mediator, and the preferred one is assumed to be first. ``MEDIATOR``: only the other array reaches it.
-    ``UNCONFIRMED``: the preferred array has failed, and no mediator confirms that. ``DEADLOCK``: the product needs the
-    mediator, which was lost together with the other array or the link.
+    ``UNCONFIRMED``: the preferred array has failed, and no mediator confirms that. ``DEADLOCK``: the preferred array
+    has lost its peer and the mediator at once, so it cannot rule out that the other one has taken over.
     """
 
     PREFERENCE = "preference"
@@ -56,14 +56,25 @@ def arbitration_of(design: Design, lun: LunPair) -> Arbitration:
     return arbitration
 
 
+def lacks_preference(lun: LunPair) -> bool:
+    """Whether neither array is preferred, which only products whose arrays race allow."""
+    if not lun.no_preference or not is_active_active(lun):
+        return False
+    arbitration = product_for(lun.technology).arbitration
+    return arbitration is not None and arbitration.races
+
+
 def other_side(lun: LunPair, array_id: str) -> str:
     return next((copy.array for copy in lun.copies if copy.array != array_id), array_id)
 
 
 def arbitrate(design: Design, down: Down, lun: LunPair, preferred: str) -> Ruling:
-    """Decide which array continues to serve a LUN that was synchronized until its arrays lost contact."""
+    """Decide which array continues to serve a LUN that was synchronized until its arrays lost contact.
+
+    An array decides only by what it observes: its peer, the mediator, and what the two agreed while connected.
+    """
     rules, other = arbitration_of(design, lun), other_side(lun, preferred)
-    asking = () if _is_frozen(design) else (preferred, other)
+    asking = () if down.mediator_missed or is_frozen(design) else (preferred, other)
     heard = [array_id for array_id in asking if reaches_mediator(design, down, array_id)]
     if heard == [other]:
         return Ruling(other, Ground.MEDIATOR)
@@ -71,10 +82,8 @@ def arbitrate(design: Design, down: Down, lun: LunPair, preferred: str) -> Rulin
         return Ruling(preferred, Ground.UNCONFIRMED)
     if heard:
         return Ruling(preferred, Ground.RACE if rules.races and other in heard else Ground.PREFERENCE)
-    agreed = down.mediator_missed or not _is_mediated(design, Down(), lun)
-    if rules.needs_mediator.value and not agreed:
-        return Ruling(None, Ground.DEADLOCK)
-    return Ruling(preferred, Ground.PREFERENCE)
+    agreed = down.mediator_missed or not is_mediated(design, Down(), lun)
+    return Ruling(preferred, Ground.PREFERENCE) if agreed else Ruling(None, Ground.DEADLOCK)
 
 
 def reaches_mediator(design: Design, down: Down, array_id: str) -> bool:
@@ -111,13 +120,14 @@ def _has_lost_host(design: Design, down: Down, mediator: Mediator) -> bool:
     return vm.id in down.vms or vm.node in down.nodes or no_disk
 
 
-def _is_frozen(design: Design) -> bool:
+def is_frozen(design: Design) -> bool:
     """Whether the mediator runs on the storage that it arbitrates, whose I/O stops just when it is asked."""
     host = None if design.mediator is None else design.mediator.hosted_by
     return host is not None and any(is_active_active(design.lun(lun_id)) for lun_id in design.vm(host).luns)
 
 
-def _is_mediated(design: Design, down: Down, lun: LunPair) -> bool:
+def is_mediated(design: Design, down: Down, lun: LunPair) -> bool:
+    """Whether either array of the LUN reaches the mediator."""
     return any(reaches_mediator(design, down, copy.array) for copy in lun.copies)
 
 
@@ -158,6 +168,6 @@ def remembered(design: Design, down: Down) -> Down:
     joined = next((lun for lun in design.luns if is_active_active(lun) and arrays_connected(design, down, lun)), None)
     missed = down.mediator_missed
     if joined is not None:
-        missed = _is_mediated(design, Down(), joined) and not _is_mediated(design, down, joined)
+        missed = is_mediated(design, Down(), joined) and not is_mediated(design, down, joined)
     sides = witness_arrays(design, down) if witness_mirror(design) is not None else ()
     return replace(down, mediator_missed=missed, witness_side=frozenset(sides if len(sides) == 1 else ()))

@@ -72,6 +72,10 @@ PRODUCT_CASES: dict[str, tuple[Callable[[], Design], Callable[[], Design]]] = {
         lambda: on("activecluster", mediator=MediatorPlace.CLOUD),
     ),
     "ST44": (lambda: changed_all(_pure(), "mediators", hosted_by="vm-01"), _pure),
+    "ST48": (
+        lambda: changed_all(on("snapmirror-active-sync"), "replication_links", protocol=LinkProtocol.FC),
+        lambda: on("snapmirror-active-sync"),
+    ),
     "ST45": (lambda: local_paths(on("peer-persistence")), lambda: local_paths(_pure())),
     "ST46": (lambda: _filled(1), lambda: _filled(0)),
     "ST47": (lambda: on("activecluster", witness=WitnessPlace.DISK), _pure),

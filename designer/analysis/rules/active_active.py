@@ -3,35 +3,45 @@
 from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import ids, pairs
+from designer.analysis.lookups import ids, links_between, pairs, pairs_by_arrays
 from designer.analysis.rule import VOTES, Observation, Rule
 from designer.base.texts import msg
 from designer.base.units import milliseconds_text
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.link import NetworkLink, WitnessPath
+from designer.model.help.choice_labels import name_of_choice
+from designer.model.link import PLAIN_IP_PROTOCOLS, LinkProtocol, NetworkLink, WitnessPath
 from designer.model.products import product_of
 from designer.model.reference.limits import Limit, Standing
 from designer.model.storage.product import Arbitration, HostPaths, StorageProduct
-from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
-from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.resilience.evaluation.name_lists import named
-from designer.resilience.storage.active_active import is_active_active
+from designer.resilience.storage.active_active import is_active_active, site_with_quorum_after_split
 from designer.topology.down import Down
-from designer.topology.mediation import witness_mirror
+from designer.topology.mediation import lacks_preference, witness_mirror
 from designer.topology.reach import connected_sites
 
 
 def preferences_differ(design: Design) -> Iterator[Observation]:
     """ST39: cluster and arrays arbitrate independently; when the sites lose contact, both must choose the same one."""
     luns = _volumes(design)
-    site = _site_with_quorum_after_split(design) if luns else None
-    wrong = [
-        lun
-        for lun in luns
-        if design.array(lun.writable_array).site != site and any(design.array(one).site == site for one in lun.arrays)
-    ]
-    if site is not None and wrong:
+    site = site_with_quorum_after_split(design, set(_array_sites(design))) if luns else None
+    if site is None:
+        return
+    luns = [lun for lun in luns if any(design.array(array).site == site for array in lun.arrays)]
+    racing = [lun for lun in luns if lacks_preference(lun)]
+    wrong = [lun for lun in luns if not lacks_preference(lun) and design.array(lun.writable_array).site != site]
+    if racing:
+        yield Observation(
+            (site, *ids(racing)),
+            msg(
+                "If all links between the sites fail, the cluster keeps quorum at {site}, but no array is preferred "
+                "for {luns}. If the other site's array wins the race, the VMs on these volumes stop at both sites.",
+                site=design.name_of(site),
+                luns=named(design, ids(racing)),
+            ),
+            msg("Prefer the same site in the cluster and on the arrays."),
+        )
+    if wrong:
         yield Observation(
             (site, *ids(wrong)),
             msg(
@@ -178,6 +188,25 @@ def unsupported_host_paths(design: Design) -> Iterator[Observation]:
             )
 
 
+def replication_not_over_ip(design: Design) -> Iterator[Observation]:
+    """ST48: some arrays replicate only over IP, whatever their hosts use."""
+    for arrays, luns in pairs_by_arrays(design).items():
+        products = (product_of(design, lun) for lun in luns)
+        product = next((product for product in products if product.protocol is LinkProtocol.IP), None)
+        links = [link for link in links_between(design, arrays) if link.protocol not in PLAIN_IP_PROTOCOLS]
+        if product is not None and links:
+            yield Observation(
+                ids(links),
+                msg(
+                    "{product} cannot use {links} ({protocols}): its arrays replicate only over an IP network.",
+                    product=product.label,
+                    links=tuple(link.name for link in links),
+                    protocols=tuple(map(name_of_choice, dict.fromkeys(link.protocol for link in links))),
+                ),
+                msg("Set the protocol to TCP/IP, and check that the bandwidth is that of the Ethernet ports."),
+            )
+
+
 def _wired(design: Design, node_id: str) -> set[str]:
     return {link.array for link in design.san_links_of(node_id)}
 
@@ -215,16 +244,6 @@ def witness_on_mirrored_volume(design: Design) -> Iterator[Observation]:
         )
 
 
-def _site_with_quorum_after_split(design: Design) -> str | None:
-    """Return the site that keeps quorum when all links between the arrays' sites fail; None if neither does."""
-    sites = set(_array_sites(design))
-    links = [link.id for link in design.network_links if {link.a, link.b} <= sites]
-    links += [link.id for link in design.replication_links]
-    down = down_by(design, tuple(Loss(LossKind.LINK, link_id) for link_id in links))
-    living = {design.node(node_id).site for node_id in count_votes(design, initial_votes(design), down).living} & sites
-    return living.pop() if len(living) == 1 else None
-
-
 _E, _W = Severity.ERROR, Severity.WARNING
 RULES: tuple[Rule, ...] = (
     Rule("ST39", _W, msg("Cluster and arrays prefer different sites"), preferences_differ, ("S80",), heeds=VOTES),
@@ -242,4 +261,5 @@ RULES: tuple[Rule, ...] = (
     ),
     Rule("ST45", _E, msg("Host paths not supported"), unsupported_host_paths, ("S83",), Standing.TO_VERIFY),
     Rule("ST47", Severity.INFO, msg("Mirrored witness disk"), witness_on_mirrored_volume, (), Standing.JUDGEMENT),
+    Rule("ST48", _E, msg("Replication needs an IP link"), replication_not_over_ip, ("S84",)),
 )

@@ -10,7 +10,7 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.help.choice_labels import name_of_choice
-from designer.model.link import LinkProtocol
+from designer.model.link import PLAIN_IP_PROTOCOLS
 from designer.model.node import Edition
 from designer.model.reference import limits
 from designer.model.sizing.usage import log_volumes
@@ -80,10 +80,9 @@ def replica_not_over_smb(design: Design) -> Iterator[Observation]:
 
     An iSCSI link is a plain IP link, so it carries SMB too.
     """
-    plain_ip = {LinkProtocol.SMB, LinkProtocol.ISCSI}
     for arrays, luns in pairs_by_arrays(design).items():
         links = links_between(design, arrays)
-        if links and any(map(is_replica, luns)) and all(link.protocol not in plain_ip for link in links):
+        if links and any(map(is_replica, luns)) and all(link.protocol not in PLAIN_IP_PROTOCOLS for link in links):
             yield Observation(
                 tuple(link.id for link in links),
                 msg(

@@ -25,6 +25,7 @@ from designer.model.storage.logs import log_volumes
 from designer.model.storage.pool_capacity import pool_capacity
 from designer.model.storage.product import Switching
 from designer.resilience.storage.active_active import is_active_active
+from designer.topology.mediation import lacks_preference
 
 _GIB_PER_TIB = 1024
 
@@ -151,6 +152,7 @@ def pool_facts(design: Design, pool: StoragePool) -> Message:
 def role_label(design: Design, array_id: str, condition: Condition) -> Message | str:
     """Return an array's role in its product's words, with counts if it has different roles for different LUNs."""
     luns: Sequence[LunPair] = [lun for lun in design.luns_on(array_id) if lun.r2 is not None]
+    luns = [lun for lun in luns if not lacks_preference(lun)]
     if not luns:
         return ""
     words = product_of(design, luns[0]).words

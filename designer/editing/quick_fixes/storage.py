@@ -156,6 +156,7 @@ def _prefer_cluster_site(steps: FixBuilder, subjects: tuple[str, ...]) -> Messag
     for lun in subjects_of_type(steps, subjects, LunPair):
         for copy in (copy for copy in lun.copies if design.array(copy.array).site == sites[0].id):
             steps.set(lun.id, "writable", None if copy is lun.r1 else copy.array)
+            steps.set(lun.id, "no_preference", value=False)
     return msg("Prefer {site} on the arrays", site=sites[0].name)
 
 
@@ -188,5 +189,8 @@ STORAGE_FIXES: dict[str, MakeFix] = {
     "ST41": _connect_mediator,
     "ST43": _move_mediator,
     "ST44": _move_mediator,
+    "ST48": set_all(
+        ReplicationLink, "protocol", LinkProtocol.IP, lambda what: msg("Replicate over TCP/IP on {what}", what=what)
+    ),
     "ST46": _enlarge_volumes,
 }

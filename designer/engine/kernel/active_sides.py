@@ -12,7 +12,7 @@ from designer.model.array import LunPair, PairState
 from designer.resilience.storage.active_active import is_active_active, open_sides
 from designer.topology.down import Down
 from designer.topology.links import arrays_connected
-from designer.topology.mediation import other_side
+from designer.topology.mediation import arbitration_of, other_side
 
 _NOT_REPLICATING = frozenset({PairState.PARTITIONED, PairState.SUSPENDED})
 
@@ -22,12 +22,15 @@ def with_open_sides(
 ) -> PairCondition:
     """Set host access after a transition: both sides while synchronized, otherwise only the winning side.
 
-    The winning side is R1 from then on (S28). Other pairs, and those halted by domino mode, are returned unchanged.
+    The winning side is R1 from then on (S28), or until the copies are in sync where the preference is a setting (S80).
+    Other pairs, and those halted by domino mode, are returned unchanged.
     """
     lun = plan.luns[after.id]
     if not is_active_active(lun) or not after.arrays_writable:
         return after
     if after.state is PairState.SYNCHRONIZED:
+        if arbitration_of(plan.design, lun).keeps_preference:
+            after = served_by(lun, after, lun.writable_array)
         return replace(after, source_access=Access.READ_WRITE, target_access=Access.READ_WRITE)
     preferred = before.writable or before.source
     if after.state is PairState.FAILED_OVER:

@@ -10,9 +10,10 @@ from designer.engine.narration.pair import caught_up_saying, pair_saying, partit
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
+from designer.resilience.storage.active_active import ruling_on
 from designer.resilience.storage.io_pause import ruling_text
 from designer.topology.down import Down
-from designer.topology.mediation import Ground, arbitrate, other_side
+from designer.topology.mediation import Ground, other_side
 
 
 def active_saying(design: Design, down: Down, before: PairCondition, trigger: PairTrigger) -> Narration:
@@ -41,7 +42,7 @@ def no_side_serves_saying(vm: str, node: str) -> Narration:
 
 
 def _arbitration_saying(design: Design, down: Down, lun: LunPair, preferred: str) -> Narration:
-    ruling, name = arbitrate(design, down, lun, preferred), design.name_of
+    ruling, name = ruling_on(design, down, lun, preferred), design.name_of
     winner = ruling.winner or preferred
     loser = other_side(lun, winner)
     saying = partitioned_saying(lun.name, name(winner), name(loser))

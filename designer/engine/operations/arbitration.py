@@ -10,9 +10,10 @@ from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EndIoPause
 from designer.engine.kernel.state import ClusterState, Phase, VmCondition
 from designer.model.array import PairState
+from designer.resilience.storage.active_active import ruling_on
 from designer.resilience.storage.io_pause import io_pause_text, io_pause_us, ruling_text
 from designer.topology.links import arrays_connected
-from designer.topology.mediation import arbitrate, remembered
+from designer.topology.mediation import remembered
 
 SOURCE = "docs/storage/active-active.md"
 
@@ -60,7 +61,7 @@ def begin_io_pauses(turn: EventContext, before: ClusterState) -> None:
 def _end_deadlock(turn: EventContext, pair_id: str) -> None:
     """Let one of two stopped arrays continue as soon as the mediator answers it."""
     design, pair, lun = turn.plan.design, turn.pair(pair_id), turn.plan.luns[pair_id]
-    ruling = arbitrate(design, replace(down_of(turn.state), mediator_missed=False), lun, pair.source)
+    ruling = ruling_on(design, replace(down_of(turn.state), mediator_missed=False), lun, pair.source)
     if ruling.winner is None or not ruling.continues:
         return
     turn.count_writes(pair_id)

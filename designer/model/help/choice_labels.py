@@ -107,6 +107,7 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (LinkProtocol.FC, "Fibre Channel"),
     (LinkProtocol.FCIP, "FCIP"),
     (LinkProtocol.ISCSI, "iSCSI"),
+    (LinkProtocol.IP, "TCP/IP"),
     (LinkProtocol.SRDF_GIGE, "SRDF GigE"),
     (WitnessKind.FILE_SHARE, msg("File share")),
     (WitnessKind.DISK, msg_in("kind of a witness", "Disk")),

@@ -188,6 +188,13 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         ("S32",),
         TO_VERIFY,
     ),
+    "LunPair.no_preference": Meaning(
+        msg(
+            "The pod has no failover preference (auto). When the arrays lose contact, either can win the race to the "
+            "mediator; the results show the worse ending."
+        ),
+        ("S80",),
+    ),
     "LunPair.autolink_recovery": Meaning(
         msg(
             "Replication resumes automatically when the link is restored. The remote copy is unusable during the "

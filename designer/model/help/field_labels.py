@@ -189,6 +189,7 @@ _LABELS: dict[str, Message] = {
     "network_name": msg("Network name"),
     "networks": msg("Networks"),
     "nics": msg("Network adapters"),
+    "no_preference": msg("No preferred side"),
     "node": msg("Node"),
     "nodes": msg("Nodes"),
     "note": msg("Note"),

@@ -68,6 +68,7 @@ ROUND_TRIPS: dict[LinkProtocol, int] = {
     LinkProtocol.ISCSI: 2,
     LinkProtocol.SRDF_GIGE: 1,
     LinkProtocol.SMB: 1,
+    LinkProtocol.IP: 1,
 }
 """Minimum round trips per mirrored write (assumption); a lower bound, so that a guess fails no design."""
 

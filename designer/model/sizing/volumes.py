@@ -158,6 +158,7 @@ def _converted(design: Design, lun: LunPair, stores: Stores, site_id: str) -> Lu
         stale_s=0,
         link_limbo_ms=0,
         autolink_recovery=False,
+        no_preference=False,
         consistency_group=None if stores.is_pool else lun.consistency_group,
     )
 

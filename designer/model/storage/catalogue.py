@@ -96,7 +96,7 @@ SRDF_METRO = StorageProduct(
     families=frozenset({ArrayFamily.VMAX, ArrayFamily.POWERMAX}),
     array=(ArrayFamily.POWERMAX, "PowerMax 2500"),
     arbitration=Arbitration(
-        "Witness", io_pause_s=Limit(15, (), _ASSUMED), needs_mediator=Limit(value=False, standing=_VERIFY)
+        "Witness", io_pause_s=Limit(15, (), _ASSUMED), needs_mediator=Limit(value=True, standing=_VERIFY)
     ),
     max_rtt_us=limits.SRDF_METRO_RTT_US,
     licences=_SRDF_LICENCES,
@@ -113,7 +113,7 @@ VPLEX_METRO = StorageProduct(
     sources=("S41",),
     array=(ArrayFamily.OTHER, "VPLEX"),
     arbitration=Arbitration(
-        "VPLEX Witness", io_pause_s=Limit(15, (), _ASSUMED), needs_mediator=Limit(value=False, standing=_VERIFY)
+        "VPLEX Witness", io_pause_s=Limit(15, (), _ASSUMED), needs_mediator=Limit(value=True, standing=_VERIFY)
     ),
     max_rtt_us=limits.VPLEX_RTT_US,
     resumes=True,
@@ -133,6 +133,7 @@ ACTIVECLUSTER = StorageProduct(
         io_pause_s=Limit(30, (), _VERIFY),
         needs_mediator=Limit(value=True, standing=_VERIFY),
         races=True,
+        keeps_preference=True,
         in_cloud=True,
     ),
     max_rtt_us=Limit(11_000, ("S81",), _VERIFY),
@@ -178,12 +179,15 @@ SNAPMIRROR_ACTIVE_SYNC = StorageProduct(
     sources=("S84", "S85"),
     families=frozenset({ArrayFamily.ONTAP}),
     array=(ArrayFamily.ONTAP, "ASA A400"),
+    protocol=LinkProtocol.IP,
+    tcp_ports=(443, 3260, 11104, 11105),
     arbitration=Arbitration(
         "ONTAP Mediator",
         io_pause_s=Limit(15, ("S85",)),
-        needs_mediator=Limit(value=False, references=("S85",)),
+        needs_mediator=Limit(value=True, references=("S84", "S85"), standing=_VERIFY),  # the two disagree
         in_cloud=True,
         max_mediator_rtt_us=Limit(125_000, ("S84",)),
+        mediator_port=31784,
     ),
     max_rtt_us=Limit(10_000, ("S84",)),
     resumes=True,
@@ -204,7 +208,7 @@ POWERSTORE_METRO = StorageProduct(
     families=frozenset({ArrayFamily.POWERSTORE}),
     array=(ArrayFamily.POWERSTORE, "PowerStore 1200T"),
     arbitration=Arbitration(
-        "Witness", io_pause_s=Limit(15, (), _ASSUMED), needs_mediator=Limit(value=False, standing=_VERIFY)
+        "Witness", io_pause_s=Limit(15, (), _ASSUMED), needs_mediator=Limit(value=True, standing=_VERIFY)
     ),
     max_rtt_us=Limit(5000, (), _VERIFY),
     resumes=True,

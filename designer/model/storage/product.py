@@ -39,9 +39,12 @@ class Arbitration:
 
     ``mediator`` is the vendor's name for the arbiter, and ``in_cloud`` whether it is also offered as a cloud service.
     With ``races``, the first array to reach the mediator wins and the preference is only a head start. With
-    ``needs_mediator``, both arrays stop if the link and the mediator are lost at the same instant; otherwise the
-    preferred one continues. ``serves_both`` is false where the paths to the other array only stand by. ``io_pause_s``
-    is how long I/O stops during the arbitration.
+    ``keeps_preference`` the preference outlasts a failover; otherwise the survivor becomes the preferred array.
+    ``serves_both`` is false where the paths to the other array only stand by. ``io_pause_s`` is how long I/O stops
+    during the arbitration, and ``mediator_port`` the mediator's TCP port, if known.
+
+    ``needs_mediator`` gives the sources for a rule that holds for every product: an array that loses its peer and the
+    mediator at the same instant stops, because the peer may have taken over.
     """
 
     mediator: str
@@ -52,6 +55,8 @@ class Arbitration:
     in_cloud: bool = False
     host_paths: tuple[HostPaths, ...] = (HostPaths.UNIFORM, HostPaths.LOCAL)
     max_mediator_rtt_us: Limit[int] | None = None
+    keeps_preference: bool = False
+    mediator_port: int | None = None
 
 
 @record
@@ -100,6 +105,8 @@ class StorageProduct:
     first_era: Era = Era.W2008R2
     usual_era: Era = Era.W2025
     """The Windows version of a new design, unless the user names one."""
+    tcp_ports: tuple[int, ...] = ()
+    """The ports that must be open between the arrays, in both directions; empty if none is known."""
 
     def licence(self, mode: ReplicationMode) -> ReplicationLicence | None:
         """Return the licence that an array needs to replicate in this mode, or None."""

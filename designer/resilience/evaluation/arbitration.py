@@ -11,6 +11,7 @@ from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
+from designer.resilience.storage.active_active import ruling_on
 from designer.resilience.storage.io_pause import (
     crossing_text,
     exceeds_disk_timeout,
@@ -18,13 +19,13 @@ from designer.resilience.storage.io_pause import (
     io_pause_us,
     ruling_text,
 )
-from designer.topology.mediation import Ruling, arbitrate, is_active_active
+from designer.topology.mediation import Ruling, is_active_active
 
 
 def rulings(case: Case) -> dict[str, Ruling]:
     """Return the ruling for each LUN whose arrays lose contact in this case, unless both have failed."""
     return {
-        lun.id: arbitrate(case.design, case.down, lun, pair.writable)
+        lun.id: ruling_on(case.design, case.down, lun, pair.writable)
         for lun in _active_luns(case)
         if (pair := case.before.pair(lun.id)).state is PairState.SYNCHRONIZED
         and not (case.replicates(lun) or lun.domino or all(copy.array in case.down.arrays for copy in lun.copies))
@@ -73,10 +74,13 @@ def arbitration_text(case: Case, vms: tuple[VmVerdict, ...], after: Condition) -
     design = case.design
     if not _active_luns(case):
         return None
-    alike = {(case.before.pair(lun_id).writable, ruling): lun_id for lun_id, ruling in rulings(case).items()}
+    alike = {
+        (case.before.pair(lun_id).writable, ruling, design.lun(lun_id).no_preference): lun_id
+        for lun_id, ruling in rulings(case).items()
+    }
     serving = {pair.lun: pair.writable for pair in after.pairs if pair.state is PairState.SYNCHRONIZED}
     texts = (
-        *(ruling_text(design, design.lun(lun_id), *decided) for decided, lun_id in alike.items()),
+        *(ruling_text(design, design.lun(lun_id), side, ruling) for (side, ruling, _), lun_id in alike.items()),
         io_pause_text(design, max((vm.io_pause_us for vm in vms), default=0)),
         crossing_text(design, ((vm_id, node) for vm_id, node in after.vms if node is not None), serving),
     )

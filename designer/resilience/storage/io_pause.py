@@ -8,7 +8,7 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of
 from designer.model.reference.limits import Standing
-from designer.topology.mediation import Ground, Ruling, arbitration_of, is_active_active, other_side
+from designer.topology.mediation import Ground, Ruling, arbitration_of, is_active_active, lacks_preference, other_side
 
 
 def io_pause_us(design: Design, lun: LunPair) -> int:
@@ -45,8 +45,15 @@ def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) ->
     """Explain which array continues and why."""
     mediator = mediator_of(design)
     arbiter = arbitration_of(design, lun).mediator if design.mediator is None else design.mediator.name
-    first, second = design.name_of(preferred), design.name_of(other_side(lun, preferred))
+    winner = ruling.winner or preferred
+    first, second = design.name_of(winner), design.name_of(other_side(lun, winner))
     match ruling.ground:
+        case Ground.PREFERENCE | Ground.RACE if lacks_preference(lun):
+            return msg(
+                "No array is preferred, so either can win the race. The worse ending is shown: {array} continues "
+                "alone.",
+                array=first,
+            )
         case Ground.PREFERENCE:
             return msg("{array} continues alone as the preferred array.", array=first)
         case Ground.RACE:
@@ -57,7 +64,7 @@ def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) ->
                 other=second,
             )
         case Ground.MEDIATOR:
-            return msg("{array} continues alone: only it still reaches {mediator}.", array=second, mediator=arbiter)
+            return msg("{array} continues alone: only it still reaches {mediator}.", array=first, mediator=arbiter)
         case Ground.UNCONFIRMED if mediator is None:
             return msg("{array} suspends I/O: no mediator confirms that {other} has failed.", array=second, other=first)
         case Ground.UNCONFIRMED:

@@ -12,6 +12,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.products import storage
 from designer.runbook.steps import Command, Role, Step
 from designer.runbook.timing.rehearsal import Loss, copies_at
+from designer.topology.mediation import arbitration_of, lacks_preference
 
 
 def mirrored_volumes(design: Design) -> tuple[LunPair, ...]:
@@ -32,14 +33,18 @@ def array_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         msg("Connect the arrays for {product}", product=product),
         (*connecting.commands, *registering.commands),
         seen=msg("Each array reports its partner as connected."),
-        points=tuple(_mediator_points(design)),
+        points=(*_port_points(design, luns[0]), *_mediator_points(design)),
         notes=tuple(dict.fromkeys((*connecting.notes, *registering.notes))),
         owner=Role.STORAGE,
     )
     creating, showing = storage.from_table(mirrors, lambda known: known.mirror), storage.show(mirrors, dialect)
+    preferring = storage.from_table(
+        storage.mirrors_of(design, (lun.id for lun in luns if _is_preference_set(design, lun))),
+        lambda known: known.prefer,
+    )
     yield Step(
         msg("Mirror the volumes and set their preferred side"),
-        creating.commands,
+        (*creating.commands, *preferring.commands),
         showing.commands,
         storage.in_sync(design, luns),
         points=(*creating.points, *_preferences(design, luns), *_witness_disk(design)),
@@ -71,6 +76,7 @@ def multipath_step(design: Design, dialect: Dialect) -> Iterator[Step]:
 def preference_step(design: Design, dialect: Dialect, home: Site, to: Site) -> Iterator[Step]:
     """Yield the step that makes ``to`` the preferred side of the volumes that normally prefer ``home``."""
     luns = [lun for lun in mirrored_volumes(design) if design.array(lun.writable_array).site == home.id]
+    luns = [lun for lun in luns if not lacks_preference(lun)]
     arrays = copies_at(design, (lun.id for lun in luns), to)
     if not arrays:
         return
@@ -110,6 +116,14 @@ def arbitration_step(design: Design, dialect: Dialect, loss: Loss) -> Iterator[S
     )
 
 
+def _port_points(design: Design, lun: LunPair) -> Iterator[Message]:
+    ports, port = product_of(design, lun).tcp_ports, arbitration_of(design, lun).mediator_port
+    if ports:
+        yield msg("TCP ports {ports} are open between the arrays, in both directions.", ports=tuple(map(str, ports)))
+    if port is not None and design.mediator is not None and design.mediator.site is not None:
+        yield msg("Both arrays reach the mediator on TCP port {port}.", port=str(port))
+
+
 def _mediator_points(design: Design) -> Iterator[Message]:
     mediator = mediator_of(design)
     if mediator is None:
@@ -125,7 +139,15 @@ def _mediator_points(design: Design) -> Iterator[Message]:
     yield msg("The mediator does not run on the volumes that it arbitrates.")
 
 
+def _is_preference_set(design: Design, lun: LunPair) -> bool:
+    """Whether the preference takes a command of its own, instead of being the side on which the mirror is created."""
+    return arbitration_of(design, lun).keeps_preference and not lacks_preference(lun)
+
+
 def _preferences(design: Design, luns: tuple[LunPair, ...]) -> Iterator[Message]:
+    if racing := tuple(lun.name for lun in luns if lacks_preference(lun)):
+        yield msg("No preferred side is set for {luns}.", luns=racing)
+    luns = tuple(lun for lun in luns if not lacks_preference(lun))
     for array in dict.fromkeys(lun.writable_array for lun in luns):
         yield msg(
             "{array} is set as the preferred side of {luns} in case the arrays are partitioned.",

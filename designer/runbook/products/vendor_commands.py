@@ -42,8 +42,7 @@ ARRAY_COMMANDS = {
         connect="purearray connect --type sync-replication --management-address <ADDRESS-of-{there}> --connection-key",
         mirror="purepod create {name}\n"
         "purevol create --size <SIZE> {name}::<VOLUME>\n"
-        "purepod add --array {there} {name}\n"
-        "purepod setattr --failover-preference {here} {name}",
+        "purepod add --array {there} {name}",
         prefer="purepod setattr --failover-preference {here} {name}",
         show="purepod list {name}",
     ),

@@ -7,7 +7,7 @@ from designer.base.units import duration_text, memory_text, milliseconds_text, r
 from designer.model.array import Array, LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.help.choice_labels import name_of_choice
-from designer.model.link import Network, NetworkLink, ReplicationLink
+from designer.model.link import LinkProtocol, Network, NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.products import product_of
 from designer.model.witness import WitnessKind
@@ -113,6 +113,16 @@ def _carrier(design: Design, link_id: str | None) -> Message | None:
     return None if link_id is None else msg("It runs over {link}.", link=design.name_of(link_id))
 
 
+def _host_path_carrier(design: Design, link_id: str | None) -> Message | None:
+    if any(link.id == link_id and link.protocol is LinkProtocol.IP for link in design.replication_links):
+        return msg(
+            "Fibre Channel paths need an inter-site link of their own, because {link} carries only IP. The design "
+            "assumes that both fail together.",
+            link=design.name_of(link_id or ""),
+        )
+    return _carrier(design, link_id)
+
+
 def _storage_points(design: Design) -> Iterator[Message]:
     yield from merged((array.name, _array(design, array)) for array in design.arrays)
     yield from merged(
@@ -126,7 +136,7 @@ def _storage_points(design: Design) -> Iterator[Message]:
                     rate=rate_text(link.rate_mbit),
                     array=design.name_of(link.array),
                 ),
-                _carrier(design, link.carried_by),
+                _host_path_carrier(design, link.carried_by),
             ),
         )
         for link in design.san_links

@@ -28,7 +28,8 @@ LOSSES = {
     "site:site-p": ((S, "L"), (S, "L"), (S, "L"), (S, "L")),
     "mediator": ((BOTH, "N"), (BOTH, "N"), (BOTH, "N"), (BOTH, "N")),
     f"mediator>{LINK}": ((P, "N"), (P, "N"), (P, "N"), (P, "N")),
-    f"mediator+{LINK}": ((NEITHER, "M-T"), (NEITHER, "M-T"), (P, "N"), (P, "N")),
+    f"mediator+{LINK}": ((NEITHER, "M-T"), (NEITHER, "M-T"), (NEITHER, "M-T"), (NEITHER, "M-T")),
+    "link:path-p+array:array-s": ((NEITHER, "M-T"), (NEITHER, "M-T"), (NEITHER, "M-T"), (NEITHER, "M-T")),
     "mediator>array:array-p": ((NEITHER, "M-T"), (NEITHER, "M-T"), (NEITHER, "M-T"), (NEITHER, "M-T")),
     "site:site-w>array:array-p": ((NEITHER, "M-T"), (NEITHER, "M-T"), (NEITHER, "M-T"), (NEITHER, "M-T")),
     f"{LINK}+link:path-p": ((S, "N"), (S, "N"), (S, "N"), (S, "N")),
@@ -57,7 +58,7 @@ def serving(timeline) -> set[str]:
 
 @pytest.mark.parametrize("event", LOSSES)
 @pytest.mark.parametrize("product", FOUR)
-def test_each_loss_ends_as_the_vendor_says(product, event):
+def test_each_loss_ends_as_in_the_manuals_table(product, event):
     design, (arrays, outcome) = metro(product), LOSSES[event][FOUR.index(product)]
 
     verdict, timeline = row(design, event).verdict, ran(design, None, fails(event))
@@ -134,7 +135,7 @@ def test_nodes_without_a_serving_array_use_redirection(paths, event, redirected)
     [
         (NETAPP, MediatorPlace.PRIMARY, "site:site-p", "M-T"),
         (NETAPP, MediatorPlace.PRIMARY, "array:array-p", "N"),
-        (NETAPP, MediatorPlace.SECONDARY, "site:site-s", "L"),
+        (NETAPP, MediatorPlace.SECONDARY, "site:site-s", "M-T"),
         (PURE, MediatorPlace.SECONDARY, "site:site-s", "M-T"),
         (PURE, MediatorPlace.NONE, LINK, "N"),
         (DELL, MediatorPlace.NONE, "array:array-p", "M-T"),

@@ -62,6 +62,10 @@ def mediated() -> Design:
     return _built(product="snapmirror-active-sync")
 
 
+def racing() -> Design:
+    return _built(product="activecluster")
+
+
 def mirrorview() -> Design:
     return blueprint.build(blueprint.Blueprint(1, 1, vms=1))
 
@@ -152,6 +156,7 @@ MANUAL: dict[str, Change] = {
     **_on(plain, "LunPair", r1=LunCopy(array="array-p", size_gib=7), r2=None, mode="sync", writable="array-s"),
     **_on(plain, "LunPair", domino=other, cycle_s=more, link_limbo_ms=more, autolink_recovery=other),
     **_on(plain, "LunPair", consistency_group=None),
+    **_on(racing, "LunPair", no_preference=other),
     **_on(plain, "LunCopy", device="0A1", array=lambda key: "array-p" if key == "array-s" else "array-s"),
     **_on(plain, "ConsistencyGroup", name=renamed),
     **_on(plain, "VirtualMachine", guest_os=renamed, migration_networks=("net-migration",)),

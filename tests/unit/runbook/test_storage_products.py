@@ -9,6 +9,7 @@ from designer.model.storage_change import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import filled
 from designer.runbook.steps import Command, Step
+from tests.support.designs import changed_all
 
 
 @cache
@@ -91,3 +92,20 @@ def test_many_vms_move_in_one_loop_for_each_target() -> None:
 
     assert len(loops) == 2
     assert sum(loop.count("'VM-") for loop in loops) == 14
+
+
+def test_netapp_gets_an_ip_link_with_its_ports_and_another_for_the_host_paths() -> None:
+    points = " ".join(str(point) for step in procedures("snapmirror-active-sync")["Build"] for point in step.points)
+
+    assert "TCP/IP, 2 paths" in points
+    assert all(port in points for port in ("443", "3260", "11104", "11105", "31784"))
+    assert "Fibre Channel paths need an inter-site link of their own" in points
+
+
+def test_a_pod_gets_a_failover_preference_only_if_the_design_has_one() -> None:
+    design = build(Blueprint(2, 2, era=Era.W2025, vms=2, storage=StorageChoice(product_named("activecluster"))))
+
+    racing = assemble(changed_all(design, "luns", no_preference=True)).procedures
+
+    assert is_in_order(text("activecluster", "Build"), "purepod add", "--failover-preference")
+    assert not any("preference" in command.text for one in racing for step in one.steps for command in step.commands)

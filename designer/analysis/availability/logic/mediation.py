@@ -7,14 +7,15 @@ from designer.analysis.availability.logic.losses import ElementStates
 from designer.analysis.availability.logic.site_links import SiteLinks
 from designer.model.array import LunPair
 from designer.model.products import mediator_of
+from designer.resilience.storage.active_active import favoured_array
 from designer.topology.down import Down
 from designer.topology.mediation import (
-    arbitration_of,
-    is_active_active,
+    is_frozen,
+    is_mediated,
     is_remote,
+    lacks_preference,
     mediator_site,
     other_side,
-    reaches_mediator,
     witness_arrays,
     witness_mirror,
 )
@@ -31,11 +32,22 @@ class Mediation:
 
     def winners(self, lun: LunPair, preferred: str) -> dict[str | None, int]:
         """Return the condition for each possible winner; None stands for a deadlock. They exclude each other."""
+        if not lacks_preference(lun):
+            return self._winners(lun, preferred)
+        favoured = favoured_array(self._design, Down(), lun, preferred)
+        other = other_side(lun, favoured)
+        usual, failed = self._winners(lun, favoured), self._winners(lun, other)
+        works = self._lost.up("arrays", other)
+        return {
+            winner: self._diagram.choose(works, usual.get(winner, FALSE), failed.get(winner, FALSE))
+            for winner in usual | failed
+        }
+
+    def _winners(self, lun: LunPair, preferred: str) -> dict[str | None, int]:
         design, diagram, other = self._design, self._diagram, other_side(lun, preferred)
-        first, second = (FALSE, FALSE) if self._is_frozen else (self._reaches(preferred), self._reaches(other))
+        first, second = (FALSE, FALSE) if is_frozen(design) else (self._reaches(preferred), self._reaches(other))
         overruled, deadlock = diagram.both(second, diagram.negation(first)), FALSE
-        is_mediated = any(reaches_mediator(design, Down(), array) for array in lun.arrays)
-        if is_mediated and arbitration_of(design, lun).needs_mediator.value:
+        if is_mediated(design, Down(), lun):
             deadlock = diagram.both(self._lost.up("arrays", preferred), diagram.negation(diagram.either(first, second)))
         found = {preferred: diagram.negation(diagram.either(overruled, deadlock)), other: overruled, None: deadlock}
         return {winner: when for winner, when in found.items() if when != FALSE}
@@ -49,7 +61,7 @@ class Mediation:
         if lun is None:
             return {design.witness.array: TRUE}
         links = frozenset(link.id for link in design.replication_links if {link.a, link.b} == lun.arrays)
-        after_cut, winners = witness_arrays(design, Down(links=links)), self.winners(lun, design.witness.array)
+        after_cut, winners = witness_arrays(design, Down(links=links)), self._winners(lun, design.witness.array)
         return {
             array: diagram.choose(
                 self._lost.cut(lun.arrays) if links else FALSE,
@@ -58,12 +70,6 @@ class Mediation:
             )
             for array in sorted(lun.arrays)
         }
-
-    @cached_property
-    def _is_frozen(self) -> bool:
-        design = self._design
-        host = None if design.mediator is None else design.mediator.hosted_by
-        return host is not None and any(is_active_active(design.lun(lun_id)) for lun_id in design.vm(host).luns)
 
     def _reaches(self, array_id: str) -> int:
         """Return the BDD for "the array reaches the mediator". Mirrors ``reaches_mediator``."""

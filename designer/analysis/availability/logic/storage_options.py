@@ -99,7 +99,7 @@ class StorageOptions:
     def _kind(self, lun: LunPair) -> object:
         """Return a key that is equal for LUNs that always share their fate."""
         pair = self._before.pair(lun.id)
-        return lun.arrays, lun.technology, lun.mode, pair.writable, pair.state
+        return lun.arrays, lun.technology, lun.mode, lun.no_preference, pair.writable, pair.state
 
     def _fates_of(self, luns: list[LunPair]) -> Iterator[tuple[dict[object, _Fate], int]]:
         """Yield each combination of fates, by kind of LUN, with its condition."""
@@ -153,6 +153,7 @@ class StorageOptions:
                     lun_id in vm.luns,
                     lun.technology,
                     lun.mode,
+                    lun.no_preference,
                     *state,
                 )
             )

@@ -480,6 +480,7 @@ def _lun_sections(design: Design, lun: LunPair) -> tuple[SectionSpec, ...]:
                 _choice("mode", ReplicationMode),
                 replace(_choice("state", PairState), entries=product_fields.state_entries(product, lun.state)),
                 _writable_side(design, lun),
+                _flag("no_preference"),
                 _amount("stale_s", q.SECONDS),
                 _amount("cycle_s", q.SECONDS),
                 _flag("domino"),

@@ -11,6 +11,7 @@ from designer.model.products import product_for, product_of, products_of
 from designer.model.storage.product import StorageProduct, Switching
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
+from designer.topology.mediation import lacks_preference
 
 _LINK_FAILURE = frozenset({"domino", "link_limbo_ms", "autolink_recovery"})
 _REPLICATION = _LINK_FAILURE | {"mode", "state", "writable", "stale_s", "cycle_s", "consistency_group", "technology"}
@@ -37,7 +38,7 @@ def unused_fields(design: Design, element: Element) -> frozenset[str]:
     """Return the paths of the element's fields that mean nothing for its product."""
     match element:
         case LunPair():
-            return _of_lun(design, element)
+            return _of_lun(design, element) | _of_preference(design, element)
         case Node():
             return _of_node(design, element)
         case ResourceGroup() if not uses_enabler(design):
@@ -85,6 +86,8 @@ def copy_titles(design: Design, lun: LunPair) -> tuple[Message, Message]:
         return msg("Storage"), msg("Storage")
     if product.switching in _ARRAY_SWITCHED:
         return msg("R1 copy"), msg("R2 copy")
+    if lacks_preference(lun):
+        return msg("First copy"), msg("Second copy")
     first, second = product.words.source, product.words.target
     if lun.writable_array != lun.r1.array:
         first, second = second, first
@@ -123,6 +126,14 @@ def _of_lun(design: Design, lun: LunPair) -> frozenset[str]:
     if switching is Switching.BOTH_ACTIVE and lun.mode is ReplicationMode.SYNC:
         return _LINK_FAILURE | {"cycle_s", "mode"}
     return _LINK_FAILURE | {"cycle_s"}
+
+
+def _of_preference(design: Design, lun: LunPair) -> frozenset[str]:
+    if lacks_preference(lun):
+        return frozenset({"writable"})
+    arbitration = product_of(design, lun).arbitration
+    may_race = lun.r2 is not None and arbitration is not None and arbitration.races
+    return frozenset() if may_race else frozenset({"no_preference"})
 
 
 def _of_node(design: Design, node: Node) -> frozenset[str]:

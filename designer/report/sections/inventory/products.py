@@ -13,6 +13,7 @@ from designer.model.storage.pool_capacity import pool_capacity
 from designer.model.storage.product import Arbitration, StorageProduct, Switching
 from designer.report.content import Block, Facts, Look, Paragraph, Text
 from designer.resilience.evaluation.name_lists import named
+from designer.topology.mediation import lacks_preference
 from designer.topology.pool import has_four_copies
 
 _Fact = tuple[Text, Text]
@@ -133,11 +134,7 @@ def _arbitration(design: Design, arbitration: Arbitration) -> Message:
         if arbitration.races
         else msg("After a link failure, the preferred array continues.")
     )
-    both = (
-        msg("If the link and the mediator fail at once, both arrays stop")
-        if arbitration.needs_mediator.value
-        else msg("If the link and the mediator fail at once, the preferred array continues")
-    )
+    both = msg("If the link and the mediator fail at once, both arrays stop")
     return sentences(
         link,
         msg("After an array failure, the mediator lets the other array continue."),
@@ -159,6 +156,8 @@ def _mediator(design: Design) -> Message:
 
 
 def _sides(design: Design, luns: list[LunPair]) -> Message:
+    racing = [lun.id for lun in luns if lacks_preference(lun)]
+    luns = [lun for lun in luns if not lacks_preference(lun)]
     sides = tuple(
         msg(
             "{array} at {site} ({volumes})",
@@ -168,6 +167,8 @@ def _sides(design: Design, luns: list[LunPair]) -> Message:
         )
         for array in dict.fromkeys(lun.writable_array for lun in luns)
     )
+    if racing:
+        sides += (msg("none ({volumes})", volumes=named(design, racing)),)
     return msg("{items}", items=sides)
 
 

@@ -21,6 +21,7 @@ from designer.report.sections.inventory.products import explained_products, prod
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.report.terms import ENABLER, MODE, POLICY, pair_state_text
 from designer.resilience.evaluation.name_lists import named
+from designer.topology.mediation import lacks_preference
 
 _TYPED = Origin.TYPED
 
@@ -214,7 +215,7 @@ def _copy_columns(design: Design) -> tuple[Column, ...]:
     roles = {(product.words.source, product.words.target) for product in products_of(design)}
     if design.pool is not None and not design.arrays:
         return (Column(msg("Pool")),)
-    if len(roles) > 1 or design.pool is not None:
+    if len(roles) > 1 or design.pool is not None or any(map(lacks_preference, design.luns)):
         return Column(msg("First copy")), Column(msg("Second copy"))
     if roles <= {("R1", "R2")}:
         return Column(msg("R1 at")), Column(msg("R2 at"))

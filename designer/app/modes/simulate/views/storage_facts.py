@@ -19,6 +19,7 @@ from designer.engine.kernel.state import (
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
+from designer.topology.mediation import lacks_preference
 
 _PAIR_STATES = frozenset(state.value for state in PairState)
 _HEALTHY_PAIRS = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
@@ -123,6 +124,8 @@ class StorageFacts:
         detail = msg(
             "{role} {source} · writable: {writable}", role=product.words.source, source=source, writable=writable
         )
+        if lacks_preference(lun):
+            detail = msg("No preferred side · writable: {writable}", writable=writable)
         if pair.target is None:
             return ObjectState(lun.id, lun.name, msg("LUN"), msg("not replicated"), Role.DIM, source)
         if is_paused:

@@ -46,6 +46,10 @@ DESIGNS = {
     "mediator on its own storage": lambda: changed_all(on("activecluster", (1, 1)), "mediators", hosted_by="vm-01"),
     "pause beyond the disk timeout": lambda: with_settings(on("activecluster", (1, 1)), "timings", io_pause_ms=300_000),
     "no mediator": lambda: on("snapmirror-active-sync", (1, 1), mediator=MediatorPlace.NONE),
+    "no preference": lambda: changed_all(on("activecluster", (1, 1)), "luns", no_preference=True),
+    "no preference, no mediator": lambda: changed_all(
+        on("activecluster", (1, 1), mediator=MediatorPlace.NONE), "luns", no_preference=True
+    ),
     "mirrored witness disk": lambda: across(on("activecluster", (1, 1), WitnessPlace.DISK)),
     "share at the primary site": lambda: on("activecluster", (1, 1), WitnessPlace.PRIMARY),
     "active-active, short of memory": lambda: tight(on("activecluster", (1, 1))),
