@@ -37,6 +37,8 @@ class Field(StrEnum):
     PROCESSOR = "cpu-model"
     MANUFACTURER = "manufacturer"
     MODEL = "model"
+    THREADS = "threads-per-core"
+    QUANTITY = "quantity"
 
     @property
     def is_size(self) -> bool:
@@ -75,6 +77,8 @@ _LABELS = {
     Field.PROCESSOR: msg("CPU model"),
     Field.MANUFACTURER: msg("Manufacturer"),
     Field.MODEL: msg("Model"),
+    Field.THREADS: msg("Threads per core"),
+    Field.QUANTITY: msg("Quantity"),
 }
 
 

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg
 from designer.inventory.current_state import summarise
+from designer.inventory.default_sizes import with_warnings
 from designer.inventory.draft import ASSUMED_ERA, Draft, ImportOptions
 from designer.inventory.inventory import Host, Inventory
 from designer.inventory.names import sanitize_name
@@ -35,6 +36,7 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str) -> Draft:
     whole = with_guests(estate, wishes)
     part = chosen(whole, wishes)
     draft = _as_it_is(part, wishes) if wishes.target is None else sized_draft(part, wishes)
+    draft = with_warnings(draft, part, wishes)
     origin = replace(estate.origin, server="") if wishes.pseudonyms else estate.origin
     return replace(draft, origin=origin, estate=summarise(whole, part, draft, wishes, file=name))
 

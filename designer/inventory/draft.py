@@ -79,6 +79,7 @@ class Draft:
     """The proposed design, the inventory entries in source order, and the assumptions made.
 
     A sized import may have ``others``, further variants with the same VMs; ``sizes`` describes them all.
+    ``warnings`` are the assumptions that put the result in doubt.
     """
 
     origin: Origin
@@ -88,6 +89,7 @@ class Draft:
     others: tuple[Design, ...] = ()
     estate: EstateSummary | None = None
     sizes: tuple[Sized, ...] = ()
+    warnings: tuple[Message, ...] = ()
 
     @property
     def designs(self) -> tuple[Design, ...]:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from designer.base.record import record
-from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, TableMapping
+from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, Field, TableMapping
 from designer.inventory.composition import compose
 from designer.inventory.diagrams import drawio, graphml, visio
 from designer.inventory.diagrams.reading import drawings
@@ -13,7 +13,7 @@ from designer.inventory.inventory import Inventory
 from designer.inventory.kinds import Format, Kind
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
-from designer.inventory.readers import azuremigrate, hyperv, liveoptics, netbox, rvtools
+from designer.inventory.readers import azuremigrate, hyperv, liveoptics, netbox, nutanix, rvtools
 from designer.inventory.readers.accounting import account_for_export
 from designer.inventory.readers.host_names import with_matched_hosts
 from designer.inventory.readers.plain_lists import PlainList
@@ -41,6 +41,8 @@ def _tables(read: Callable[[Contents], Inventory]) -> Callable[[Contents], Readi
 
 
 FORMATS: tuple[Format, ...] = (
+    # Before RVTools, whose sheets have the same names.
+    Format(Kind.NUTANIX, nutanix.PRODUCT, nutanix.recognises, _tables(nutanix.read)),
     Format(Kind.RVTOOLS, rvtools.PRODUCT, rvtools.recognises, _tables(rvtools.read), rvtools.accepts),
     Format(Kind.LIVE_OPTICS, liveoptics.PRODUCT, liveoptics.recognises, _tables(liveoptics.read), liveoptics.accepts),
     Format(
@@ -75,7 +77,11 @@ def read(contents: Contents, kind: Kind | None = None, choices: ColumnChoices = 
     if kind in {None, Kind.HYPER_V}:
         sheets = (sheet for sheet in preview(contents, choices).sheets if sheet.rows and len(sheet.columns) > 1)
         if (sheet := max(sheets, key=lambda sheet: sheet.rows, default=None)) is not None:
-            raise errors.unknown_headings(contents.name, tuple(column.heading for column in sheet.columns), products)
+            names = next((column.heading for column in sheet.columns if column.field is Field.NAME), None)
+            others = tuple(column.heading for column in sheet.columns if column.field is not Field.NAME)
+            if names is not None:
+                raise errors.no_sizes(contents.name, names, others)
+            raise errors.unknown_headings(contents.name, others, products)
     raise errors.unknown(contents.name, products) if kind is None else errors.wrong_format(contents.name, products[0])
 
 

@@ -121,7 +121,7 @@ class ClusterFacts:
 
 @record
 class Inventory:
-    """Everything read from one inventory, and the reader's assumptions."""
+    """Everything read from one inventory, the reader's assumptions, and its warnings of a likely misreading."""
 
     origin: Origin
     hosts: tuple[Host, ...] = ()
@@ -130,3 +130,4 @@ class Inventory:
     skipped: tuple[Skipped, ...] = ()
     cluster: ClusterFacts = ClusterFacts()
     assumptions: tuple[Message, ...] = ()
+    warnings: tuple[Message, ...] = ()

@@ -15,6 +15,7 @@ class Kind(StrEnum):
     LIVE_OPTICS = "liveoptics"
     HYPER_V = "hyperv"
     AZURE_MIGRATE = "azure-migrate"
+    NUTANIX = "nutanix"
     NETBOX = "netbox"
     DRAWIO = "drawio"
     GRAPHML = "graphml"

@@ -36,7 +36,8 @@ class Sized:
     """A variant's nodes, and the load on its smaller site after the other fails, growth included.
 
     ``memory_percent`` is the share of the memory for VMs that is then in use. ``fits`` means that every VM starts and
-    that the headroom and the vCPU ratio are kept.
+    that the headroom and the vCPU ratio are kept. ``rests_on_defaults`` means that the inventory lacks a size of most
+    VMs, so that fitting proves nothing.
     """
 
     primary: int
@@ -45,6 +46,12 @@ class Sized:
     memory_percent: int
     vcpus_per_core: float
     fits: bool
+    rests_on_defaults: bool = False
+
+    @property
+    def meets_targets(self) -> bool | None:
+        """None if it fits only as far as defaults tell."""
+        return None if self.fits and self.rests_on_defaults else self.fits
 
     @property
     def label(self) -> str:

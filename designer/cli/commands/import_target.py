@@ -104,6 +104,7 @@ def sizing_document(draft: Draft) -> dict[str, object]:
                 "memory_percent": sized.memory_percent,
                 "vcpus_per_core": sized.vcpus_per_core,
                 "fits": sized.fits,
+                "meets_targets": sized.meets_targets,
             }
             for design, sized in zip(draft.designs, draft.sizes, strict=False)
         ],
@@ -131,7 +132,7 @@ def print_sizing(draft: Draft, console: Console) -> None:
                 sized.size.label,
                 msg("{percent}\u00a0%", percent=sized.memory_percent),
                 msg("{ratio}:1", ratio=Decimal(sized.vcpus_per_core)),
-                msg("met") if sized.fits else msg("missed"),
+                {True: msg("met"), False: msg("missed"), None: msg("not assessed")}[sized.meets_targets],
             )
             for sized in draft.sizes
         ],

@@ -138,6 +138,7 @@ def _document(draft: Draft, found: Format, file: str, console: Console) -> dict[
             for line in draft.lines
         ],
         "assumptions": [console.text(assumption) for assumption in draft.assumptions],
+        "warnings": [console.text(warning) for warning in draft.warnings],
         **sizing_document(draft),
     }
 
@@ -157,10 +158,12 @@ def _print_summary(draft: Draft, file: str, console: Console) -> None:
         console.say(msg("To take a skipped shape, name it with --as-host or --as-vm."))
         console.line("")
     console.say(msg("Assumptions (added to the assumptions register):"))
-    for assumption in draft.assumptions:
+    for assumption in draft.assumptions[len(draft.warnings) :]:
         console.item(assumption)
     console.line("")
     print_sizing(draft, console)
+    for warning in draft.warnings:
+        console.say(warning)
     console.say(describe(draft))
     for design in draft.designs:
         console.say(

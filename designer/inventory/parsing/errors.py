@@ -9,6 +9,9 @@ MOST_ROWS, MOST_CELLS = 100_000, 10_000_000
 MOST_LEVELS = 100
 """The deepest nesting of shapes in a drawing, or of values in JSON."""
 
+MOST_COPIES = 10_000
+"""The most VMs that the quantities of a file may add up to."""
+
 _MOST_LISTED = 20
 
 
@@ -60,6 +63,30 @@ def unknown_headings(name: str, heads: tuple[str, ...], known: tuple[str, ...]) 
         first=heads[0],
     )
     return InventoryUnreadable("inventory-unknown", sentences(unknown(name, known).message, hint))
+
+
+def no_sizes(name: str, names: str, others: tuple[str, ...]) -> InventoryUnreadable:
+    """For a list whose column of ``names`` was found, but no size among the ``others``."""
+    message = msg(
+        "{name} has names under “{names}”, but no column of memory, vCPUs or disk size among {headings}. Usage figures "
+        "and counts are not sizes. Add such a column or assign one, as in --column “{example}=memory”.",
+        name=name,
+        names=names,
+        headings=others[:_MOST_LISTED],
+        example=others[-1],
+    )
+    return InventoryUnreadable("inventory-unknown", message)
+
+
+def too_many_copies(name: str, column: str) -> InventoryUnreadable:
+    message = msg(
+        "The quantities under “{column}” in {name} add up to more than {most} VMs. If the column holds no quantities, "
+        "leave it out with --column “{column}=ignore”.",
+        name=name,
+        column=column,
+        most=MOST_COPIES,
+    )
+    return InventoryUnreadable("inventory-swollen", message)
 
 
 def mixed_units(name: str, column: str) -> InventoryUnreadable:

@@ -1,4 +1,4 @@
-"""Column heading synonyms for hosts, VMs and LUNs, from tool exports and hand-made English and Czech lists.
+"""Column heading synonyms for hosts, VMs and LUNs, from tool exports and hand-made English, Czech and German lists.
 
 Fields are keyed by their model path. The first synonym present wins. Headings are compared after :func:`plain_head`,
 ignoring case, accents, spaces and units.
@@ -17,7 +17,7 @@ ASSIGNED = ("MemoryAssigned", "Assigned memory", "Přidělená paměť")
 """Currently assigned memory, used in place of the demand if that is not reported."""
 STATE = (
     "Power state", "State", "VMStatus", "VirtualMachineState", "VM state", "Power status", "Status", "Stav", "Running",
-    "Zapnuto", "Powered on", "Power", "Napájení",
+    "Zapnuto", "Powered on", "Power", "Napájení", "Zustand", "Betriebszustand",
 )  # fmt: skip
 
 GUEST: Names = {
@@ -43,6 +43,10 @@ GUEST: Names = {
         "Jméno serveru",
         "Název virtuálního stroje",
         "Název virtuálního počítače",
+        "Virtuelle Maschine",
+        "Virtueller Computer",
+        "Rechnername",
+        "Bezeichnung",
         "Server",
         "HostName",
     ),
@@ -59,6 +63,7 @@ GUEST: Names = {
         "Hostitel",
         "Nod",
         "Uzel",
+        "Knoten",
         "ComputerName",
         "Device",
         "HostName",
@@ -81,6 +86,7 @@ GUEST: Names = {
         "Memory size",
         "RAM size",
         "Total memory",
+        "maxmem",
         "Mem",
         "Velikost paměti",
         "Paměť",
@@ -93,6 +99,7 @@ GUEST: Names = {
         "Allocated RAM",
         "Allocated memory",
         "vMemory",
+        "Arbeitsspeicher",
     ),
     "memory.minimum_mib": (
         "MemoryMinimum",
@@ -120,6 +127,7 @@ GUEST: Names = {
         "vCPUs",
         "vCPU",
         "CPUCount",
+        "maxcpu",
         "CPUs",
         "CPU",
         "# CPUs",
@@ -161,6 +169,8 @@ GUEST: Names = {
         "VHD size",
         "VHDX size",
         "Max size",
+        "maxdisk",
+        "Total size",
         "Disk capacity",
         "Disk space",
         "Provisioned space",
@@ -210,6 +220,8 @@ GUEST: Names = {
         "OS according to the configuration file",
         "Operační systém",
         "Systém",
+        "Betriebssystem",
+        "Current operating system",
     ),
     "address": (
         "Primary IP Address",
@@ -261,6 +273,8 @@ HOST: Names = {
         "Umístění",
         "Datové centrum",
         "Pobočka",
+        "Standort",
+        "Rechenzentrum",
     ),
     "os": (
         "OS",

@@ -47,14 +47,19 @@ _SIZE = re.compile(
 _EXPONENT = re.compile(r"[-+]?\d(?:[.,]\d{1,17})?[eE][-+]?\d{1,2}", re.ASCII)
 _NOTHING = frozenset({"", "-", "–", "—", "---", "%", "mhz", "ghz", *MIB_BY_UNIT})
 _AROUND = " \t\r\n\N{NO-BREAK SPACE}()[]"
-_TOTAL = r"(?:(?:sub|grand)[ -]?)?totals?|sum|summary|average|celkem|(?:celkový |mezi)?součet|suma|průměr"
+_AVERAGE = r"average|průměr|durchschnitt"
+_TOTAL = (
+    r"(?:(?:sub|grand)[ -]?)?totals?|sum|summary|celkem|(?:celkový |mezi)?součet|suma|(?:gesamt|zwischen)?summe"
+    rf"|(?:ins)?gesamt|gesamtergebnis|{_AVERAGE}"
+)
 _TOTAL_LABEL = re.compile(
-    rf"\W*(?:{_TOTAL})\W*(?:\W\d.*)?|(?:celkem|sub-?total|mezisoučet|total for) .*", re.IGNORECASE
+    rf"\W*(?:{_TOTAL})\W*(?:[\s(:]\d.*)?|(?:celkem|sub-?total|mezisoučet|total for) .*", re.IGNORECASE
 )
 _TOTAL_WORD = re.compile(rf"(?:{_TOTAL}):? .*|.* \(?(?:{_TOTAL})\W*", re.IGNORECASE)
 _PLAIN_SIGNS = dict.fromkeys(map(ord, "\u200b\u200e\u200f\ufeff")) | {0xFEE0 + sign: sign for sign in range(33, 127)}
 """Drops invisible characters and narrows full-width ones."""
-_TRUE, _FALSE = frozenset({"true", "yes", "1", "ano", "pravda"}), frozenset({"false", "no", "0", "ne", "nepravda"})
+_TRUE = frozenset({"true", "yes", "1", "ano", "pravda", "ja", "wahr"})
+_FALSE = frozenset({"false", "no", "0", "ne", "nepravda", "nein", "falsch"})
 
 
 @record
@@ -160,9 +165,13 @@ class Table:
 
     def unit_at(self, position: int) -> str | None:
         """Return the unit in the column's heading, or in a row of units right below it."""
-        below = self.rows[0] if self.rows and not _filled(self.rows[0]) else ()
-        unit = text_of(below[position]).strip(_AROUND).casefold() if position < len(below) else ""
+        unit = self.below_heading(position)
         return plain_head(self.labels[position])[1] or (unit if unit in MIB_BY_UNIT else None)
+
+    def below_heading(self, position: int) -> str:
+        """Return the column's entry in a row of units right below the headings; empty without one."""
+        below = self.rows[0] if self.rows and not _filled(self.rows[0]) else ()
+        return text_of(below[position]).strip(_AROUND).casefold() if position < len(below) else ""
 
     @cached_property
     def _sorted(self) -> list[tuple[Cells, Message | None]]:
@@ -175,7 +184,7 @@ class Table:
 
 
 def flag_of(text: str) -> bool | None:
-    """Parse an English or Czech boolean; None for any other text."""
+    """Parse an English, Czech or German boolean; None for any other text."""
     word = text.casefold()
     return True if word in _TRUE else False if word in _FALSE else None
 
@@ -225,7 +234,7 @@ def why_not_data(heads: Cells, rows: Sequence[Cells]) -> Iterator[Message | None
             yield None
         elif data and _is_total(cells, filled, data):
             yield TOTAL_ROW
-        elif len(filled) == 1 < widest and number(filled[0]) is None:
+        elif len(filled) == 1 < widest and number(filled[0]) is None and size_in(filled[0], "gib") is None:
             yield msg("group heading or note")
         elif len(filled) == len(headings) and all(
             text_of(cell).casefold() == head for cell, head in zip(filled, headings, strict=True)
@@ -243,9 +252,22 @@ def _is_total(cells: Cells, filled: Cells, above: Sequence[Cells]) -> bool:
     if label is None:
         return False
     is_alone = all(text == label or text[:1].isdigit() or text[:1] == "=" for text in texts)
-    if is_alone and (_TOTAL_LABEL.fullmatch(label) or len(filled) < len(_filled(above[-1]))):
+    if is_alone and len(filled) < len(_filled(above[-1])):
+        return True
+    if is_alone and _TOTAL_LABEL.fullmatch(label) and not _is_too_small(label, cells, above[-2:]):
         return True
     return _adds_up(cells, above)
+
+
+def _is_too_small(label: str, cells: Cells, above: Sequence[Cells]) -> bool:
+    """Return whether a row with a one-word label, such as a VM named SUM, has no number that could sum these rows."""
+    sizes = {place: size for place, cell in enumerate(cells) if (size := size_in(cell, "gib"))}
+    if not sizes or not label.isalpha() or re.fullmatch(_AVERAGE, label, re.IGNORECASE):
+        return False
+    return all(
+        size < sum(size_in(Row({}, row).at(Column(place)), "gib") or 0 for row in above)
+        for place, size in sizes.items()
+    )
 
 
 def _adds_up(cells: Cells, above: Sequence[Cells]) -> bool:
@@ -264,6 +286,7 @@ def _adds_up(cells: Cells, above: Sequence[Cells]) -> bool:
 def plain_head(head: str) -> tuple[str, str | None]:
     """Normalise a heading (no case, accents, spaces or punctuation) and split off its unit."""
     text = re.sub(r"\b([KMGT]i) (B)\b", r"\1\2", text_of(head)[:200], flags=re.IGNORECASE)
+    text = re.sub(r"\(([KMGT])\)$", r"(\1B)", text)  # Get-VM prints “MemoryAssigned(M)”
     if (leading := _LEADING_UNIT.fullmatch(text)) is not None:
         return _bare(leading[2]), leading[1].casefold()
     found = _UNIT.search(text)

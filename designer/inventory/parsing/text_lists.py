@@ -9,6 +9,7 @@ from itertools import islice
 from typing import Protocol
 
 from designer.base.record import record
+from designer.inventory.parsing.console_tables import between_spaces, under_ruler
 from designer.inventory.parsing.table import Cells, Column, Row, Table, find_table, plain_head
 
 _FRACTION = re.compile(
@@ -19,7 +20,7 @@ _FRACTION = re.compile(
 
 _ADDRESS = re.compile(r"\s*\d+(?:\.\d+){2,}\s*")
 """An IP address or a version, whose last point is no decimal mark."""
-_SEPARATORS = "\t;|,"
+_SEPARATORS = "\t;|│,"
 _SAMPLE_CHARACTERS, _SAMPLE_ROWS = 65_536, 100
 _DECLARED = re.compile(r'"?sep=(.)"?[\r\n]', re.IGNORECASE)
 _NAMES = ("name", "Name", "value", "label", "display")
@@ -75,7 +76,7 @@ class LooseSheets:
 
 
 def delimited(text: str) -> Lines:
-    """Parse text delimited by commas, semicolons, tabs or bars.
+    """Parse text delimited by commas, semicolons, tabs or bars, or aligned with spaces.
 
     The decimal mark is inferred from unambiguous numbers. If there are none or they disagree, a semicolon delimiter
     implies decimal commas. Raises ``csv.Error``.
@@ -84,7 +85,9 @@ def delimited(text: str) -> Lines:
     delimiter = declared[1] if declared else separator_of(text)
     body = io.StringIO(text[declared.end() :] if declared else text, newline="")
     rows = csv.reader(body, delimiter=delimiter, skipinitialspace=True)
-    kept = [row for row in rows if row and not row[0].startswith("#TYPE")]
+    kept = under_ruler(text) or [row for row in rows if row and not row[0].startswith("#TYPE")]
+    if all(len(row) == 1 for row in kept):
+        kept = between_spaces(text) or kept
     return Lines(kept, decimal_comma=has_decimal_commas(kept, usual=delimiter == ";"))
 
 

@@ -113,7 +113,8 @@ def _lists(contents: Contents) -> Iterator[Listing]:
     found = contents.json
     if found is None:
         table = contents.lines.table(*GUEST_NAMES)
-        if table is not None and len(contents.sheet_names) == 1:
+        # Nutanix Prism gives VMs a “Memory Capacity”, which Get-VMHost gives hosts.
+        if table is not None and len(contents.sheet_names) == 1 and not table.has("VM Name"):
             yield table
         return
     if isinstance(found, dict) and str(found.get("Format")).startswith(COLLECTOR_FORMAT):

@@ -4,10 +4,13 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
+from itertools import accumulate, zip_longest
+from statistics import median_low
 
 from designer.base.record import record
 from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, Field
 from designer.inventory.parsing import units
+from designer.inventory.parsing.heading_words import Resource, words_of
 from designer.inventory.parsing.headings import ASSIGNED, DEMAND, GUEST, HOST, STATE, spellings
 from designer.inventory.parsing.table import (
     HEADER_SEARCH_ROWS,
@@ -22,19 +25,37 @@ from designer.inventory.parsing.table import (
     text_of,
 )
 from designer.inventory.parsing.text_lists import Lines
+from designer.inventory.readers.size_columns import (
+    RESOURCES,
+    count_in,
+    disk_columns,
+    disks_in,
+    holds_amounts,
+    may_be_size,
+)
 
 _Vocabulary = Mapping[Field, Sequence[str]]
 _SHARED: _Vocabulary = {
     Field.SITE: HOST["site"],
     Field.CLUSTER: ("Cluster", "Cluster name", "Klastr", "Název clusteru"),
     Field.ADDRESS: GUEST["address"],
-    Field.ROLE: ("Role", "Device role", "Type", "Typ"),
+    Field.ROLE: ("Role", "Device role", "Type", "Typ", "Machine type", "Rolle"),
 }
 _OF_VMS: _Vocabulary = {
     Field.NAME: GUEST["name"],
     # In an inventory the owner is a person.
     Field.HOST: tuple(name for name in GUEST["node"] if name not in {"Owner", "Vlastník"}),
     Field.STATE: STATE,
+    Field.SOCKETS: (
+        "Sockets", "Socket", "CPU sockets", "vSockets", "Virtual sockets", "Num sockets", "Num of sockets",
+        "Number of sockets", "Sokety", "Sockety", "Patice", "Počet socketů", "Počet soketů", "Sockel", "CPU-Sockel",
+    ),
+    Field.CORES_PER_SOCKET: (
+        *HOST["cores_per_socket"], "Cores per virtual socket", "Num cores per socket", "CPU per socket",
+        "vCPUs per socket", "Num vCPUs per socket", "Cores per vCPU", "Num cores per vCPU", "Jader na socket",
+        "Jader na soket", "Kerne pro Sockel", "Kerne pro Socket", "Kerne pro CPU",
+    ),
+    Field.THREADS: ("Threads per core", "Num threads per core", "Threads pro Kern", *HOST["threads_per_core"]),
     Field.VCPUS: GUEST["vcpus"],
     Field.ASSIGNED: ASSIGNED,
     Field.MEMORY: GUEST["memory.startup_mib"],
@@ -46,10 +67,14 @@ _OF_VMS: _Vocabulary = {
     Field.MAXIMUM: GUEST["memory.maximum_mib"],
     Field.DEMAND: DEMAND,
     Field.KEY: ("VMId", "VM UUID", "Id"),
-    Field.TEMPLATE: ("Template", "Šablona"),
+    Field.TEMPLATE: ("Template", "Šablona", "Vorlage"),
     Field.CLUSTERED: ("IsClustered",),
+    Field.QUANTITY: (
+        "Qty", "Quantity", "Count", "Instances", "VM count", "Number of VMs", "# of VMs", "Pcs", "Počet", "Počet VM",
+        "Počet kusů", "Počet serverů", "Ks", "Kusů", "Množství", "Anzahl", "Anzahl VMs", "Menge", "Stück",
+    ),
     **_SHARED,
-}
+}  # fmt: skip
 _OF_HOSTS: _Vocabulary = {
     Field.HOST: HOST["name"],
     Field.MEMORY: HOST["memory_mib"],
@@ -62,18 +87,21 @@ _OF_HOSTS: _Vocabulary = {
     Field.MODEL: ("Model", "Hardware"),
     **_SHARED,
 }
-_COUNTS = frozenset({Field.VCPUS, Field.SOCKETS, Field.CORES, Field.CORES_PER_SOCKET})
-_ONLY_VMS = re.compile(r"vm|vmname|(nazev|jmeno)vm|virtual.*|.*vcpus?|processorcount|memorystartup|guestos")
-_ONLY_HOSTS = re.compile(r".*sockets?|.*so(c)?ketu|sokety|patice|corespercpu|cpumodel|hbas?|servicetag|serialnumber")
+_COUNTS = frozenset({Field.VCPUS, Field.SOCKETS, Field.CORES, Field.CORES_PER_SOCKET, Field.THREADS, Field.QUANTITY})
+_ONLY_VMS = re.compile(r"vm|vmname|(nazev|jmeno)vm|virtual.*|.*vcpus?|processorcount|memorystartup|guestos|vmid")
+_ONLY_HOSTS = re.compile(r"cpumodel|hbas?|servicetag|serialnumber")
+_SOCKETS = re.compile(r".*sockets?|.*so(c)?ketu|sokety|patice|.*sockel|corespercpu")
+_CORES = re.compile(r"(cpu|v)?(cores?|kerne)|jadra(cpu)?|pocetjader")
+_VM_ROLE = re.compile(r"vm|virtu[aáe]l.*|qemu", re.IGNORECASE)
 _HOST_SHEET = re.compile(
     r"(physical|fyzicke|hyperv|esxi?|v)?(hosts?|hostitele|hosty|nodes|nody|uzly|hypervi[sz]or[sy]?)"
 )
-_NUMBERED_DISK = re.compile(r"(disk|hdd|vhdx?|drive)(\d{1,2}|[c-h])(size)?|(os|system|data|systemovy|datovy)disk")
 _PLATFORM = re.compile(r"vmware|hyper-?v|esxi?|kvm|xen|ahv|proxmox", re.IGNORECASE)
 _HOST_NAME = re.compile(r"hv|hyperv|esx|host|nod", re.IGNORECASE)
 _VM_NAME = re.compile(r"sql|db|hana|sap|erp|ora|app|exch", re.IGNORECASE)
 _SAMPLE = 200
 _HOST_MIB, _MOST_HOST_GIB = 128 * 1024, 1536
+_SMALL_HOST_MIB = 32 * 1024
 
 
 @record
@@ -81,7 +109,8 @@ class MappedTable:
     """A table and the columns of each field; only disks may have several.
 
     ``guessed`` are the positions of columns whose unit was inferred, and ``mixed`` those for which none fits.
-    ``are_hosts_guessed`` marks a list that was taken for hosts only by its entries' sizes and names.
+    ``are_hosts_guessed`` marks a list that was taken for hosts only by its entries' sizes and names. ``doubtful`` are
+    the unread columns that could hold a size.
     """
 
     table: Table
@@ -89,6 +118,7 @@ class MappedTable:
     guessed: frozenset[int] = frozenset()
     mixed: frozenset[int] = frozenset()
     are_hosts_guessed: bool = False
+    doubtful: tuple[int, ...] = ()
 
     @property
     def has_hosts(self) -> bool:
@@ -101,7 +131,17 @@ class MappedTable:
     @property
     def has_sizes(self) -> bool:
         """Whether it says how much memory or how many processors its entries have."""
-        return not self.columns.keys().isdisjoint({Field.MEMORY, Field.ASSIGNED, Field.VCPUS})
+        return not self.columns.keys().isdisjoint({Field.MEMORY, Field.ASSIGNED, Field.VCPUS, Field.CORES_PER_SOCKET})
+
+    def heading(self, field: Field) -> str:
+        return self.table.labels[self.columns[field][0].position]
+
+    def vcpus(self, row: Row) -> int | None:
+        """Return the VM's vCPUs, or else its sockets times their cores and threads."""
+        total, cores = self.count(row, Field.VCPUS), self.count(row, Field.CORES_PER_SOCKET)
+        if total or not cores:
+            return total
+        return (self.count(row, Field.SOCKETS) or 1) * cores * (self.count(row, Field.THREADS) or 1)
 
     def text(self, row: Row, field: Field) -> str:
         columns = self.columns.get(field)
@@ -109,10 +149,20 @@ class MappedTable:
 
     def count(self, row: Row, field: Field) -> int | None:
         columns = self.columns.get(field)
-        return _count(row.at(columns[0])) if columns else None
+        return count_in(row.at(columns[0])) if columns else None
+
+    def unreadable(self, row: Row) -> Iterator[tuple[Field, str]]:
+        """Yield the row's sizes and quantity that are filled in but are no numbers."""
+        for field in (Field.MEMORY, Field.VCPUS, Field.DISK, Field.QUANTITY):
+            for cell in (row.at(column) for column in self.columns.get(field, ())):
+                read = disks_in if field is Field.DISK else size_in
+                if not is_blank(cell) and (read(cell, "gib") if field.is_size else count_in(cell)) is None:
+                    yield field, text_of(cell)
 
     def size_mib(self, row: Row, field: Field) -> float | None:
-        sizes = [size for column in self.columns.get(field, ()) if (size := row.size_at(column)) is not None]
+        read = disks_in if field is Field.DISK else size_in
+        cells = ((row.at(column), column.unit or "mib") for column in self.columns.get(field, ()))
+        sizes = [size for cell in cells if (size := read(*cell, decimal_comma=row.decimal_comma)) is not None]
         return sum(sizes) if sizes else None
 
 
@@ -132,7 +182,26 @@ def tables_in(lines: Lines, choices: ColumnChoices = NO_CHOICES) -> Iterator[Tab
     starts = [first, *(place for place in filled if place > first and _is_header(rows[place], rows[first], chosen))]
     for start, end in zip(starts, (*starts[1:], len(rows)), strict=True):
         titles = tuple(rows[:start]) if start == first else ()
-        yield Table(tuple(map(text_of, rows[start])), tuple(rows[start + 1 : end]), lines.decimal_comma, titles)
+        heads, body = tuple(map(text_of, rows[start])), tuple(rows[start + 1 : end])
+        if body and _are_subheadings(heads, body[0]):
+            heads, body = _joined_headings(heads, body[0]), body[1:]
+        yield Table(heads, body, lines.decimal_comma, titles)
+
+
+def _are_subheadings(heads: Sequence[str], cells: Cells) -> bool:
+    """Return whether the row divides a heading that is merged over several columns, as “C:” and “D:” under “Disks”."""
+    filled = [(head, cell) for head, cell in zip_longest(heads, cells) if not is_blank(cell)]
+    is_text = all(disks_in(cell, "gib") is None for _, cell in filled)
+    return is_text and len(filled) > 1 and is_blank(cells[0]) and not all(head for head, _ in filled)
+
+
+def _joined_headings(heads: Sequence[str], cells: Cells) -> tuple[str, ...]:
+    pairs = [(head or "", text_of(cell)) for head, cell in zip_longest(heads, cells)]
+    captions = accumulate((head for head, _ in pairs), lambda left, own: own or left)
+    return tuple(
+        (f"{caption} {part}" if plain_head(part)[1] or is_blank(part) else f"{part} {caption}") if part else head
+        for (head, part), caption in zip(pairs, captions, strict=True)
+    )
 
 
 def _is_header(cells: Cells, first: Cells, chosen: set[str]) -> bool:
@@ -164,17 +233,55 @@ def map_table(table: Table, choices: ColumnChoices = NO_CHOICES, sheet: str = ""
     }
     places = _places(table, rows[:_SAMPLE], _OF_VMS, chosen)
     of_hosts = False if Field.NAME in chosen.values() else _lists_hosts(table, places, sheet)
-    is_guess = of_hosts is None and _look_like_hosts(table, places)
+    is_guess = of_hosts is None and (_has_sockets(table) or _look_like_hosts(table, places))
     if of_hosts or is_guess:
         places = _places(table, rows[:_SAMPLE], _OF_HOSTS, chosen)
     elif Field.NAME not in places and Field.HOST in places and Field.HOST not in chosen.values():
         own = places.pop(Field.HOST)
         if len({text_of(row.at(Column(own[0]))) for row in rows}) == len(rows):  # else the VMs' names are missing
             places[Field.NAME] = own
+    elif Field.NAME not in places and Field.ROLE in places and Field.QUANTITY in places:
+        places[Field.NAME] = places.pop(Field.ROLE)
+    if not of_hosts and not is_guess:
+        _settle_processors(table, places, chosen)
     columns = {field: tuple(Column(place, table.unit_at(place)) for place in own) for field, own in places.items()}
     mapped = MappedTable(table, columns, are_hosts_guessed=is_guess)
     named = [row for row in rows if mapped.text(row, Field.HOST if mapped.has_hosts else Field.NAME)]
-    return _with_units(mapped, named, dict(choices.units))
+    doubtful = _doubtful(mapped, rows[:_SAMPLE], chosen) if mapped.has_vms else ()
+    return _with_units(replace(mapped, doubtful=doubtful), named, dict(choices.units))
+
+
+def _settle_processors(table: Table, places: dict[Field, list[int]], chosen: Mapping[int, Field | None]) -> None:
+    """Keep either a VM's total of vCPUs or its factors. Cores beside sockets are per socket, as Proxmox has them."""
+    names = {field: plain_head(table.labels[own[0]])[0] for field, own in places.items()}
+    if Field.VCPUS in places and places[Field.VCPUS][0] not in chosen:
+        per_socket = names.get(Field.CORES_PER_SOCKET)
+        if per_socket is None and Field.SOCKETS in places and _CORES.fullmatch(names[Field.VCPUS]):
+            places[Field.CORES_PER_SOCKET] = places.pop(Field.VCPUS)
+        elif per_socket and per_socket.endswith("cpu") and Field.SOCKETS not in places:  # Nutanix: “Cores per vCPU”
+            places[Field.SOCKETS] = places.pop(Field.VCPUS)
+    if Field.VCPUS in places or not {Field.SOCKETS, Field.CORES_PER_SOCKET} <= places.keys():
+        for field in (Field.SOCKETS, Field.CORES_PER_SOCKET, Field.THREADS):
+            if field not in chosen.values():
+                places.pop(field, None)
+
+
+def _doubtful(mapped: MappedTable, rows: Sequence[Row], chosen: Mapping[int, Field | None]) -> tuple[int, ...]:
+    """Return the unread columns that could be a size, or that count more processors than were read."""
+    table, columns = mapped.table, mapped.columns
+    stand_ins = {Field.MEMORY: Field.ASSIGNED, Field.VCPUS: Field.CORES_PER_SOCKET}
+    missing = [field for field in RESOURCES if field not in columns and stand_ins.get(field) not in columns]
+    read = {column.position for own in columns.values() for column in own}
+    if Field.DISK not in chosen.values():  # single disks are read, or else their total is
+        read |= set(disk_columns(table, rows, None, range(len(table.labels))))
+
+    def has_more_cpus(place: int) -> bool:
+        is_cpus = words_of(table.labels[place]).is_amount_of(Resource.CPU)
+        counts = ((count_in(row.at(Column(place))) or 0, mapped.vcpus(row)) for row in rows)
+        return is_cpus and holds_amounts(table, rows, place, Field.VCPUS) and any(n > (own or n) for n, own in counts)
+
+    unread = (place for place in range(len(table.labels)) if place not in read and place not in chosen)
+    return tuple(place for place in unread if may_be_size(table, rows, place, missing) or has_more_cpus(place))
 
 
 def is_same_heading(typed: str, heading: str) -> bool:
@@ -188,25 +295,44 @@ def _lists_hosts(table: Table, as_vms: Mapping[Field, Sequence[int]], sheet: str
     names = [plain_head(head)[0] for head in table.heads]
     if any(map(_ONLY_VMS.fullmatch, names)) or {Field.NAME, Field.HOST} <= as_vms.keys():
         return False
+    roles = [text_of(row.at(Column(place))) for place in as_vms.get(Field.ROLE, ()) for row in table]
+    if roles and all(map(_VM_ROLE.fullmatch, roles)):
+        return False
     if Field.NAME not in as_vms:
         return Field.HOST in as_vms
     if any(map(_ONLY_HOSTS.fullmatch, names)) or _HOST_SHEET.fullmatch(plain_head(sheet)[0]):
         return True
+    if _has_sockets(table):  # Proxmox, oVirt and Nutanix give VMs sockets too
+        sizes, has_disks = _memory_mib(table, as_vms), Field.DISK in as_vms
+        if median_low(sizes or [_HOST_MIB]) < (_HOST_MIB if has_disks else _SMALL_HOST_MIB):
+            return False
+        return None if has_disks else True
     return Field.DISK not in as_vms and (table.has("Manufacturer", "Model", "Výrobce") or None)
+
+
+def _has_sockets(table: Table) -> bool:
+    return any(_SOCKETS.fullmatch(plain_head(head)[0]) for head in table.heads)
+
+
+def _memory_mib(table: Table, as_vms: Mapping[Field, Sequence[int]]) -> list[float]:
+    """Return each row's memory, in the unit that it would have if the rows were hosts."""
+    if Field.MEMORY not in as_vms:
+        return []
+    place = as_vms[Field.MEMORY][0]
+    cells = [row.at(Column(place)) for row in table]
+    bare = [size for cell in cells if (size := units.bare_size(cell))]
+    unit = table.unit_at(place) or ("gib" if max(bare, default=0) <= _MOST_HOST_GIB else units.memory_unit(bare))
+    return [size_in(cell, unit) or 0 for cell in cells]
 
 
 def _look_like_hosts(table: Table, as_vms: Mapping[Field, Sequence[int]]) -> bool:
     """Return whether all entries have a site and a host's memory but no state, and are equal or named like hosts."""
     if Field.SITE not in as_vms or Field.MEMORY not in as_vms or Field.STATE in as_vms:
         return False
-    place = as_vms[Field.MEMORY][0]
-    cells = [row.at(Column(place)) for row in table]
-    bare = [size for cell in cells if (size := units.bare_size(cell))]
-    unit = table.unit_at(place) or ("gib" if max(bare, default=0) <= _MOST_HOST_GIB else units.memory_unit(bare))
-    sizes = {size_in(cell, unit) or 0 for cell in cells}
+    sizes = _memory_mib(table, as_vms)
     names = [text_of(row.at(Column(as_vms[Field.NAME][0]))) for row in table]
-    are_alike = len(sizes) == 1 and not any(map(_VM_NAME.search, names))
-    return len(cells) > 1 and min(sizes) >= _HOST_MIB and (are_alike or all(map(_HOST_NAME.search, names)))
+    are_alike = len(set(sizes)) == 1 and not any(map(_VM_NAME.search, names))
+    return len(sizes) > 1 and min(sizes) >= _HOST_MIB and (are_alike or all(map(_HOST_NAME.search, names)))
 
 
 def _places(
@@ -221,25 +347,35 @@ def _places(
     free = {place: names for place, names in free.items() if place not in chosen}
 
     def suits(field: Field, place: int) -> bool:
-        cells = [cell for row in rows if not is_blank(cell := row.at(Column(place)))]
         if field is Field.HOST and Field.NAME in found:
             return _names_hosts(
                 table.heads[place], [(row.at(Column(found[Field.NAME][0])), row.at(Column(place))) for row in rows]
             )
-        if field.is_size:
-            return not cells or any(size_in(cell, "gib") is not None for cell in cells)
-        return field not in _COUNTS or not cells or any(_count(cell) is not None for cell in cells)
+        is_amount = field.is_size or field in _COUNTS
+        return holds_amounts(table, rows, place, field) if is_amount else table.unit_at(place) is None
 
-    for field, synonyms in vocabulary.items():
-        wanted = () if field in found else (plain_head(synonym)[0] for synonym in synonyms)
-        matches = (place for name in wanted for place in free if name in free[place] and suits(field, place))
-        if (match := next(matches, None)) is not None:
+    for field, synonyms in ((field, synonyms) for field, synonyms in vocabulary.items() if field not in found):
+        places = [place for synonym in synonyms for place in free if plain_head(synonym)[0] in free[place]]
+        if field in RESOURCES:
+            places = _allocation_first(table, places, list(free), RESOURCES[field])
+        if (match := next((place for place in places if suits(field, place)), None)) is not None:
             found[field] = [match]
             del free[match]
-    disks = [place for place, names in free.items() if any(map(_NUMBERED_DISK.fullmatch, names))]
-    if Field.DISK in vocabulary and Field.DISK not in found and disks:
-        found[Field.DISK] = disks
+    if Field.DISK in vocabulary and Field.DISK not in chosen.values():
+        main = found.pop(Field.DISK, None)
+        if disks := disk_columns(table, rows, main[0] if main else None, free):
+            found[Field.DISK] = disks
     return found
+
+
+def _allocation_first(table: Table, known: list[int], free: Sequence[int], resource: Resource) -> list[int]:
+    """Add the columns that name the resource in other words, and rank totals and allocations before bare names."""
+    words = {place: words_of(table.heads[place]) for place in free}
+    places = [*known, *(place for place in free if words[place].is_amount_of(resource))]
+    return sorted(
+        places,
+        key=lambda place: not (words[place].is_total or words[place].is_allocation or "startup" in words[place].words),
+    )
 
 
 def _names_hosts(heading: str, pairs: Sequence[tuple[object, object]]) -> bool:
@@ -280,11 +416,3 @@ def _inferred_unit(
     if field is Field.MEMORY or Field.MEMORY not in columns:
         return units.memory_unit(values, of_hosts=of_hosts)
     return units.bound_unit(values, columns[Field.MEMORY][0].unit or "")
-
-
-def _count(cell: object) -> int | None:
-    """Read “4”, “4 vCPU” or “2 x 4”."""
-    found = number(cell)
-    if found is None and (words := re.fullmatch(r"(\d{1,4})\s*(?:[x×]\s*(\d{1,3}))?\s*[^\W\d]*", text_of(cell))):
-        found = int(words[1]) * int(words[2] or 1)
-    return None if found is None or found < 0 else round(found)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import PurePath
 
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_n
 from designer.inventory.column_mapping import (
     NO_CHOICES,
     UNITS,
@@ -26,6 +26,7 @@ from designer.inventory.readers.list_columns import MappedTable, is_same_heading
 from designer.inventory.readers.vm_lists import is_host, merge_vms
 
 _NO_HOST = re.compile(r"switch|router|firewall|storage|\bpdu\b|\bups\b|patch|přepínač|\bpole\b", re.IGNORECASE)
+_MOST_NAMED = 12
 _UNIT_NAMES = {spelling: unit for unit in UNITS for spelling in (unit.casefold(), unit.casefold().replace("i", ""))}
 
 
@@ -70,6 +71,10 @@ class PlainList:
         for mapped in self._read:
             for place in mapped.mixed:
                 raise errors.mixed_units(self._contents.name, mapped.table.heads[place])
+        counted = [mapped for mapped in self._read if Field.QUANTITY in mapped.columns]
+        copies = (mapped.count(row, Field.QUANTITY) or 0 for mapped in counted for row in mapped.table)
+        if sum(copies) > errors.MOST_COPIES:
+            raise errors.too_many_copies(self._contents.name, counted[0].heading(Field.QUANTITY))
         hosts, skipped = _hosts(self._read)
         guests = merge_vms([mapped for mapped in self._read if mapped.has_vms])
         if not hosts and not guests.machines:
@@ -82,6 +87,7 @@ class PlainList:
             tuple(guests.machines.values()),
             skipped=(*guests.skipped, *skipped),
             assumptions=tuple(dict.fromkeys(note for mapped in self._read for note in _guesses(mapped))),
+            warnings=tuple(dict.fromkeys(note for mapped in self._read for note in _warnings(mapped))),
         )
 
     def _parts_of(self, name: str) -> Iterator[_Part]:
@@ -148,12 +154,41 @@ def _described(part: _Part) -> SheetMapping:
     return replace(sheet_mapping(part.sheet, mapped.table, used), has_hosts=mapped.has_hosts, reason=part.reason)
 
 
+def _warnings(mapped: MappedTable) -> Iterator[Message]:
+    if mapped.doubtful:
+        yield msg_n(
+            "Warning: {n} column of numbers is not read and could hold a size: {columns}. Assign it or ignore it.",
+            "Warning: {n} columns of numbers are not read and could hold sizes: {columns}. Assign or ignore them.",
+            len(mapped.doubtful),
+            columns=tuple(mapped.table.labels[place] for place in mapped.doubtful[:_MOST_NAMED]),
+        )
+    rows = mapped.table if mapped.has_vms else ()
+    if cells := [text for row in rows for _, text in mapped.unreadable(row) if any(map(str.isdigit, text))]:
+        yield msg_n(
+            "Warning: {n} cell with a size or quantity is not understood and is left out: “{text}”.",
+            "Warning: {n} cells with a size or quantity are not understood and are left out, such as “{text}”.",
+            len(cells),
+            text=cells[0][:40],
+        )
+
+
 def _guesses(mapped: MappedTable) -> Iterator[Message]:
+    if mapped.has_vms and {Field.SOCKETS, Field.CORES_PER_SOCKET} <= mapped.columns.keys():
+        yield msg(
+            "A VM's vCPUs are “{sockets}” times “{cores}”.",
+            sockets=mapped.heading(Field.SOCKETS),
+            cores=mapped.heading(Field.CORES_PER_SOCKET),
+        )
+    if Field.QUANTITY in mapped.columns:
+        yield msg(
+            "Each row stands for as many VMs as “{column}” says; its sizes are those of one VM.",
+            column=mapped.heading(Field.QUANTITY),
+        )
     if mapped.are_hosts_guessed:
         yield msg(
             "The entries under “{column}” are read as hosts because of their size. If they are VMs, map that column to "
             "the VM's name.",
-            column=mapped.table.labels[mapped.columns[Field.HOST][0].position],
+            column=mapped.heading(Field.HOST),
         )
     for column in (column for own in mapped.columns.values() for column in own if column.position in mapped.guessed):
         yield msg(

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from designer.base.record import record
@@ -10,8 +10,9 @@ from designer.base.texts import Message, msg
 from designer.inventory.column_mapping import Field
 from designer.inventory.inventory import Machine, Skipped, Subject
 from designer.inventory.memory import USUAL_MIB, has_grown, may_grow
+from designer.inventory.parsing.heading_words import Resource, words_of
 from designer.inventory.parsing.headings import GUEST
-from designer.inventory.parsing.table import Row, Table, flag_of, is_blank, plain_head
+from designer.inventory.parsing.table import Column, Row, Table, flag_of, is_blank, plain_head, text_of
 from designer.inventory.parsing.text_lists import Listing
 from designer.inventory.readers import vsphere
 from designer.inventory.readers.host_names import short_name
@@ -24,6 +25,7 @@ SIZES = (*GUEST["memory.startup_mib"], *GUEST["vcpus"], *_SINGLE_DISK)
 _OFF = re.compile(
     r"(power(ed)?|shut|turned|switched)?off(line|critical)?|3|0|false|no|ne|stopped|shutdown|down|halted|inactive"
     r"|(vm)?deallocated|decommission(ed|ing)|retired|notrunning|(vypnut|zastaven|vyrazen)[aoy]?|nebezi|neaktivni"
+    r"|aus(geschaltet)?|gestoppt|heruntergefahren|inaktiv|nein"
 )
 _HOST_ROLE = re.compile(r"hypervi[sz]or|(hyper-v |esxi? )?host(itel)?|esxi?", re.IGNORECASE)
 _PRIORITIES = {
@@ -32,6 +34,7 @@ _PRIORITIES = {
     **dict.fromkeys(("disabled", "noautostart"), StartPriority.NONE),
 }
 _MOST_NAMESAKES = 50
+_DISK_LABELS = frozenset({"path", "label", "filename", "mount", "cesta", "jednotka", "pfad"})
 _IS_DYNAMIC = {"dynamic": True, "dynamicka": True, "static": False, "staticka": False}
 
 
@@ -91,6 +94,7 @@ class _Entry:
     machine: Machine
     memory: _Memory = field(default_factory=_Memory)
     disks_mib: dict[int, float] = field(default_factory=dict)
+    disk_labels: set[tuple[str, ...]] = field(default_factory=set)
 
 
 def collect_vms(lists: Iterable[Listing], hosts: Mapping[str, str]) -> Guests:
@@ -125,8 +129,9 @@ def merge_vms(tables: Sequence[MappedTable]) -> Guests:
     namesakes: dict[str, list[_Entry]] = defaultdict(list)
     for number, mapped in enumerate(tables):
         is_disk = mapped.table.has(*_SINGLE_DISK) or not mapped.has_sizes
-        for row in (row for row in mapped.table if not is_host(mapped, row)):
-            machine = _machine(mapped, row)
+        labels = _disk_label_columns(mapped)
+        for row, machine in _machines(mapped, guests.left_out):
+            disk_mib, label = machine.disk_mib, tuple(text_of(row.at(column)) for column in labels)
             if not machine.name:
                 guests.unnamed += 1
                 continue
@@ -140,12 +145,13 @@ def merge_vms(tables: Sequence[MappedTable]) -> Guests:
                 entry = _Entry(machine)
                 alike.append(entry)
                 entries.append(entry)
-            elif not is_disk and machine.disk_mib in {None, entry.machine.disk_mib}:
+            elif not is_disk and _is_repeated(machine, label, entry):
                 guests.left_out.append(Skipped(Subject.VM, machine.name, msg("listed more than once")))
-                machine = replace(machine, disk_mib=None)
+                disk_mib = None
+            entry.disk_labels.add(label)
             entry.machine, entry.memory = _merge(entry.machine, machine), _memory(mapped, row, entry.memory)
-            if machine.disk_mib is not None:
-                entry.disks_mib[number] = entry.disks_mib.get(number, 0) + machine.disk_mib
+            if disk_mib is not None:
+                entry.disks_mib[number] = entry.disks_mib.get(number, 0) + disk_mib
     for entry in entries:
         machine = replace(entry.machine, disk_mib=max(entry.disks_mib.values(), default=None))
         key = machine.key or machine.name.casefold()
@@ -153,6 +159,56 @@ def merge_vms(tables: Sequence[MappedTable]) -> Guests:
             machine, entry.memory
         )
     return guests
+
+
+def _machines(mapped: MappedTable, left_out: list[Skipped]) -> Iterator[tuple[Row, Machine]]:
+    """Yield the VM of each row, as many times as its quantity says."""
+    for row, machine in _with_further_disks(mapped):
+        quantity = mapped.count(row, Field.QUANTITY)
+        if quantity is None or quantity == 1 or not machine.name:
+            yield row, machine
+        elif quantity == 0:
+            left_out.append(Skipped(Subject.VM, machine.name, msg("quantity is 0")))
+        else:
+            for number in range(1, quantity + 1):
+                yield row, replace(machine, name=f"{machine.name}-{number:02d}", key="", address="")
+
+
+def _with_further_disks(mapped: MappedTable) -> list[tuple[Row, Machine]]:
+    """Add a row with only a disk to the VM above it; merged cells have their value in the first row only."""
+    found: list[tuple[Row, Machine]] = []
+    total_mib = 0.0
+    for row in (row for row in mapped.table if not is_host(mapped, row)):
+        machine = _machine(mapped, row)
+        disk_mib = machine.disk_mib or 0
+        is_total = len(found) > 1 and abs(disk_mib - total_mib) < 1
+        total_mib += disk_mib
+        if found and disk_mib and not (machine.name or machine.memory_mib or machine.processors or is_total):
+            first, owner = found[-1]
+            found[-1] = first, replace(owner, disk_mib=(owner.disk_mib or 0) + disk_mib)
+        else:
+            found.append((row, machine))
+    return found
+
+
+def _disk_label_columns(mapped: MappedTable) -> list[Column]:
+    """Return the columns that tell one disk of a VM from another, such as “Disk name” or “Path”."""
+    sizes = {column.position for column in mapped.columns.get(Field.DISK, ())}
+    headings = enumerate(map(words_of, mapped.table.labels))
+    return [
+        Column(place)
+        for place, words in headings
+        if place not in sizes and (words.resource is Resource.DISK or not _DISK_LABELS.isdisjoint(words.words))
+    ]
+
+
+def _is_repeated(machine: Machine, disk_label: tuple[str, ...], entry: _Entry) -> bool:
+    """Return whether a further row of a VM repeats it, rather than adding a disk."""
+    if machine.disk_mib is None:
+        return True
+    has_sizes = bool(machine.memory_mib or machine.processors)
+    is_new_disk = any(disk_label) and disk_label not in entry.disk_labels
+    return has_sizes and not is_new_disk and machine.disk_mib == entry.machine.disk_mib
 
 
 def _may_be_same(one: Machine, other: Machine) -> bool:
@@ -213,18 +269,16 @@ def _machine(mapped: MappedTable, row: Row) -> Machine:
         datacenter=mapped.text(row, Field.SITE),
         cluster=mapped.text(row, Field.CLUSTER),
         is_running=_OFF.fullmatch(plain_head(mapped.text(row, Field.STATE))[0]) is None,
-        processors=mapped.count(row, Field.VCPUS),
+        processors=mapped.vcpus(row),
         memory_mib=None if memory_mib is None else round(memory_mib),
         disk_mib=mapped.size_mib(row, Field.DISK),
         system=mapped.text(row, Field.SYSTEM),
         address=mapped.text(row, Field.ADDRESS),
         priority=_PRIORITIES.get(plain_head(mapped.text(row, Field.PRIORITY))[0]),
     )
-    values = {Field.MEMORY: memory_mib, Field.VCPUS: machine.processors, Field.DISK: machine.disk_mib}
     notes = [
         msg("{field}: “{text}” is not a number", field=own.label, text=text[:40])
-        for own, value in values.items()
-        if value is None and not is_blank(text := mapped.text(row, own))
+        for own, text in mapped.unreadable(row)
     ]
     if flag_of(mapped.text(row, Field.CLUSTERED)) is False:
         notes.append(msg("is not currently clustered"))

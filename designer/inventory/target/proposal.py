@@ -5,6 +5,7 @@ from dataclasses import replace
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import msg
+from designer.inventory.default_sizes import mostly_unknown
 from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Inventory
 from designer.inventory.selection import chosen, with_guests
@@ -53,6 +54,8 @@ def plan_for(estate: Inventory, wishes: ImportOptions) -> Plan:
     demand = demand_of(estate, wishes, era)
     most_nodes = MOST_RACK_NODES if product.switching is Switching.POOL else facts(era).max_nodes // 2
     plan = Plan(target, product, era, demand, NodeSizing(demand.vms, target, era, most_nodes).variants())
+    if mostly_unknown(estate, wishes):
+        plan = replace(plan, sizes=tuple(replace(sized, rests_on_defaults=True) for sized in plan.sizes))
     for sized in plan.sizes:
         plan.blueprint(sized)
     return plan

@@ -158,7 +158,7 @@ class ColumnsPage(QWidget):
         if row == _FIELD:
             field = Field(key) if key else None
             rivals = (other.heading for other in sheet.columns if field is not None and other.field is field)
-            self._fields |= {**dict.fromkeys(rivals), column.heading: field}
+            self._fields |= {**dict.fromkeys(rivals, field if field is Field.DISK else None), column.heading: field}
         elif column.field is not None:
             self._units[column.field] = key
         self.changed.emit()

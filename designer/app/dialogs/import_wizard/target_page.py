@@ -138,7 +138,9 @@ class TargetPage(QWidget):
         self.assumed.clear()
         self.disks.clear()
         if draft is not None:
-            self.assumed.addItems([self._context.text(assumption) for assumption in draft.assumptions])
+            self.assumed.addItems(
+                [self._context.text(assumption) for assumption in draft.assumptions[len(draft.warnings) :]]
+            )
             self.disks.setText(self._context.text(_storage_text(draft)))
 
     def _product(self) -> StorageProduct:
@@ -184,12 +186,14 @@ class TargetPage(QWidget):
         limit = msg("Memory") if is_memory else msg("vCPUs")
         if not sized.fits:
             limit = msg("Too little memory") if is_memory else msg("Too few cores")
+        elif sized.meets_targets is None:
+            limit = msg("not assessed")
         ratio = msg("{ratio}\u00a0:\u00a01", ratio=Decimal(sized.vcpus_per_core, 1))
         texts = (
             sized.label,
             *map(self._context.text, (sized.size.label, percent_text(sized.memory_percent), ratio, limit)),
         )
-        role = Role.TEXT if sized.fits else Role.FAILED
+        role = {True: Role.TEXT, False: Role.FAILED, None: Role.PENDING}[sized.meets_targets]
         return Row(tuple(Cell(text, role, hint=text) for text in texts), sized.label)
 
 

@@ -21,6 +21,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.importing import ImportDesign
+from designer.inventory.default_sizes import warnings_for
 from designer.inventory.draft import ImportOptions
 from designer.inventory.import_summary import describe, name_source
 from designer.inventory.reimport import known_in
@@ -94,6 +95,9 @@ class ImportWizard(Wizard):
         self.columns.changed.connect(self._read)
         for changed in (self.selection.changed, self.target.changed, self.existing.changed):
             changed.connect(self._update)
+        self.warnings = plain_label(context, "", role=Role.PENDING, wrap=True)
+        self.warnings.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        self.column.addWidget(self.warnings)
         self.refusal = plain_label(context, "", role=Role.FAILED, wrap=True)
         self.refusal.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         self.column.addWidget(self.refusal)
@@ -236,6 +240,8 @@ class ImportWizard(Wizard):
         self._modes.setVisible(is_last and not self._is_drawing)
         self._options.setVisible(is_last)
         self._destinations.setVisible(is_last and self._has_project)
+        self.warnings.setText("\n".join(map(text, self._warnings())))
+        self.warnings.setVisible(bool(self.warnings.text()))
         self.refusal.setText(text(self._obstacle or ""))
         self.refusal.setVisible(self._obstacle is not None)
         self.progress.setVisible(self._busy is not None)
@@ -248,6 +254,11 @@ class ImportWizard(Wizard):
         step = "" if self._is_drawing else msg("Step {step} of {steps}", step=place + 1, steps=len(_TITLES))
         self.status.setText(text(step if self._busy is None else msg("{task}…", task=self._busy)))
         assign_mnemonics(self)
+
+    def _warnings(self) -> tuple[Message, ...]:
+        if self._source is None or (estate := self._source.estate) is None:
+            return ()
+        return warnings_for(estate, ImportOptions()) if self._proposal is None else self._proposal.draft.warnings
 
     def _intro(self, place: int) -> Message | str:
         source = self._source

@@ -1,0 +1,100 @@
+"""Tell a list's sizes from its usage figures and counts, and find all columns that hold a VM's disks."""
+
+import re
+from collections.abc import Collection, Sequence
+from statistics import median_low
+
+from designer.inventory.column_mapping import Field
+from designer.inventory.parsing.heading_words import Resource, words_of
+from designer.inventory.parsing.table import Column, Row, Table, is_blank, number, size_in, text_of
+
+RESOURCES = {Field.VCPUS: Resource.CPU, Field.MEMORY: Resource.MEMORY, Field.DISK: Resource.DISK}
+_MOST_USUAL_VCPUS, _MOST_USUAL_DISKS = 256, 8
+_COUNT = re.compile(r"(\d{1,4})\s*(?:[x×]\s*(\d{1,3}))?\s*(?![mg]hz)[^\W\d]*", re.IGNORECASE)
+_BETWEEN_DISKS = re.compile(r"[\n;|]|,\s|(?<=[BbGT])\s*,|(?<=[BbGT])\s+(?=\d|[A-Z]:)|\s(?=[A-Z]:)")
+_DISK_LABEL = re.compile(r"^\s*[^\W\d][\w ]{0,20}[:=]\\?|\([^\d()]*\)\s*$")
+
+
+def count_in(cell: object) -> int | None:
+    """Read “4”, “4 vCPU” or “2 x 4”, but not “240 MHz”."""
+    found = number(cell)
+    if found is None and (words := _COUNT.fullmatch(text_of(cell))):
+        found = int(words[1]) * int(words[2] or 1)
+    return None if found is None or found < 0 else round(found)
+
+
+def disks_in(cell: object, unit: str, *, decimal_comma: bool = False) -> float | None:
+    """Add up the disks of a cell in MiB: one a line, “80; 500” or “C: 80 GB, D: 1 TB”."""
+    if isinstance(cell, str):
+        cell = "+".join(_DISK_LABEL.sub("", part) for part in _BETWEEN_DISKS.split(cell[:400]) if part.strip())
+    return size_in(cell, unit, decimal_comma=decimal_comma)
+
+
+def holds_amounts(table: Table, rows: Sequence[Row], place: int, field: Field) -> bool:
+    """Return whether the column may hold this size or count, judging by its heading and the sample ``rows``."""
+    words, cells = words_of(table.labels[place]), _cells(rows, place)
+    if _is_usage(table, place) and field is not Field.DEMAND:
+        return False
+    numbers = [found for cell in cells if (found := number(cell, decimal_comma=table.decimal_comma)) is not None]
+    if not field.is_size:
+        is_load = any(found % 1 for found in numbers) or median_low(numbers or [0]) > _MOST_USUAL_VCPUS
+        return not cells or (
+            any(count_in(cell) is not None for cell in cells) and not (is_load and field is Field.VCPUS)
+        )
+    if cells and len(numbers) == len(cells) and table.unit_at(place) is None:
+        is_share = 0 < max(numbers) < 1
+        is_few = field is Field.DISK and not words.is_one_disk and median_low(numbers) <= _MOST_USUAL_DISKS
+        if words.is_count or is_share or (is_few and max(numbers) < 100):
+            return False
+    read = disks_in if field is Field.DISK else size_in
+    return not cells or any(read(cell, "gib") is not None for cell in cells)
+
+
+def disk_columns(table: Table, rows: Sequence[Row], main: int | None, free: Collection[int]) -> list[int]:
+    """Return the columns that add up to a VM's disks: ``main`` and the single disks, unless it is their total."""
+    heads = table.labels
+    parts = [
+        place
+        for place in free
+        if (words_of(heads[place]).is_one_disk or (main is not None and heads[place] == heads[main]))
+        and holds_amounts(table, rows, place, Field.DISK)
+    ]
+    if main is None:
+        return parts
+
+    def size(row: Row, place: int) -> float:
+        return disks_in(row.at(Column(place)), table.unit_at(place) or "gib", decimal_comma=table.decimal_comma) or 0
+
+    rests = [size(row, main) - sum(size(row, place) for place in parts) for row in rows]
+    has_first = any(words_of(heads[place]).is_first_disk for place in parts)
+    is_total = (has_first and min(rests, default=0) > -1) or (len(parts) > 1 and not any(map(round, rests)))
+    return [main] if is_total or words_of(heads[main]).is_total else sorted((main, *parts))
+
+
+def may_be_size(table: Table, rows: Sequence[Row], place: int, missing: Collection[Field]) -> bool:
+    """Return whether an unread column of numbers could be memory, disks or one of the ``missing`` sizes."""
+    words, cells = words_of(table.labels[place]), _cells(rows, place)
+    sizes = [cell for cell in cells if disks_in(cell, "gib")]
+    if not sizes or 2 * sum(disks_in(cell, "gib") is not None for cell in cells) < len(cells):
+        return False
+    if _is_usage(table, place):
+        return False
+    if table.unit_at(place) or any(text_of(cell)[-1].isalpha() for cell in sizes):
+        return True
+    if not any(table.heads[place : place + 1]):
+        return place > 0  # the first column often numbers the rows
+    field = next((field for field, resource in RESOURCES.items() if resource is words.resource), None)
+    if field is not None and field not in missing:
+        return field.is_size and holds_amounts(table, rows, place, field)
+    is_number = words.is_count or not {"version", "generation", "vlan", "pid", "vmid", "uptime"}.isdisjoint(words.words)
+    return field is Field.VCPUS or (bool(missing) and not is_number)
+
+
+def _is_usage(table: Table, place: int) -> bool:
+    heading = table.labels[place]
+    is_beside_limit = heading in {"cpu", "mem", "disk"} and f"max{heading}" in table.heads  # Proxmox
+    return is_beside_limit or words_of(heading).is_usage or words_of(table.below_heading(place)).is_usage
+
+
+def _cells(rows: Sequence[Row], place: int) -> list[object]:
+    return [cell for row in rows if not is_blank(cell := row.at(Column(place)))]

@@ -1,0 +1,180 @@
+"""Sizes in lists as people type and export them: read rightly, or with a warning."""
+
+import pytest
+
+from designer.comparison.metrics import headroom
+from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices
+from designer.inventory.draft import Draft, ImportOptions
+from designer.inventory.formats import EstateReading, read
+from designer.inventory.parsing.contents import Contents
+from designer.inventory.parsing.errors import InventoryUnreadable
+from designer.inventory.target_options import Target
+from tests.support.workbooks import workbook
+
+GIB = 1 << 30
+
+
+def reading(data: str | bytes, choices: ColumnChoices = NO_CHOICES) -> EstateReading:
+    found = read(Contents("list", data.encode() if isinstance(data, str) else data), None, choices)[1]
+    assert isinstance(found, EstateReading)
+    return found
+
+
+def sizes(data: str | bytes) -> list[tuple[object, ...]]:
+    """Return each VM's name, vCPUs, and memory and disks in GiB."""
+    return [
+        (vm.name, vm.processors, vm.memory_mib and vm.memory_mib / 1024, vm.disk_mib and vm.disk_mib / 1024)
+        for vm in reading(data).estate.machines
+    ]
+
+
+def sized(text: str) -> Draft:
+    return reading(text).drafted(ImportOptions(target=Target(nodes=((2, 2),))))
+
+
+ONE_VM = [
+    # Usage and counts beside the allocation
+    "Name,CPU (%),Memory (%),Memory Size (GB),vCPUs assigned,Disk (GB)\ndb,35,60,16,4,580",
+    "Name,CPU,Memory,vCPUs,RAM,Disk\n,MHz,%,,GB,GB\ndb,240,60,4,16,580",
+    "Name,CPU,Memory,Cores,Defined RAM (GB),RAM size,Disk\ndb,35%,60%,4,,16,580",
+    "Name,CPU,Memory,Cores,RAM,Disk\ndb,0.35,0.6,4,16,580",
+    "Name,vCPU,RAM (used),RAM (allocated),Disk (free),Disk (total)\ndb,4,9,16,100,580",
+    "VM,CPUs,Memory (GB),Disks,Total size (GB)\ndb,4,16,2,580",
+    "VM,CPUs,Memory (GB),Number of disks,Used Space,Provisioned Space\ndb,4,16,2,212 GB,580 GB",
+    f"vmid,name,node,maxcpu,maxmem,mem,maxdisk,disk,cpu\n100,db,pve1,4,{16 * GIB},{5 * GIB},{580 * GIB},0,0.03",
+    "Name,VMHost,CPUCount,CPUUtilization,Memory,MemoryAvailablePercentage,TotalSize\ndb,hv1,4,12,16384,20,580 GB",
+    "Název;Využití CPU;Počet vCPU;Využitá paměť (GB);Přidělená RAM (GB);Počet disků;Disky celkem (GB)\ndb;7;4;9;16;2;580",
+    "Servername;Anzahl CPUs;CPU-Auslastung;Arbeitsspeicher (GB);Festplatte belegt (GB);Festplatte (GB)\ndb;4;7;16;90;580",
+    "Computer Name,Number of Processors,Number of Cores,Logical Processor Count,System Memory (MB),"
+    "Disk Drive Size (GB),Machine Type\ndb,1,2,4,16384,580,Virtual",
+    # Sockets and cores
+    "VM Name,Sockets,Cores,Memory (GB),Disk (GB)\ndb,2,2,16,580",
+    "name;sockets;cores;memory;disk\ndb;2;2;16384;580",
+    "vm_name,num_of_sockets,cpu_per_socket,threads_per_core,mem_size_mb,disk_size_gb\ndb,2,1,2,16384,580",
+    "VM Name,vCPUs,Cores per vCPU,Memory Capacity,Storage\ndb,2,2,16 GiB,580 GiB",
+    "VM,CPUs,Sockets,Cores per socket,RAM (GB),Disk (GB)\ndb,4,2,2,16,580",
+    "VM,Sockets,Total cores,RAM (GB),Disk (GB)\ndb,2,4,16,580",
+    "Name;Sockel;Kerne;RAM (GB);Systemplatte (GB);Datenplatte (GB)\ndb;2;2;16;80;500",
+    # Several disks
+    "Name,vCPU,RAM (GB),Disk (GB),Disk 2 (GB),Disk 3 (GB)\ndb,4,16,80,500,",
+    "Name,vCPU,RAM (GB),Disk (GB),Data disk (GB)\ndb,4,16,80,500",
+    "Name,vCPU,RAM (GB),C: (GB),D: (GB),E: (GB)\ndb,4,16,80,400,100",
+    "Name,vCPU,RAM (GB),OS (GB),Data (GB),Log (GB)\ndb,4,16,80,400,100",
+    "Name,vCPU,RAM (GB),Disk,Disk,Disk\ndb,4,16,80,400,100",
+    "name,cpus,memory_mb,os_disk_gb,data_disk_gb\ndb,4,16384,80,500",
+    "Název;CPU;RAM;Systémový disk;Datový disk 1;Datový disk 2\ndb;4;16;80;400;100",
+    "Name,vCPU,RAM (GB),Disk 1,Disk 2,Total disk\ndb,4,16,80,500,580",
+    "Name,vCPU,RAM (GB),C:,D:,Storage (GB)\ndb,4,16,80,500,580",
+    "Name,vCPU,RAM (GB),Disks (GB),\n,,,C:,D:\ndb,4,16,80,500",
+    'Name,vCPU,RAM (GB),Disks (GB)\ndb,4,16,"80\n500"',
+    'Name,vCPU,RAM (GB),Disks\ndb,4,16,"C: 80 GB, D: 500 GB"',
+    "Name,vCPU,RAM (GB),Disks (GB)\ndb,4,16,80; 500",
+    "Name,vCPU,RAM (GB),Disk\ndb,4,16,80 GB\n,,,250 GB\n,,,250 GB",
+    "Name,vCPU,RAM (GB),Disk (GB)\ndb,4,16,290\ndb,,,290",
+    "Name,vCPU,RAM (GB),Disk,Capacity (GB)\ndb,4,16,Hard disk 1,290\ndb,4,16,Hard disk 2,290",
+    # Consoles
+    " VMID NAME  STATUS   CPUS MEM(MB)  BOOTDISK(GB) PID\n  100 db    running  4    16384    580.00 1234",
+    "┌──┐\n│ name │ maxcpu │ maxmem │ maxdisk │\n╞══╡\n│ db │ 4 │ 16.00 GiB │ 580.00 GiB │\n└──┘",
+]
+
+
+@pytest.mark.parametrize("text", ONE_VM)
+def test_the_allocation_is_read_however_it_is_laid_out(text):
+    assert sizes(text) == [("db", 4, 16, 580)]
+    assert reading(text).estate.warnings == ()
+
+
+@pytest.mark.parametrize(("heading", "cell"), [("CPU (MHz)", "240"), ("CPU", "240 MHz"), ("CPU %", "4")])
+def test_cpu_load_leaves_the_vcpus_unknown(heading, cell):
+    assert sizes(f"Name,{heading},RAM (GB),Disks\ndb,{cell},16,2") == [("db", None, 16, None)]
+
+
+def test_the_console_table_of_get_vm_is_read():
+    text = (
+        "PS C:\\> Get-VM\n\n"
+        "Name     State   CPUUsage(%) MemoryAssigned(M) Status             Version\n"
+        "----     -----   ----------- ----------------- ------             -------\n"
+        "app 01   Running 2                       16384 Operating normally 10.0\n"
+        "database Running 14                       1024 Operating normally 10.0\n"
+    )
+
+    assert sizes(text) == [("app 01", None, 16, None), ("database", None, 1, None)]
+
+
+def test_disks_under_a_merged_name_add_up_but_their_total_does_not():
+    rows = [["Name", "RAM (GB)", "Disk (GB)"], ["db", 64, 100], [None, None, 500], ["app", 8, 50], [None, None, 650]]
+
+    assert sizes(workbook({"Servers": rows})) == [("db", None, 64, 600), ("app", None, 8, 50)]
+
+
+@pytest.mark.parametrize("heads", ["Server,Qty", "Název,Počet", "Rolle,Anzahl"])
+def test_a_quantity_multiplies_its_row(heads):
+    text = f"{heads},RAM (GB),Disk (GB)\nDC,2,8,80\n,,,20\nSQL,1,64,500\nSpare,0,4,40"
+
+    assert sizes(text) == [("DC-01", None, 8, 100), ("DC-02", None, 8, 100), ("SQL", None, 64, 500)]
+    assert [entry.name for entry in reading(text).estate.skipped] == ["Spare"]
+
+
+def test_quantities_have_a_limit():
+    with pytest.raises(InventoryUnreadable, match="more than 10,000 VMs"):
+        reading("Server,Qty,RAM (GB)\nVDI,6000,8\nRDS,4001,8")
+
+
+@pytest.mark.parametrize("name", ["sum-01", "suma-01", "SUM", "total.1"])
+def test_a_vm_named_like_a_total_is_kept(name):
+    text = f"Name,vCPU,RAM (GB)\na,4,16\nb,4,16\n{name},6,24\nSumme,14,56"
+
+    assert [vm[0] for vm in sizes(text)] == ["a", "b", name]
+
+
+@pytest.mark.parametrize(("heading", "cell"), [("Archive (GB)", "900"), ("Extra", "2 TB"), ("", "900"), ("Cores", "8")])
+def test_an_unread_column_that_could_be_a_size_is_a_warning_until_it_is_ignored(heading, cell):
+    text, label = f"Name,vCPU,RAM (GB),Disk (GB),{heading},VLAN\ndb,4,16,80,{cell},120", heading or "#5"
+    draft = sized(text)
+
+    (warning,) = draft.warnings
+    assert f"size: {label}." in str(warning)
+    assert warning in draft.assumptions
+    assert reading(text, ColumnChoices(((label, None),))).estate.warnings == ()
+
+
+def test_a_size_that_is_not_understood_is_a_warning():
+    (warning,) = reading("Name,vCPU,RAM (GB),Disk 1,Disk 2\na,4,16,80,100\nb,4,16,80,100-200").estate.warnings
+
+    assert "“100-200”" in str(warning)
+
+
+@pytest.mark.parametrize(
+    ("cells", "warned", "meets", "has_headroom"),
+    [
+        ("4,16,80", "", True, True),
+        (",16,80", "vCPU count", None, True),
+        ("4,,80", "memory", None, None),
+        ("4,16,", "disk size", None, True),
+    ],
+)
+def test_targets_are_not_met_on_defaults_for_most_vms(cells, warned, meets, has_headroom):
+    draft = sized(f"Name,vCPU,RAM (GB),Disk (GB)\na,4,16,80\nb,{cells}\nc,{cells}")
+
+    assert [f"{warned} of most VMs (2 of 3)" in str(warning) for warning in draft.warnings] == [True] * bool(warned)
+    assert draft.sizes[0].meets_targets is meets
+    assert headroom(draft.design).is_met is has_headroom
+
+
+def test_a_refusal_asks_for_what_is_missing():
+    with pytest.raises(InventoryUnreadable, match=r"has names under “Name”.*“Bulk=memory”"):
+        reading("Name,Owner team,Bulk\napp,blue,16")
+
+
+def test_a_nutanix_collector_workbook_has_its_sizes_on_other_sheets():
+    data = workbook(
+        {
+            "vInfo": [["VM Name", "Power State", "MOID"], ["db", "poweredOn", "vm-1"], ["db", "poweredOn", "vm-2"]],
+            "vCPU": [["VM Name", "vCPUs", "Peak %", "MOID"], ["db", 2, 50, "vm-2"], ["db", 16, 50, "vm-1"]],
+            "vMemory": [["VM Name", "Size (MiB)", "MOID"], ["db", 131072, "vm-1"], ["db", 8192, "vm-2"]],
+            "vDisk": [["VM Name", "Capacity (MiB)", "MOID"], ["db", 81920, "vm-1"], ["db", 512000, "vm-1"]],
+        }
+    )
+
+    assert reading(data).estate.origin.product == "Nutanix Collector"
+    assert sizes(data) == [("db", 16, 128, 580), ("db", 2, 8, None)]
