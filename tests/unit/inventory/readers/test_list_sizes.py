@@ -43,10 +43,12 @@ ONE_VM = [
     "VM,CPUs,Memory (GB),Number of disks,Used Space,Provisioned Space\ndb,4,16,2,212 GB,580 GB",
     f"vmid,name,node,maxcpu,maxmem,mem,maxdisk,disk,cpu\n100,db,pve1,4,{16 * GIB},{5 * GIB},{580 * GIB},0,0.03",
     "Name,VMHost,CPUCount,CPUUtilization,Memory,MemoryAvailablePercentage,TotalSize\ndb,hv1,4,12,16384,20,580 GB",
-    "Název;Využití CPU;Počet vCPU;Využitá paměť (GB);Přidělená RAM (GB);Počet disků;Disky celkem (GB)\ndb;7;4;9;16;2;580",
-    "Servername;Anzahl CPUs;CPU-Auslastung;Arbeitsspeicher (GB);Festplatte belegt (GB);Festplatte (GB)\ndb;4;7;16;90;580",
-    "Computer Name,Number of Processors,Number of Cores,Logical Processor Count,System Memory (MB),"
-    "Disk Drive Size (GB),Machine Type\ndb,1,2,4,16384,580,Virtual",
+    "Název;Využití CPU;Počet vCPU;Využitá paměť;Přidělená RAM (GB);Počet disků;Disky celkem (GB)\ndb;7;4;9;16;2;580",
+    "Servername;Anzahl CPUs;CPU-Auslastung;Arbeitsspeicher (GB);Platte belegt;Festplatte (GB)\ndb;4;7;16;90;580",
+    (
+        "Computer Name,Number of Processors,Number of Cores,Logical Processor Count,System Memory (MB),"
+        "Disk Drive Size (GB),Machine Type\ndb,1,2,4,16384,580,Virtual"
+    ),
     # Sockets and cores
     "VM Name,Sockets,Cores,Memory (GB),Disk (GB)\ndb,2,2,16,580",
     "name;sockets;cores;memory;disk\ndb;2;2;16384;580",
