@@ -178,10 +178,11 @@ def _with_further_disks(mapped: MappedTable) -> list[tuple[Row, Machine]]:
     """Add a row with only a disk to the VM above it; merged cells have their value in the first row only."""
     found: list[tuple[Row, Machine]] = []
     total_mib = 0.0
-    for row in (row for row in mapped.table if not is_host(mapped, row)):
+    rows = [row for row in mapped.table if not is_host(mapped, row)]
+    for row in rows:
         machine = _machine(mapped, row)
         disk_mib = machine.disk_mib or 0
-        is_total = len(found) > 1 and abs(disk_mib - total_mib) < 1
+        is_total = row is rows[-1] and len(found) > 1 and abs(disk_mib - total_mib) < 1
         total_mib += disk_mib
         if found and disk_mib and not (machine.name or machine.memory_mib or machine.processors or is_total):
             first, owner = found[-1]

@@ -160,3 +160,23 @@ def test_300_vms_become_three_compared_variants_and_their_pdf(workspace, qtbot, 
     document = pypdfium2.PdfDocument(pdf.read_bytes())
     text = " ".join(document[number].get_textpage().get_text_range() for number in range(10))
     assert all(design.label in text for design in designs)
+
+
+def test_warnings_stay_in_view_and_variants_on_defaults_are_not_assessed(open_wizard, qtbot, tmp_path):
+    path = tmp_path / "list.csv"
+    path.write_text("Name,CPU (MHz),Disk (GB),Archive (GB)\napp,240,80,900\ndb,95,500,900")
+    wizard = open_wizard(path)
+    qtbot.waitUntil(wizard.next.isEnabled)
+
+    assert wizard.warnings.isVisible()
+    assert "could hold a size: Archive (GB)" in wizard.warnings.text()
+
+    pick(wizard.columns.grid.cellWidget(0, 3), "disk")
+    qtbot.waitUntil(lambda: "Archive" not in wizard.warnings.text())
+    click(wizard.next)
+    click(wizard.next)
+    qtbot.waitUntil(lambda: wizard.command() is not None, timeout=20_000)
+
+    assert [vm.disk_gib for vm in wizard.command().design.vms] == [980, 1400]
+    assert "the memory of most VMs (2 of 2) is a default" in wizard.warnings.text()
+    assert wizard.target.variants.topLevelItem(0).text(4) == "not assessed"

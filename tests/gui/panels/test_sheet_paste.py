@@ -145,8 +145,8 @@ def editor(controller, context, qtbot) -> TableEditor:
     ("text", "is_unclear"),
     [
         ("Rechner\tKerne\tRAM\nweb\t4\t8\n", True),
-        ("Rechner\tStandort\nP1\tPrimary site\n", True),
-        ("Rechner\tStandort\tKerne\nP8\tPrimary site\t24\nP9\tPrimary site\t24\n", True),
+        ("Rechner\tEmplacement\nP1\tPrimary site\n", True),
+        ("Rechner\tEmplacement\tKerne\nP8\tPrimary site\t24\nP9\tPrimary site\t24\n", True),
         ("P1\tPrimary site\nP2\tAtlantis\nS1\tSecondary site\n", False),
         ("P1\tPrimary site\n", False),
         ("40 GB\nmuch\n", False),
@@ -159,7 +159,7 @@ def test_a_sheet_whose_columns_cannot_be_told_is_asked_about(project: Project, t
 
 
 def test_what_a_person_says_of_the_columns_counts(editor: TableEditor, controller, qtbot) -> None:
-    QGuiApplication.clipboard().setText("Rechner\tStandort\tRAM (GB)\nS1\tKolín\t48\nS2\tKolín\t56\n")
+    QGuiApplication.clipboard().setText("Rechner\tEmplacement\tRAM (GB)\nS1\tKolín\t48\nS2\tKolín\t56\n")
     QTest.keyClick(editor.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
     question = editor.findChild(ColumnChoice)
     name, place, memory = question.boxes
