@@ -67,6 +67,7 @@ class _Extractor:
             if (kind := self._kind(shape)) is not None:
                 self._kinds[shape.id] = kind
         self._drop_repeated_hosts()
+        self._drop_foreign_vms()
 
     def survey(self, origin: Origin, questions: dict[str, Message]) -> Survey:
         """Collect hosts from left to right, their VMs, and a skip reason for every other labelled shape."""
@@ -125,9 +126,25 @@ class _Extractor:
         places = self._places(nodes) or self._unnamed_places(nodes, [])
         first: dict[tuple[str | None, str], Shape] = {}
         for node in nodes:
-            is_stated = node.fact(KIND) or self._chosen.get(node.id) or not node.label.strip()
-            if first.setdefault((places.get(node.id), node.label.strip()), node) is not node and not is_stated:
+            is_distinct = self._is_stated(node) or not node.label.strip()
+            if first.setdefault((places.get(node.id), node.label.strip()), node) is not node and not is_distinct:
                 del self._kinds[node.id]
+
+    def _drop_foreign_vms(self) -> None:
+        """Leave a VM in a box without hosts, such as a cloud subscription, unless a connector ties it to a host."""
+        nodes = {node.id for node in self._of(Kind.NODE)}
+        homes = nodes.union(*(self._above[node] for node in nodes))
+        ends = ({line.source, line.target} for line in self._diagram.connections)
+        tied = {end for pair in ends if pair & nodes for end in pair}
+        for vm in self._of(Kind.VM):
+            boxes = [box for box in self._above[vm.id] if box in self._drawn]
+            is_at_home = not boxes or boxes[0] in homes or vm.id in tied or self._enclosing_node(vm)
+            if not is_at_home and not self._is_stated(vm):
+                del self._kinds[vm.id]
+
+    def _is_stated(self, shape: Shape) -> bool:
+        """Return whether this program or the user has set the shape's kind."""
+        return bool(shape.fact(KIND) or self._chosen.get(shape.id))
 
     def _doubtful(self) -> dict[str, DoubtfulShape]:
         """Offer the shapes that could be machines, by id; those whose words suggest one come first."""

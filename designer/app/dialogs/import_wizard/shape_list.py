@@ -55,7 +55,7 @@ class ShapeList(QWidget):
         self._shapes = {shape.key: shape for shape in shapes}
         self.setVisible(bool(shapes))
         self._fill()
-        self._update_buttons()
+        self.rows.setCurrentIndex(self.rows.model().index(0, 0))
 
     def applied_to(self, wishes: ImportOptions) -> ImportOptions:
         """Add the ticked shapes to the options."""

@@ -6,7 +6,7 @@ from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
 from designer.inventory.inventory import Subject
 from designer.inventory.parsing.errors import InventoryUnreadable
-from tests.support.drawings import drawio, model, vertex
+from tests.support.drawings import drawio, edge, model, vertex
 
 SERVER = "shape=mxgraph.networks.server;html=1;"
 NODE = vertex("n", "Node 9", (0, 0, 300, 200))
@@ -87,6 +87,13 @@ def test_shape_data_can_state_the_kind():
 def test_the_node_of_a_guest_cluster_is_no_host():
     cells = vertex("v", "VM 1", (400, 0, 200, 200)), vertex("g", "Node 1", (420, 50, 80, 40))
     assert taken(NODE, *cells) == [(Subject.VM, "VM 1")]
+
+
+def test_a_vm_in_a_box_without_hosts_is_taken_only_if_it_is_tied_to_a_host():
+    cells = NODE, vertex("c", "Subscription", (400, 0, 200, 200)), vertex("v", "vm-dc-01", (420, 50, 80, 40))
+
+    assert taken(*cells) == []
+    assert (Subject.VM, "vm-dc-01") in taken(*cells, edge("e", "v", "n"))
 
 
 def test_an_offered_shape_is_taken_by_its_key_and_not_its_namesake():
