@@ -29,6 +29,7 @@ _FAMILIES = {
     "ME": "Memory and CPU",
     "MG": "Live migration",
     "NE": "Networks and addresses",
+    "SF": "Single failures",
 }
 _ADDRESS = re.compile(r"[a-z0-9.-]+\.[a-z]+/\S+")
 

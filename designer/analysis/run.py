@@ -13,6 +13,7 @@ from designer.analysis.rules import (
     cluster,
     groups,
     links,
+    membership,
     memory,
     migration,
     names,
@@ -22,6 +23,7 @@ from designer.analysis.rules import (
     quorum,
     resiliency,
     roles,
+    single_failures,
     storage_pool,
     storage_replica,
 )
@@ -29,7 +31,7 @@ from designer.base.record import record
 from designer.model.design import Design
 from designer.model.note import Waiver
 
-_FAMILIES = ("ST", "SD", "CL", "QU", "ME", "MG", "NE")
+_FAMILIES = ("ST", "SD", "CL", "QU", "ME", "MG", "NE", "SF")
 RULES: tuple[Rule, ...] = tuple(
     sorted(
         (
@@ -45,10 +47,12 @@ RULES: tuple[Rule, ...] = tuple(
             *resiliency.RULES,
             *roles.RULES,
             *quorum.RULES,
+            *membership.RULES,
             *memory.RULES,
             *migration.RULES,
             *network.RULES,
             *addressing.RULES,
+            *single_failures.RULES,
         ),
         key=lambda rule: (_FAMILIES.index(rule.id[:2]), rule.id),
     )

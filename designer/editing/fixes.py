@@ -9,6 +9,7 @@ from :mod:`designer.model.reference.limits`, as the rules do.
 """
 
 from collections.abc import Iterable
+from itertools import combinations
 
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg
@@ -43,6 +44,8 @@ from designer.model.witness import WitnessKind
 from designer.model.workload import MemoryKind, ResourceGroup, ResourceSettings, VirtualMachine
 from designer.resilience.cluster.isolation import STRETCHED_PERIOD_S
 from designer.resilience.failover.durations import heartbeat_between_sites
+from designer.topology.down import Down
+from designer.topology.links import connected_sites
 from designer.topology.mediation import is_remote, witness_mirror
 
 
@@ -281,6 +284,22 @@ def _witness_path_per_site(steps: FixBuilder, subjects: tuple[str, ...]) -> Mess
     return msg("Give each site its own path to the witness")
 
 
+def _link_sites(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature
+    for first, second in combinations(dict.fromkeys(node.site for node in steps.design.nodes), 2):
+        if not connected_sites(steps.design, Down(), first, second):
+            steps.do(Connect(steps.design_id, first, second))
+    return msg("Add a LAN link between the sites")
+
+
+def _witness_for_two_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
+    """Add the witness that two voting nodes need to survive the failure of either."""
+    design = steps.design
+    is_about_votes = not subjects_of_type(steps, subjects, VirtualMachine)
+    if is_about_votes and design.witness is None and sum(node.votes for node in design.nodes) == 2:
+        return _third_site_share(steps, subjects)
+    return None
+
+
 def _fit_witness_disk(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:  # noqa: ARG001 - fix signature
     witness = steps.design.witness
     if witness is None:
@@ -437,6 +456,8 @@ _FIXES: dict[str, MakeFix] = {
     "QU13": _heartbeat,
     "QU16": _default_thresholds,
     "QU18": _prefer_primary,
+    "QU20": _witness_path_per_site,
+    "QU21": _link_sites,
     "ME05": _static_memory,
     "ME06": _memory_ranges,
     "MG02": _compatible_processors,
@@ -444,4 +465,5 @@ _FIXES: dict[str, MakeFix] = {
     "MG09": _registered_addresses,
     "MG11": _one_switch_name,
     "NE01": _open_ports,
+    "SF01": _witness_for_two_nodes,
 }

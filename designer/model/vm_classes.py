@@ -28,8 +28,9 @@ class VmClasses:
 def representative_vms(design: Design) -> VmClasses:
     """Reduce the design to representative VMs, dropping the other VMs' groups and exclusive LUNs."""
     luns, groups = _lun_makes(design), {group.vm: group.make for group in design.groups}
-    if design.witness is not None and design.witness.hosted_by is not None:
-        groups[design.witness.hosted_by] = design.witness.id  # the VM that hosts the witness is in a class of its own
+    for arbiter in (design.witness, *design.mediators):
+        if arbiter is not None and arbiter.hosted_by is not None:
+            groups[arbiter.hosted_by] = arbiter.id  # the VM that hosts it is in a class of its own
     first: dict[Hashable, str] = {}
     of = {vm.id: first.setdefault((vm.make, groups.get(vm.id), *map(luns.get, vm.luns)), vm.id) for vm in design.vms}
     counts = Counter(of.values())

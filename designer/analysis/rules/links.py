@@ -194,7 +194,10 @@ def _assumed_overload(design: Design, load: LinkLoad) -> Iterator[Observation]:
 
 
 def single_replication_path(design: Design) -> Iterator[Observation]:
-    """ST17: replication needs two independent paths. Paths on the same route count as one."""
+    """ST17: replication needs two independent paths. Paths on the same route count as one.
+
+    It is an error if the arrays have no replication link at all.
+    """
     for arrays, luns in pairs_by_arrays(design).items():
         links = links_between(design, arrays)
         count = independent_paths(links)
@@ -221,6 +224,7 @@ def single_replication_path(design: Design) -> Iterator[Observation]:
             msg("Add a second replication path over a diverse route.")
             if count
             else msg("Draw a replication link between the arrays."),
+            severity=None if links else Severity.ERROR,
         )
 
 

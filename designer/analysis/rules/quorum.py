@@ -20,7 +20,14 @@ from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
-from designer.resilience.cluster.votes import Votes, initial_votes, uses_dynamic_votes, witness_vote_configured
+from designer.resilience.cluster.votes import (
+    Votes,
+    initial_votes,
+    is_witness_unreachable,
+    reachable_witness_vote,
+    uses_dynamic_votes,
+    witness_vote_configured,
+)
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.vote_texts import chance_text
 from designer.topology.mediation import mirror_on, witness_arrays, witness_mirror
@@ -182,7 +189,9 @@ def no_majority_after_site_loss(design: Design) -> Iterator[Observation]:
             yield Observation(
                 (*ids(nodes), loss.lost.id),
                 sentences(stops, chance_text(design, votes, (ids(nodes),))),
-                msg(
+                msg("Give each site its own path to the witness.")
+                if is_witness_unreachable(design) and loss.own + votes.witness >= loss.need
+                else msg(
                     "Give both sites equal votes and a witness at a third site, or plan for forced quorum in the "
                     "runbook."
                 ),
@@ -302,7 +311,7 @@ def poor_witness_connectivity(design: Design) -> Iterator[Observation]:
             msg("Move the witness closer, or use a lower-latency link."),
         )
     bare = [site for site in cluster_sites(design) if not _reaches(design, site, witness)]
-    if bare and is_stretched(design):
+    if bare and is_stretched(design) and not is_witness_unreachable(design):
         yield Observation(
             (witness.id, *ids(bare)),
             msg(
@@ -406,16 +415,16 @@ def _tie_break_remedy(design: Design) -> Message | None:
         return _move_the_witness(design, home)
     if not witness_vote_configured(design):
         return msg("Give {witness} a vote.", witness=design.witness.name)
-    return None
+    return msg("Give each site its own path to the witness.") if is_witness_unreachable(design) else None
 
 
 def _site_losses(design: Design, votes: Votes) -> tuple[_Loss, ...]:
-    """Count the current votes after each site's failure, assuming that the witness stays reachable."""
+    """Count the current votes after each site's failure, assuming that a reachable witness stays so."""
     sites = main_sites(design)
     if sites is None or not votes.total:
         return ()
     return tuple(
-        _Loss(lost, left, _votes_at(design, votes, left), votes.witness, votes.need, votes.total)
+        _Loss(lost, left, _votes_at(design, votes, left), reachable_witness_vote(design), votes.need, votes.total)
         for lost, left in (sites, sites[::-1])
     )
 

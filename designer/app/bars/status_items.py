@@ -18,7 +18,7 @@ from designer.base.units import percent_text
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.ink import Role
 from designer.editing.layout import bounds
-from designer.resilience.cluster.votes import initial_votes
+from designer.resilience.cluster.votes import initial_quorum
 
 _ZOOMS = (25, 50, 75, 100, 150, 200, 400)
 _POINTER_MIN_WIDTH = 1100
@@ -96,12 +96,12 @@ class StatusItems(QStatusBar):
         snaps = self._context.preferences.snap
         self.grid.setText(self._text(msg("Grid 8 · Snap") if snaps else msg("Grid 8 · no snap")))
         self._show_lock(is_firm=bounds.is_fully_locked(design))
-        votes = initial_votes(design)
-        present = sum(count for _, count in votes.nodes) + votes.witness
+        quorum = initial_quorum(design)
+        present = quorum.gathered
         _retitle(
-            self.votes, self._text(msg("current votes {present}, {need} needed", present=present, need=votes.need))
+            self.votes, self._text(msg("current votes {present}, {need} needed", present=present, need=quorum.need))
         )
-        self._set_tone(self.votes, "online" if present >= votes.need else "failed")
+        self._set_tone(self.votes, "online" if quorum.winners else "failed")
 
     def _count_findings(self) -> None:
         self._count(self.errors, Severity.ERROR, "E")

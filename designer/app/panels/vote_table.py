@@ -16,7 +16,13 @@ from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.resilience.cluster.votes import Votes, initial_votes, witness_vote_configured
+from designer.resilience.cluster.votes import (
+    Votes,
+    initial_quorum,
+    initial_votes,
+    reachable_witness_vote,
+    witness_vote_configured,
+)
 from designer.resilience.evaluation.matrix import Row as LossRow
 from designer.resilience.evaluation.matrix import row as row_of
 
@@ -156,7 +162,7 @@ class VoteTable(QWidget):
                 Cell(design.witness.name, hint=f"{design.witness.name} · {where}"),
                 Cell(where, Role.DIM),
                 Cell(number(witness_vote_configured(design)), Role.DIM, right=True),
-                Cell(number(votes.witness), right=True, bold=True),
+                Cell(number(reachable_witness_vote(design)), right=True, bold=True),
             )
             rows.append(Row(cells, design.witness.id))
         total = msg("{need} of {total} needed", need=votes.need, total=votes.total)
@@ -166,7 +172,7 @@ class VoteTable(QWidget):
                     Cell(self._context.text(msg_in("sum", "Total")), bold=True, hint=self._context.text(total)),
                     Cell(self._context.text(total), Role.DIM),
                     Cell(number(given), Role.DIM, right=True),
-                    Cell(number(votes.total), right=True, bold=True),
+                    Cell(number(initial_quorum(design).gathered), right=True, bold=True),
                 )
             )
         )

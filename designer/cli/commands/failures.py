@@ -12,7 +12,7 @@ from designer.cli.usage import Options
 from designer.comparison.outcome_labels import impact_of
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import RANK
-from designer.resilience.cluster.votes import initial_votes, uses_dynamic_votes
+from designer.resilience.cluster.votes import initial_quorum, initial_votes, reachable_witness_vote, uses_dynamic_votes
 from designer.resilience.evaluation.matrix import Row, matrix
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.storage.failover_table import DataLoss
@@ -40,7 +40,7 @@ def _document(design: Design, rows: tuple[Row, ...], console: Console) -> dict[s
     votes = initial_votes(design)
     shown: dict[str, object] = dict(votes.nodes)
     if design.witness is not None:
-        shown[design.witness.id] = votes.witness
+        shown[design.witness.id] = reachable_witness_vote(design)
     return {
         "format": FORMAT,
         "design": design.id,
@@ -106,15 +106,15 @@ def _print_matrix(design: Design, rows: tuple[Row, ...], console: Console) -> No
 
 def _votes(design: Design) -> Message:
     """Describe the current votes of the healthy cluster and the number needed for quorum."""
-    votes = initial_votes(design)
-    if not votes.total:
+    quorum = initial_quorum(design)
+    if not quorum.total:
         return msg("{design}: there are no votes.", design=design.label)
     return msg_n(
         "{design}: {n} current vote, {need} needed for quorum.",
         "{design}: {n} current votes, {need} needed for quorum.",
-        votes.total,
+        quorum.gathered,
         design=design.label,
-        need=votes.need,
+        need=quorum.need,
     )
 
 

@@ -31,7 +31,7 @@ from designer.model.note import Note
 from designer.model.site import Site, SiteRole
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import share_out
-from designer.resilience.cluster.votes import initial_votes, uses_dynamic_votes, witness_vote_configured
+from designer.resilience.cluster.votes import initial_votes, reachable_witness_vote, witness_vote_configured
 
 LEGEND = "legend"
 """The key of the legend's scene item."""
@@ -230,10 +230,10 @@ class _SceneBuilder:
     @cached_property
     def votes(self) -> Mapping[str, int]:
         """The current votes of every voter: from the condition, else those of the healthy cluster."""
-        if self.condition.votes or not uses_dynamic_votes(self.design):
+        if self.condition.votes:
             return self.configured
         votes, witness = initial_votes(self.design), self.design.witness
-        return dict(votes.nodes) | ({} if witness is None else {witness.id: votes.witness})
+        return dict(votes.nodes) | ({} if witness is None else {witness.id: reachable_witness_vote(self.design)})
 
     @cached_property
     def configured(self) -> Mapping[str, int]:

@@ -169,6 +169,15 @@ def _enlarge_volumes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
     return msg("Enlarge {what}", what=steps.named(subjects))
 
 
+def _link_arrays(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
+    """Draw the missing replication link. The route of a second path is a design decision."""
+    arrays = subjects_of_type(steps, subjects, Array)
+    if len(arrays) != 2:
+        return None
+    steps.do(Connect(steps.design_id, arrays[0].id, arrays[1].id))
+    return msg("Add a replication link between {what}", what=tuple(array.name for array in arrays))
+
+
 STORAGE_FIXES: dict[str, MakeFix] = {
     "ST01": _use_mirrorview,
     "ST02": _use_srdf,
@@ -176,6 +185,7 @@ STORAGE_FIXES: dict[str, MakeFix] = {
     "ST09": set_all(LunPair, "disk_type", "basic", lambda what: msg("Convert {what} to basic disks", what=what)),
     "ST11": _one_consistency_group,
     "ST12": set_all(LunPair, "mode", "sync", lambda what: msg("Replicate {what} synchronously", what=what)),
+    "ST17": _link_arrays,
     "ST19": set_all(LunPair, "domino", False, lambda what: msg("Disable domino mode for {what}", what=what)),
     "ST20": _prerequisites,
     "ST21": _short_names,

@@ -12,7 +12,9 @@ from designer.resilience.cluster.votes import (
     Quorum,
     decisive_pick,
     has_dynamic_witness,
+    initial_quorum,
     initial_votes,
+    reachable_witness_vote,
     uses_dynamic_votes,
     witness_vote_configured,
 )
@@ -52,7 +54,7 @@ def quorum_section(studied: AnalysedDesign) -> Section:
 
 
 def _intro(design: Design) -> Message:
-    votes = initial_votes(design)
+    quorum = initial_quorum(design)
     kind = (
         msg("Votes adjust to the cluster membership (dynamic quorum).")
         if uses_dynamic_votes(design)
@@ -63,8 +65,8 @@ def _intro(design: Design) -> Message:
         "without a majority stop, even if they are healthy.",
         name=design.cluster.name,
         mode=QUORUM_MODE[design.cluster.quorum.mode],
-        total=msg_n("{n} vote", "{n} votes", votes.total),
-        need=votes.need,
+        total=msg_n("{n} vote", "{n} votes", quorum.gathered),
+        need=quorum.need,
         kind=kind,
     )
 
@@ -82,7 +84,7 @@ def _votes(design: Design) -> Table:
     if design.witness is not None:
         where = design.name_of(design.witness.site) if design.witness.site else "–"
         given = str(witness_vote_configured(design))
-        rows.append((Cell(design.witness.name, strong=True), where, given, str(votes.witness)))
+        rows.append((Cell(design.witness.name, strong=True), where, given, str(reachable_witness_vote(design))))
     columns = (
         Column(msg("Member"), share=2),
         Column(msg("Site"), share=2),

@@ -124,6 +124,25 @@ def initial_votes(design: Design) -> Votes:
     return settled_votes(design, tuple(node.id for node in design.nodes), Down())
 
 
+def initial_quorum(design: Design) -> Quorum:
+    """Count the votes before anything fails. Its ``gathered`` votes are those that can be reached."""
+    return count_votes(design, initial_votes(design), Down())
+
+
+def is_witness_unreachable(design: Design) -> bool:
+    """Whether the quorum model counts a witness that none of the nodes reaches even before anything fails."""
+    is_wanted = bool(design.nodes and witness_vote_configured(design))
+    return is_wanted and not any(reaches_witness(design, Down(), node) for node in design.nodes)
+
+
+def reachable_witness_vote(design: Design) -> int:
+    """Return the witness's vote before anything fails, or 0 if it is unreachable.
+
+    A static vote that cannot be reached still counts towards :attr:`Votes.total`, and so towards the majority.
+    """
+    return 0 if is_witness_unreachable(design) else initial_votes(design).witness
+
+
 def settled_votes(design: Design, members: tuple[str, ...], down: Down) -> Votes:
     """Return the current votes once the cluster of ``members`` has settled after the failures.
 

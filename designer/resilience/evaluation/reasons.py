@@ -18,13 +18,16 @@ from designer.resilience.storage.storage_replica import is_replica
 
 
 def reason(
-    design: Design, quorum: Quorum, vms: tuple[VmVerdict, ...], *, unprotected: bool, pool: Message | None = None
+    design: Design, quorum: Quorum | None, vms: tuple[VmVerdict, ...], *, unprotected: bool, pool: Message | None = None
 ) -> Message:
-    """Explain the VMs' outcomes in a few sentences. ``pool`` describes the storage pool, if there is one."""
+    """Explain the VMs' outcomes in a few sentences. ``pool`` describes the storage pool, if there is one.
+
+    Without ``quorum`` the votes are left out.
+    """
     touched = affected(vms)
     carried = _redirected_text(design, vms)
     text = sentences(
-        quorum_text(design, quorum),
+        None if quorum is None else quorum_text(design, quorum),
         _move_text(design, touched, unharmed=len(vms) - len(touched)) if touched or carried is None else None,
         carried,
         _resiliency_wait_text(touched),

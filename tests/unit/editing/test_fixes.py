@@ -43,7 +43,8 @@ def no_enabler() -> Design:
 
 
 BROKEN: dict[str, Callable[[], Design]] = {rule: CASES[rule][0] for rule in sorted(fixable_rules())} | {
-    "QU09": lambda: sound().evolve(witness_paths=sound().witness_paths[:1])  # a slow path is for a person to shorten
+    "QU09": lambda: sound().evolve(witness_paths=sound().witness_paths[:1]),  # a slow path is for a person to shorten
+    "ST17": lambda: sound().evolve(replication_links=()),
 }
 FURTHER: list[tuple[str, Callable[[], Design]]] = [
     ("CL08", no_enabler),

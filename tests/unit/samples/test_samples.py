@@ -35,7 +35,7 @@ EXPECTED: dict[tuple[str, str], set[str]] = {
     ("active-active", "three-plus-three"): set(),
     ("active-active", "four-plus-two"): {"QU04", "QU05"},
     ("active-active", "two-plus-two"): set(),
-    ("storage-replica", "two-plus-two"): set(),
+    ("storage-replica", "two-plus-two"): {"SF03"},
     ("s2d-campus", "one-plus-one"): {"QU18", "CL06", "ME11", "SD11"},
     ("s2d-campus", "two-plus-two"): {"QU18"},
     ("quorum", "one-plus-one-share"): {"CL06"},
