@@ -43,7 +43,7 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str) -> Draft:
 
 def _as_it_is(estate: Inventory, wishes: ImportOptions) -> Draft:
     """Make the hosts the nodes."""
-    wanted = tuple(machine for machine in estate.machines if machine.is_running or wishes.switched_off)
+    wanted = tuple(machine for machine in estate.machines if not machine.is_powered_off or wishes.switched_off)
     mapping = map_nodes(estate, wishes, wanted)
     era, is_known = _era(mapping)
     workload = build_workload(estate, wishes, mapping, era)

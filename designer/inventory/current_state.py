@@ -48,7 +48,7 @@ def _positive(value: int) -> int | None:
 def _left_out(whole: Inventory, part: Inventory, draft: Draft, wishes: ImportOptions) -> Iterator[LeftOut]:
     lines = (line for line in draft.lines if line.subject is Subject.VM)
     skipped = [machine for machine, line in zip(part.machines, lines, strict=False) if line.element_id is None]
-    off = [machine for machine in skipped if not machine.is_running and not wishes.switched_off]
+    off = [machine for machine in skipped if machine.is_powered_off and not wishes.switched_off]
     others = LeftOutReason.LIMIT if len(draft.design.vms) >= MAX_VMS else LeftOutReason.HOST_SKIPPED
     yield LeftOut(reason=LeftOutReason.POWERED_OFF, vms=len(off), memory_mib=_mib(off))
     yield LeftOut(reason=others, vms=len(skipped) - len(off), memory_mib=_mib(skipped) - _mib(off))

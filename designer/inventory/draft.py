@@ -28,7 +28,7 @@ class ImportOptions:
     with numbered ones. ``wording`` supplies default names.
 
     ``clusters`` names the clusters to take (all by default) and ``excluded`` the VMs to leave out, exactly or by
-    pattern. With a ``target``, the VMs go onto new nodes and the hosts' sites do not matter.
+    pattern. With a ``target``, the VMs go onto new nodes at the inventory's own sites.
 
     In a drawing, ``hosts`` and ``guests`` are the shapes to take as hosts and as VMs, by key or by pattern.
     """

@@ -73,9 +73,9 @@ class Machine:
     """A VM. ``host`` is its host's name and ``key`` its id on the source platform.
 
     ``memory_mib`` is the startup memory, ``least_mib`` and ``most_mib`` the Dynamic Memory bounds, and ``active_mib``
-    the measured use. ``disk_mib`` is the total disk size and ``write_mib_s`` the write throughput. ``apart`` names its
-    anti-affinity rules. ``notes`` are remarks for the user. ``is_dynamic`` indicates Dynamic Memory even if neither
-    bound is known.
+    the measured use. ``disk_mib`` is the total disk size; ``write_mib_s`` and ``peak_write_mib_s`` are the average and
+    peak write throughput. ``apart`` names its anti-affinity rules. ``notes`` are remarks for the user. ``is_dynamic``
+    indicates Dynamic Memory even if neither bound is known. A suspended (saved or paused) VM is not running.
     """
 
     name: str
@@ -97,6 +97,12 @@ class Machine:
     apart: tuple[str, ...] = ()
     notes: tuple[Message, ...] = ()
     is_dynamic: bool = False
+    is_suspended: bool = False
+    peak_write_mib_s: float | None = None
+
+    @property
+    def is_powered_off(self) -> bool:
+        return not self.is_running and not self.is_suspended
 
 
 @record

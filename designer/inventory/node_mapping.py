@@ -10,7 +10,7 @@ from designer.base.units import memory_text
 from designer.inventory.draft import ASSUMED_ERA, ImportOptions, Line
 from designer.inventory.inventory import Host, Inventory, Machine, Subject
 from designer.inventory.memory import memory_of
-from designer.inventory.placement import Placement, place
+from designer.inventory.placement import Placement, place, ranked
 from designer.inventory.reimport import in_former_order, node_id
 from designer.model.blueprint import MAX_NODES_PER_SITE
 from designer.model.node import MOST_NODE_MIB, root_reserve_mib
@@ -74,7 +74,7 @@ def map_nodes(estate: Inventory, wishes: ImportOptions, machines: Sequence[Machi
         )
     assumptions += _fill_missing_values(sites)
     assumptions += _plan_empty_sites(sites, machines)
-    if not hosts and (names := _sites_of(machines)):
+    if not hosts and (names := ranked(Counter(machine.datacenter for machine in machines))):
         placement = replace(placement, names=(names[0], names[1] if len(names) > 1 else ""))
         for role, name in zip(sites, names, strict=False):
             sites[role] = [replace(host, site=name) for host in sites[role]]
@@ -88,11 +88,6 @@ def map_nodes(estate: Inventory, wishes: ImportOptions, machines: Sequence[Machi
             )
     assumptions += _size_memory(sites, machines)
     return NodeMapping(_posts(sites), lines, placement, tuple(assumptions))
-
-
-def _sites_of(machines: Iterable[Machine]) -> list[str]:
-    """Return the sites that the VMs name, the one with the most VMs first."""
-    return [name for name, _ in Counter(machine.datacenter for machine in machines).most_common() if name]
 
 
 def _posts(sites: Mapping[SiteRole, Sequence[Host]]) -> tuple[MappedHost, ...]:

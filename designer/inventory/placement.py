@@ -120,6 +120,14 @@ def matches(host: Host, patterns: Sequence[str]) -> bool:
     return any(fnmatchcase(name.casefold(), pattern.casefold()) for pattern in patterns for name in known if name)
 
 
+def ranked(sizes: Counter[str]) -> list[str]:
+    """Order sites as primary, secondary and further ones: by size, but a name such as “DR” is not the primary."""
+    names = [name for name, _ in sizes.most_common() if name]
+    if len(names) > 1 and _STANDBY.search(names[0]) and not _STANDBY.search(names[1]):
+        names[0], names[1] = names[1], names[0]
+    return names
+
+
 def _by_rules(hosts: Sequence[Host], busy: frozenset[str]) -> Placement:
     """Use the first rule that yields two groups, else the two largest groups of the first location rule with more."""
     counted = [(rule, Counter(filter(None, map(rule.key, hosts)))) for rule in _RULES]
@@ -129,9 +137,7 @@ def _by_rules(hosts: Sequence[Host], busy: frozenset[str]) -> Placement:
     if chosen is None:
         return _split_in_half(hosts)
     rule, groups = chosen
-    (first, _), (second, _) = groups.most_common(2)
-    if _STANDBY.search(first) and not _STANDBY.search(second):
-        first, second = second, first
+    first, second, *_ = ranked(groups)
     role = {first: SiteRole.PRIMARY, second: SiteRole.SECONDARY}
     names = (first, second) if rule.names_places else ("", "")
     placement = Placement({host.name: role.get(rule.key(host)) for host in hosts}, names, rule.reason)

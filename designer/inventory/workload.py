@@ -1,7 +1,8 @@
 """Convert imported VMs to design elements: a VM, a LUN and a resource group each, on the mapped node."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import cycle
 from math import ceil
 
@@ -13,11 +14,12 @@ from designer.inventory.memory import USUAL_MIB, has_grown, is_dynamic, memory_o
 from designer.inventory.names import sanitize_name
 from designer.inventory.node_mapping import MappedHost, NodeMapping
 from designer.inventory.reimport import numbers_of
-from designer.model.addresses import extract_addresses
+from designer.model.addresses import addresses_in, extract_addresses
 from designer.model.array import LunCopy, LunPair
 from designer.model.blueprint import ARRAY_P, ARRAY_S, MAX_VMS
 from designer.model.era import Era
 from designer.model.site import SiteRole
+from designer.model.sizing.packing import local_owners
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 
 _ARRAYS = {SiteRole.PRIMARY: (ARRAY_P, ARRAY_S), SiteRole.SECONDARY: (ARRAY_S, ARRAY_P)}
@@ -42,11 +44,18 @@ class Workload:
 
 @record
 class _PlacedVm:
+    """A VM on its node. ``repeated`` are its addresses that another VM or a host has too."""
+
     machine: Machine
     post: MappedHost
     number: str
     is_named: bool
     apart: tuple[str, ...] = ()
+    repeated: tuple[str, ...] = ()
+
+    @property
+    def addresses(self) -> tuple[str, ...]:
+        return _addresses(self.machine.address) if self.is_named else ()
 
     @property
     def vm_id(self) -> str:
@@ -87,7 +96,7 @@ def build_workload(
         is_lost = bool(machine.host) and crew.placement.roles.get(machine.host) is None
         fates.append(_skip_reason(machine, wishes, len(taken), is_lost=is_lost))
         taken += [machine] if fates[-1] is None else []
-    housed = _place_vms(taken, estate, wishes, crew)
+    housed = _with_repeated_addresses(_place_vms(taken, estate, wishes, crew), crew)
     rest = iter(housed)
     lines = [
         Line(Subject.VM, machine.name, reason=reason) if reason is not None else _line(next(rest))
@@ -97,10 +106,12 @@ def build_workload(
         Line(Subject.ARRAY, array.name, reason=msg("arrays are designed from scratch")) for array in estate.storage
     )
     lines += (Line(skipped.subject, skipped.name, reason=skipped.reason) for skipped in estate.skipped)
+    vms = tuple(_vm(placed, era) for placed in housed)
+    local = local_owners(vms, ([post.node_id for post in crew.at(role)] for role in _ARRAYS))
     return Workload(
         luns=tuple(_lun(placed) for placed in housed),
-        vms=tuple(_vm(placed, era) for placed in housed),
-        groups=tuple(_group(placed, index, crew) for index, placed in enumerate(housed)),
+        vms=vms,
+        groups=tuple(_group(placed, local[placed.vm_id], index, crew) for index, placed in enumerate(housed)),
         lines=tuple(lines),
         assumptions=tuple(_assumptions(housed, own_luns=own_luns)),
     )
@@ -125,8 +136,27 @@ def _place_vms(
     ]
 
 
+def _with_repeated_addresses(housed: Sequence[_PlacedVm], crew: NodeMapping) -> list[_PlacedVm]:
+    """Mark the addresses that repeat, as those of guests in isolated networks do."""
+    uses = Counter(address for placed in housed for address in placed.addresses)
+    uses.update(address for post in crew.posts for address in _addresses(post.host.address))
+    return [
+        replace(placed, repeated=tuple(address for address in placed.addresses if uses[address] > 1))
+        for placed in housed
+    ]
+
+
+def _addresses(text: str) -> tuple[str, ...]:
+    return tuple(map(str, addresses_in(extract_addresses(text))))
+
+
 def _line(placed: _PlacedVm) -> Line:
-    return Line(Subject.VM, placed.machine.name, placed.vm_id, placed.post.role, next(iter(placed.machine.notes), None))
+    notes = list(placed.machine.notes)
+    if placed.machine.is_suspended:
+        notes.append(msg("is currently suspended"))
+    if placed.repeated:
+        notes.append(msg("is not the only one with the address {addresses}", addresses=placed.repeated))
+    return Line(Subject.VM, placed.machine.name, placed.vm_id, placed.post.role, next(iter(notes), None))
 
 
 def _rules(estate: Inventory, wishes: ImportOptions) -> dict[str, str]:
@@ -139,7 +169,7 @@ def _rules(estate: Inventory, wishes: ImportOptions) -> dict[str, str]:
 
 
 def _skip_reason(machine: Machine, wishes: ImportOptions, taken: int, *, is_lost: bool) -> Message | None:
-    if not machine.is_running and not wishes.switched_off:
+    if machine.is_powered_off and not wishes.switched_off:
         return msg("powered off")
     if is_lost:
         return msg("its host was skipped")
@@ -152,12 +182,14 @@ def _lun(placed: _PlacedVm) -> LunPair:
     size_gib = _DEFAULT_GIB if placed.machine.disk_mib is None else ceil(placed.machine.disk_mib / 1024)
     size_gib = min(max(size_gib, 1), _MAX_GIB)
     source, copy = _ARRAYS[placed.post.role]
+    average, peak = placed.machine.write_mib_s, placed.machine.peak_write_mib_s
     return LunPair(
         id=f"lun-{placed.number}",
         name=f"LUN-{placed.number}",
         r1=LunCopy(array=source, size_gib=size_gib),
         r2=LunCopy(array=copy, size_gib=size_gib),
-        write_mib_s=None if placed.machine.write_mib_s is None else min(placed.machine.write_mib_s, _MAX_WRITE_MIB_S),
+        write_mib_s=average and min(average, _MAX_WRITE_MIB_S),
+        peak_write_mib_s=peak and min(peak, _MAX_WRITE_MIB_S),
     )
 
 
@@ -171,22 +203,21 @@ def _vm(placed: _PlacedVm, era: Era) -> VirtualMachine:
         disk_gib=None if machine.disk_mib is None else min(ceil(machine.disk_mib / 1024), _MAX_GIB),
         memory=memory_of(machine, era),
         guest_os=sanitize_name(machine.system, _MAX_DETAIL),
-        address=extract_addresses(machine.address) if placed.is_named else "",
+        address=", ".join(address for address in placed.addresses if address not in placed.repeated),
         priority=machine.priority or StartPriority.MEDIUM,
         vcpus=min(machine.processors or _DEFAULT_VCPUS, _MAX_VCPUS),
     )
 
 
-def _group(placed: _PlacedVm, index: int, crew: NodeMapping) -> ResourceGroup:
+def _group(placed: _PlacedVm, local: Sequence[str], index: int, crew: NodeMapping) -> ResourceGroup:
     """Prefer the VM's node, then its site; rotate the remote owners, so that a site failover spreads the load."""
-    local = [post.node_id for post in crew.at(placed.post.role)]
     away = [post.node_id for post in crew.posts if post.role is not placed.post.role]
-    start, shift = local.index(placed.post.node_id), index % len(away)
+    shift = index % len(away)
     return ResourceGroup(
         id=f"group-{placed.number}",
         name=placed.name,
         vm=placed.vm_id,
-        preferred_owners=(*local[start:], *local[:start], *away[shift:], *away[:shift]),
+        preferred_owners=(*local, *away[shift:], *away[:shift]),
         possible_owners=tuple(post.node_id for post in crew.posts),
         anti_affinity=placed.apart,
     )
@@ -221,7 +252,25 @@ def _assumptions(housed: Sequence[_PlacedVm], *, own_luns: bool) -> list[Message
                 "apply once Dynamic Memory is enabled."
             )
         )
-    return [*found, *_dynamic_memory_assumptions([placed for placed in housed if is_dynamic(placed.machine)])]
+    dynamic = [placed for placed in housed if is_dynamic(placed.machine)]
+    return [*found, *_dynamic_memory_assumptions(dynamic), *_current_state_assumptions(housed)]
+
+
+def _current_state_assumptions(housed: Sequence[_PlacedVm]) -> Iterator[Message]:
+    """Yield what the design makes of suspended VMs, repeated addresses and measured peaks."""
+    if suspended := [vm.name for vm in housed if vm.machine.is_suspended]:
+        yield msg(
+            "Suspended VMs are included, because they need their memory once resumed: {vms}.", vms=_few(suspended)
+        )
+    if sharing := [vm for vm in housed if vm.repeated]:
+        yield msg(
+            "Guest addresses that repeat in the inventory ({addresses}) are taken to be in isolated networks and are "
+            "left out of the address plan: {vms}.",
+            addresses=_few(list(dict.fromkeys(address for vm in sharing for address in vm.repeated))),
+            vms=_few([vm.name for vm in sharing]),
+        )
+    if sum(vm.machine.peak_write_mib_s is not None for vm in housed) > 1:
+        yield msg("The measured write peaks of the VMs are added up, as if they came at the same time.")
 
 
 def _dynamic_memory_assumptions(dynamic: Sequence[_PlacedVm]) -> Iterator[Message]:

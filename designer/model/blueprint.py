@@ -25,7 +25,14 @@ from designer.model.policy import (
 from designer.model.reference.heartbeat import default_heartbeat
 from designer.model.site import Site, SiteRole
 from designer.model.sizing.hardware import NodeSize, hardware_of, node_sizes
-from designer.model.sizing.packing import USUAL_DISK_GIB, apportion, node_size_for, rack_link_mbit, volume_size_gib
+from designer.model.sizing.packing import (
+    USUAL_DISK_GIB,
+    apportion,
+    local_owners,
+    node_size_for,
+    rack_link_mbit,
+    volume_size_gib,
+)
 from designer.model.sizing.vm_mix import VmMix
 from designer.model.storage.product import Switching
 from designer.model.storage_change import StorageChoice, with_storage
@@ -363,22 +370,25 @@ def _workload(blueprint: Blueprint) -> tuple[tuple[VirtualMachine, ...], tuple[R
     hosts = {PRIMARY: owners[: blueprint.primary], SECONDARY: owners[blueprint.primary :]}
     shares = {PRIMARY: blueprint.primary, SECONDARY: blueprint.secondary if blueprint.spread else 0}
     turns = dict.fromkeys(hosts, 0)
-    vms, groups = [], []
+    vms, remote = [], []
     for index, (site, guest) in enumerate(zip(apportion(shares, blueprint.vms), _guests(blueprint), strict=True)):
         number, turn = f"{index + 1:02d}", turns[site]
         turns[site] += 1
-        preferred = (*_rotated(hosts[site], turn), *_rotated(hosts[SECONDARY if site == PRIMARY else PRIMARY], turn))
         luns = () if blueprint.storage else (f"lun-{number}",)
-        vms.append(guest.evolve(id=f"vm-{number}", name=f"VM-{number}", node=preferred[0], luns=luns))
-        groups.append(
-            ResourceGroup(
-                id=f"group-{number}",
-                name=f"VM-{number}",
-                vm=f"vm-{number}",
-                preferred_owners=preferred,
-                possible_owners=owners,
-            )
+        node = hosts[site][turn % len(hosts[site])]
+        vms.append(guest.evolve(id=f"vm-{number}", name=f"VM-{number}", node=node, luns=luns))
+        remote.append(_rotated(hosts[SECONDARY if site == PRIMARY else PRIMARY], turn))
+    local = local_owners(vms, hosts.values())
+    groups = (
+        ResourceGroup(
+            id=vm.id.replace("vm", "group"),
+            name=vm.name,
+            vm=vm.id,
+            preferred_owners=(*local[vm.id], *away),
+            possible_owners=owners,
         )
+        for vm, away in zip(vms, remote, strict=True)
+    )
     return tuple(vms), tuple(groups)
 
 

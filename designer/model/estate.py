@@ -23,6 +23,7 @@ class ClusterSummary(Frozen):
     name: str = Field(default="", max_length=120)
     hosts: int = Field(default=0, ge=0)
     running: int = Field(default=0, ge=0)
+    suspended: int = Field(default=0, ge=0)
     powered_off: int = Field(default=0, ge=0)
     vcpus: int = Field(default=0, ge=0)
     memory_mib: int = Field(default=0, ge=0)
@@ -67,6 +68,10 @@ class EstateSummary(Frozen):
     @property
     def running(self) -> int:
         return sum(cluster.running for cluster in self.clusters)
+
+    @property
+    def suspended(self) -> int:
+        return sum(cluster.suspended for cluster in self.clusters)
 
     @property
     def powered_off(self) -> int:

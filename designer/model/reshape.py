@@ -19,7 +19,7 @@ from designer.model.link import SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.products import product_named, products_of
 from designer.model.site import Site, SiteRole
-from designer.model.sizing.packing import rack_link_mbit
+from designer.model.sizing.packing import local_owners, rack_link_mbit
 from designer.model.storage.product import StorageProduct, Switching
 from designer.model.storage_change import oldest_era, with_enough_drives, with_storage
 from designer.model.storage_choice import (
@@ -276,17 +276,17 @@ def groups_for(design: Design, nodes: tuple[Node, ...], vms: tuple[VirtualMachin
     """Rebuild owner lists: preferred owners local first, from the VM's node; possible owners at the same sites."""
     home = {vm.id: vm.node for vm in vms}
     site_of = {node.id: node.site for node in nodes}
+    local = local_owners(vms, ([node.id for node in nodes if node.site == site] for site in set(site_of.values())))
     turn: dict[str, int] = {}
     groups = []
     for group in design.groups:
         own = site_of[home[group.vm]]
         allowed = {design.node(owner).site for owner in group.possible_owners} or set(site_of.values())
-        local = [node.id for node in nodes if node.site == own]
         away = [node.id for node in nodes if node.site != own and node.site in allowed]
-        start, number = local.index(home[group.vm]), turn.get(own, 0)
+        number = turn.get(own, 0)
         turn[own] = number + 1
         shift = number % len(away) if away else 0
-        preferred = (*local[start:], *local[:start], *away[shift:], *away[:shift])
+        preferred = (*local[group.vm], *away[shift:], *away[:shift])
         possible = tuple(node.id for node in nodes if node.id in preferred)
         kept = group.with_hosts(lambda hosts: tuple(node.id for node in nodes if node.id in hosts))
         groups.append(kept.evolve(preferred_owners=preferred, possible_owners=possible))

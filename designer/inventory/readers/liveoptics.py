@@ -49,7 +49,7 @@ def read(contents: Contents) -> Inventory:
 
 
 def _read_vmware(book: Workbook) -> Inventory:
-    speeds = _speeds(book)
+    speeds, writes = _speeds(book), _Writes(book)
     hosts: dict[str, Host] = {}
     for row in book.table("ESX Hosts", *_HOST) or ():
         if name := row.text(*_HOST):
@@ -59,7 +59,7 @@ def _read_vmware(book: Workbook) -> Inventory:
         name = row.text(*_VM)
         reason = vsphere.why_left_out(row, name)
         if reason is None:
-            machines.append(_machine(row))
+            machines.append(_machine(row, writes))
         else:
             skipped.append(Skipped(Subject.VM, name or "–", reason))
     return Inventory(_origin(book), tuple(hosts.values()), tuple(machines), skipped=tuple(skipped))
@@ -86,7 +86,8 @@ def _host(row: Row, name: str, speeds: dict[str, int]) -> Host:
     )
 
 
-def _machine(row: Row) -> Machine:
+def _machine(row: Row, writes: "_Writes") -> Machine:
+    average, peak = writes.of(row)
     memory_mib, active_mib = row.size_mib("Provisioned Memory"), row.size_mib("Used Memory (active)")
     return Machine(
         name=row.text(*_VM),
@@ -95,12 +96,35 @@ def _machine(row: Row) -> Machine:
         datacenter=row.text("Datacenter"),
         cluster=row.text("Cluster"),
         is_running=vsphere.is_on(row),
+        is_suspended=vsphere.is_suspended(row),
         processors=row.whole("Virtual CPU"),
         memory_mib=None if memory_mib is None else round(memory_mib),
         active_mib=None if active_mib is None else round(active_mib),
         disk_mib=row.size_mib("Virtual Disk Size") or row.size_mib("Guest VM Disk Capacity"),
+        write_mib_s=average,
+        peak_write_mib_s=peak,
         system=row.text("VM OS", "Guest OS"),
     )
+
+
+class _Writes:
+    """The measured write throughput of the VMs, from the sheet VM Performance."""
+
+    def __init__(self, book: Workbook) -> None:
+        self._by_name: dict[str, list[Row]] = defaultdict(list)
+        for row in book.table("VM Performance", *_VM) or ():
+            self._by_name[row.text(*_VM).casefold()].append(row)
+
+    def of(self, vm: Row) -> tuple[float | None, float | None]:
+        """Return the average and the peak in MiB/s. VMs of one name are told apart by their id, then their host."""
+        rows = self._by_name[vm.text(*_VM).casefold()]
+        if key := vm.text("MOB ID"):
+            rows = [row for row in rows if row.text("MOB ID") in {key, ""}]
+        if len(rows) > 1:
+            rows = [row for row in rows if row.text("Host") == vm.text("Host")]
+        if not rows:
+            return None, None
+        return rows[0].amount("Avg Write MB/s", "Average Write MB/s"), rows[0].amount("Peak Write MB/s")
 
 
 def _read_general(book: Workbook) -> Inventory:

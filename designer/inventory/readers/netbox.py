@@ -122,7 +122,8 @@ def _machine(row: Row, disk_unit: str) -> Machine:
         host=row.text("device"),
         datacenter=row.text("site"),
         cluster=row.text("cluster"),
-        is_running=row.text("status.value", "status").casefold() not in _STOPPED,
+        is_running=row.text("status.value", "status").casefold() not in {*_STOPPED, "paused"},
+        is_suspended=row.text("status.value", "status").casefold() == "paused",
         # A fractional vCPU counts as one.
         processors=None if not vcpus else max(round(vcpus), 1),
         memory_mib=None if memory_mib is None else round(memory_mib),

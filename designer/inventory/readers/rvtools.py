@@ -102,6 +102,7 @@ def _machine(row: Row, disks: "_Disks", active: dict[tuple[str, str], int]) -> M
         datacenter=row.text(*_DATACENTER),
         cluster=row.text("Cluster"),
         is_running=vsphere.is_on(row),
+        is_suspended=vsphere.is_suspended(row),
         processors=row.whole("CPUs", "# CPUs"),
         memory_mib=None if memory_mib is None else round(memory_mib),
         active_mib=active.get(key) if used_mib is None else round(used_mib),

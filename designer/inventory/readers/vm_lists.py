@@ -27,6 +27,7 @@ _OFF = re.compile(
     r"|(vm)?deallocated|decommission(ed|ing)|retired|notrunning|(vypnut|zastaven|vyrazen)[aoy]?|nebezi|neaktivni"
     r"|aus(geschaltet)?|gestoppt|heruntergefahren|inaktiv|nein"
 )
+_SUSPENDED = re.compile(r"suspended|((fast)?saved|paused)(critical)?|(pozastaven|ulozen|uspan)[aoy]?")
 _HOST_ROLE = re.compile(r"hypervi[sz]or|(hyper-v |esxi? )?host(itel)?|esxi?", re.IGNORECASE)
 _PRIORITIES = {
     **dict.fromkeys(("high", "highest", "vysoka"), StartPriority.HIGH),
@@ -263,13 +264,15 @@ def _merge(known: Machine, other: Machine) -> Machine:
 
 def _machine(mapped: MappedTable, row: Row) -> Machine:
     memory_mib = mapped.size_mib(row, Field.MEMORY) or mapped.size_mib(row, Field.ASSIGNED)
+    state = plain_head(mapped.text(row, Field.STATE))[0]
     machine = Machine(
         name=mapped.text(row, Field.NAME),
         key=mapped.text(row, Field.KEY),
         host="" if is_blank(host := mapped.text(row, Field.HOST)) else host,
         datacenter=mapped.text(row, Field.SITE),
         cluster=mapped.text(row, Field.CLUSTER),
-        is_running=_OFF.fullmatch(plain_head(mapped.text(row, Field.STATE))[0]) is None,
+        is_running=not (_OFF.fullmatch(state) or _SUSPENDED.fullmatch(state)),
+        is_suspended=_SUSPENDED.fullmatch(state) is not None,
         processors=mapped.vcpus(row),
         memory_mib=None if memory_mib is None else round(memory_mib),
         disk_mib=mapped.size_mib(row, Field.DISK),

@@ -27,6 +27,14 @@ def why_left_out(row: Row, name: str) -> Message | None:
 
 
 def is_on(row: Row) -> bool:
-    """Return whether the VM is running or suspended."""
+    """Return whether the VM is running."""
     is_running = row.flag("IsRunning")
-    return row.text("Powerstate", "Power State").casefold() not in _OFF if is_running is None else is_running
+    return not is_suspended(row) and (_state(row) not in _OFF if is_running is None else is_running)
+
+
+def is_suspended(row: Row) -> bool:
+    return _state(row) == "suspended"
+
+
+def _state(row: Row) -> str:
+    return row.text("Powerstate", "Power State").casefold()

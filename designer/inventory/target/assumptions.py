@@ -30,9 +30,14 @@ def assumptions_of(plan: Plan) -> Iterator[Message]:
         if product.uses_csv
         else msg("Each VM has its own LUN, which after growth is at most {fill}\u00a0% full.", fill=VOLUME_FILL_PERCENT)
     )
+    if plan.runs_at_one_site:
+        yield msg("All VMs run at the primary site, because only one site can write to their single CSV.")
+    else:
+        yield from plan.demand.sites.assumptions(len(plan.demand.vms))
+    rates = list(zip(plan.demand.writes, plan.demand.peaks, strict=True))
     if product.protocol is None:
         yield msg("The link between the racks is sized for two storage ports per node, not for a measured write load.")
-    elif unmeasured := plan.demand.writes.count(None):
+    elif unmeasured := rates.count((None, None)):
         yield msg_n(
             "The inventory has no write load for {n} VM; the replication link is sized for a peak of "
             "{rate}\u00a0MiB/s.",
@@ -41,7 +46,7 @@ def assumptions_of(plan: Plan) -> Iterator[Message]:
             unmeasured,
             rate=PEAK_WRITE_MIB_S,
         )
-    if any(rate is not None for rate in plan.demand.writes):
+    if any(average is not None and peak is None for average, peak in rates):
         yield msg("The write load in the inventory is taken as the peak.")
     yield msg("Server models, adapters and the latency between the sites are the defaults of a new design.")
 

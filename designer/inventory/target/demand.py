@@ -9,6 +9,7 @@ from designer.inventory.draft import ImportOptions, Line
 from designer.inventory.inventory import Inventory, Subject
 from designer.inventory.node_mapping import map_nodes
 from designer.inventory.selection import hosts_of
+from designer.inventory.target.named_sites import NO_SITES, NamedSites, named_sites
 from designer.inventory.workload import build_workload
 from designer.model.era import Era
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
@@ -16,13 +17,18 @@ from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 
 @record
 class Demand:
-    """VMs with their disk sizes, and in the same order their groups and measured write rates in MiB/s."""
+    """VMs with their disk sizes, and in the same order their groups and measured write rates in MiB/s.
+
+    ``writes`` are the averages and ``peaks`` the peaks.
+    """
 
     vms: tuple[VirtualMachine, ...]
     groups: tuple[ResourceGroup, ...]
     writes: tuple[float | None, ...]
     lines: tuple[Line, ...]
     assumptions: tuple[Message, ...]
+    peaks: tuple[float | None, ...] = ()
+    sites: NamedSites = NO_SITES
 
 
 def demand_of(estate: Inventory, wishes: ImportOptions, era: Era) -> Demand:
@@ -52,7 +58,7 @@ def demand_of(estate: Inventory, wishes: ImportOptions, era: Era) -> Demand:
                 manual,
             )
         )
-    if off := sum(not machine.is_running and not wishes.switched_off for machine in machines):
+    if off := sum(machine.is_powered_off and not wishes.switched_off for machine in machines):
         assumptions.append(
             msg_n(
                 "{n} powered-off VM is left out, and so are its disks.",
@@ -62,4 +68,7 @@ def demand_of(estate: Inventory, wishes: ImportOptions, era: Era) -> Demand:
         )
     hosts = (Line(Subject.HOST, host.name, reason=msg("replaced by new nodes")) for host in hosts_of(estate))
     writes = tuple(lun.write_mib_s for lun in workload.luns)
-    return Demand(vms, workload.groups, writes, (*hosts, *workload.lines), tuple(assumptions))
+    peaks = tuple(lun.peak_write_mib_s for lun in workload.luns)
+    outcomes = zip(workload.lines, estate.machines, strict=False)
+    sites = named_sites({line.element_id: machine for line, machine in outcomes if line.element_id}, estate.hosts)
+    return Demand(vms, workload.groups, writes, (*hosts, *workload.lines), tuple(assumptions), peaks, sites)

@@ -15,6 +15,7 @@ from designer.inventory.target_options import Sized, Target
 from designer.model.blueprint import Blueprint
 from designer.model.era import Era, facts
 from designer.model.planning.advice import advised, check_fit, products_for, usual_witness, witnesses_for
+from designer.model.sizing.volumes import Stores
 from designer.model.storage.product import StorageProduct, Switching
 from designer.model.storage_choice import MOST_RACK_NODES, usual_choice
 
@@ -28,6 +29,12 @@ class Plan:
     era: Era
     demand: Demand
     sizes: tuple[Sized, ...]
+
+    @property
+    def runs_at_one_site(self) -> bool:
+        """Whether all VMs share one volume that only the primary site can write."""
+        stores = Stores(self.product, {})
+        return self.target.volumes == 1 and self.product.uses_csv and stores.is_one_sided
 
     def blueprint(self, sized: Sized) -> Blueprint:
         """Return the variant without VMs. Raises ``DesignerError`` if product, version and witness do not fit."""

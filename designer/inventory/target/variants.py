@@ -21,8 +21,10 @@ from designer.model.sizing.packing import (
     VOLUME_FILL_PERCENT,
     apportion,
     balance,
+    local_owners,
     memory_need_mib,
     replication_mbit,
+    starting_at,
     volume_size_gib,
 )
 from designer.model.sizing.volumes import Stores, missing_logs
@@ -49,11 +51,13 @@ class _Variant:
     def __init__(self, plan: Plan, sized: Sized, wishes: ImportOptions) -> None:
         self._plan, self._sized, self._target, self._vms = plan, sized, plan.target, plan.demand.vms
         self._empty = build(replace(plan.blueprint(sized), wording=wishes.wording))
+        self._names = {} if wishes.pseudonyms else plan.demand.sites.names
         pool = self._empty.pool
         by_site = dict.fromkeys((PRIMARY, SECONDARY), pool.id) if pool else {PRIMARY: ARRAY_P, SECONDARY: ARRAY_S}
         self._stores = Stores(plan.product, by_site)
         self._needs = {vm.id: memory_need_mib(vm) for vm in self._vms}
         self._writes = dict(zip(self._needs, plan.demand.writes, strict=True))
+        self._peaks = dict(zip(self._needs, plan.demand.peaks, strict=True))
         self._hosts = self._balanced()
         self._sites = {vm_id: self._empty.node(node_id).site for vm_id, node_id in self._hosts.items()}
 
@@ -67,10 +71,11 @@ class _Variant:
             luns += missing_logs(luns, vms, ())
         targets = empty.cluster.targets.evolve(headroom_percent=self._target.headroom_percent)
         design = empty.evolve(
+            sites=tuple(site.evolve(name=self._names.get(site.id) or site.name) for site in empty.sites),
             nodes=tuple(node.evolve(cpu_family=cpu_family_of(self._sized.size, plan.era)) for node in empty.nodes),
             vms=vms,
             luns=luns,
-            groups=self._groups(),
+            groups=self._groups(vms),
             replication_links=tuple(
                 link.evolve(rate_mbit=self._link_mbit(link.growth_percent)) for link in empty.replication_links
             ),
@@ -79,14 +84,16 @@ class _Variant:
         return with_enough_drives(design).evolve(layout=arrange(design))
 
     def _balanced(self) -> dict[str, str]:
-        """Give each VM, largest first, the emptiest node that holds no VM of its anti-affinity classes."""
-        nodes = self._empty.nodes
-        if self._target.volumes == 1 and self._plan.product.uses_csv and self._stores.is_one_sided:
-            nodes = self._empty.nodes_in(PRIMARY)
+        """Give each VM, largest first, the emptiest node that holds no VM of its anti-affinity classes.
+
+        VMs that stay at their site are placed first, among its nodes.
+        """
+        homes = dict.fromkeys(self._needs, PRIMARY) if self._plan.runs_at_one_site else self._plan.demand.sites.homes
         classes = {group.vm: set(group.anti_affinity) for group in self._plan.demand.groups}
-        present: dict[str, set[str]] = {node.id: set() for node in nodes}
+        present: dict[str, set[str]] = {node.id: set() for node in self._empty.nodes}
         held, hosts = Counter[str](), {}
-        for vm_id, need in sorted(self._needs.items(), key=lambda item: -item[1]):
+        for vm_id, need in sorted(self._needs.items(), key=lambda item: (item[0] not in homes, -item[1])):
+            nodes = self._empty.nodes_in(homes[vm_id]) if vm_id in homes else self._empty.nodes
             ranks = [
                 (
                     held[node.id] + need > node.available_mib,
@@ -102,7 +109,7 @@ class _Variant:
             present[best.id] |= classes[vm_id]
         return hosts
 
-    def _groups(self) -> tuple[ResourceGroup, ...]:
+    def _groups(self, vms: Sequence[VirtualMachine]) -> tuple[ResourceGroup, ...]:
         """Prefer the VM's node, then its site, then the remote node that keeps the other site balanced."""
         at = {site: [node.id for node in self._empty.nodes_in(site)] for site in (PRIMARY, SECONDARY)}
         other, held, refuges = {PRIMARY: SECONDARY, SECONDARY: PRIMARY}, Counter[str](), dict[str, str]()
@@ -111,12 +118,13 @@ class _Variant:
         for site in at:
             moving = {vm_id: need for vm_id, need in self._needs.items() if self._sites[vm_id] == site}
             refuges |= balance(moving, dict.fromkeys(at[other[site]], 1), held)
+        local = local_owners(vms, at.values())
         has_enabler = self._plan.product.switching is Switching.ENABLER
         return tuple(
             group.evolve(
                 preferred_owners=(
-                    *_starting_at(at[self._sites[group.vm]], self._hosts[group.vm]),
-                    *_starting_at(at[other[self._sites[group.vm]]], refuges[group.vm]),
+                    *local[group.vm],
+                    *starting_at(at[other[self._sites[group.vm]]], refuges[group.vm]),
                 ),
                 possible_owners=(*at[PRIMARY], *at[SECONDARY]),
                 cluster_enabler_resource=has_enabler,
@@ -154,14 +162,16 @@ class _Variant:
     def _volume(self, lun_id: str, vms: Sequence[VirtualMachine], site: str) -> LunPair:
         product = self._plan.product
         size_gib = min(volume_size_gib(self._grown_gib(vms), shared=product.uses_csv), _MAX_GIB)
-        is_measured = any(self._writes[vm.id] is not None for vm in vms)
+        has_peak = any(self._peaks[vm.id] is not None for vm in vms)
+        has_average = any(self._writes[vm.id] is not None for vm in vms)
         return LunPair.model_validate(
             {
                 "id": lun_id,
                 "name": lun_id.replace("lun", "CSV" if product.uses_csv else "LUN"),
                 "csv": product.uses_csv,
                 "technology": product.technology,
-                "write_mib_s": min(round(self._write_mib_s(vms), 3), _MAX_WRITE_MIB_S) if is_measured else None,
+                "write_mib_s": _total_mib_s(vms, self._writes, self._peaks) if has_average else None,
+                "peak_write_mib_s": _total_mib_s(vms, self._peaks, self._writes) if has_peak else None,
                 **self._stores.copies(site, size_gib),
             }
         )
@@ -169,16 +179,14 @@ class _Variant:
     def _grown_gib(self, vms: Sequence[VirtualMachine]) -> float:
         return sum(vm.disk_gib or 0 for vm in vms) * (100 + self._target.growth_percent) / 100
 
-    def _write_mib_s(self, vms: Sequence[VirtualMachine]) -> float:
-        return sum(PEAK_WRITE_MIB_S if (rate := self._writes[vm.id]) is None else rate for vm in vms)
-
     def _link_mbit(self, included_percent: int) -> int:
         """Return the bandwidth for the VMs' writes; a link's own margins include some growth already."""
         growth = max(1, (100 + self._target.growth_percent) / (100 + included_percent))
-        usual_vms = ceil(self._write_mib_s(self._vms) * growth / PEAK_WRITE_MIB_S)
+        usual_vms = ceil(_total_mib_s(self._vms, self._peaks, self._writes) * growth / PEAK_WRITE_MIB_S)
         return min(replication_mbit(usual_vms, port_mbit(self._plan.product, self._plan.era)), _MAX_MBIT)
 
 
-def _starting_at(node_ids: Sequence[str], first: str) -> tuple[str, ...]:
-    start = node_ids.index(first)
-    return (*node_ids[start:], *node_ids[:start])
+def _total_mib_s(vms: Sequence[VirtualMachine], *rates: Mapping[str, float | None]) -> float:
+    """Add up the VMs' write rates, each from the first of ``rates`` that has one, else the usual peak."""
+    known = ([rate for by_vm in rates if (rate := by_vm[vm.id]) is not None] for vm in vms)
+    return min(round(sum(next(iter(found), PEAK_WRITE_MIB_S) for found in known), 3), _MAX_WRITE_MIB_S)

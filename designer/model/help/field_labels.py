@@ -304,6 +304,7 @@ _LABELS: dict[str, Message] = {
     "subjects": msg("Subjects"),
     "subnet": msg("Subnet"),
     "summary": msg("Summary"),
+    "suspended": msg("Suspended VMs"),
     "systems": msg("Guest operating systems"),
     "takeover_link_down": msg("Auto failover with link down"),
     "takeover_link_down_ms": msg("Storage failover, link down"),

@@ -14,6 +14,7 @@ from designer.model.sizing.packing import (
     USUAL_DISK_GIB,
     apportion,
     balance,
+    local_owners,
     memory_need_mib,
     node_size_for,
     volume_size_gib,
@@ -138,17 +139,18 @@ def _groups(design: Design, source: Design, vms: Sequence[VirtualMachine]) -> tu
     """Return the source's groups with the owners and the Cluster Enabler settings of this design."""
     homes = {vm.id: design.node(vm.node) for vm in vms}
     everybody = tuple(node.id for node in design.nodes)
+    local = local_owners(vms, ([node.id for node in design.nodes_in(site.id)] for site in design.sites))
     taken, groups = set(design.by_id) | set(source.by_id), []
     for group in source.groups:
         own, home = design.group_of(group.vm), homes[group.vm]
         model = own or next(iter(design.groups), group)
-        nearest = sorted(design.nodes, key=lambda node: (node.site != home.site, node.id != home.id))
+        nearest = (*local[group.vm], *(node.id for node in design.nodes if node.site != home.site))
         group_id = own.id if own else next_id("group-", taken, digits=2) if group.id in design.by_id else group.id
         taken.add(group_id)
         groups.append(
             group.with_hosts(lambda hosts: tuple(host for host in hosts if host in everybody)).evolve(
                 id=group_id,
-                preferred_owners=own.preferred_owners if own else tuple(node.id for node in nearest),
+                preferred_owners=own.preferred_owners if own else nearest,
                 possible_owners=own.possible_owners if own else everybody,
                 cluster_enabler_resource=model.cluster_enabler_resource,
                 disk_depends_on_enabler=model.disk_depends_on_enabler,

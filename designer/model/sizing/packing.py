@@ -4,7 +4,8 @@ The functions take plain values, so they serve a generated design, a changed one
 margins are assumptions (docs/new-cluster.md).
 """
 
-from collections.abc import Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from math import ceil
 
 from designer.model.era import Era, facts
@@ -28,6 +29,8 @@ _FEWEST_DRIVES, _USUAL_DRIVES, _MOST_DRIVES = 4, 12, 256
 _PATH_MBIT_PER_VM = 40
 """That write peak, with a replication link's default margins for growth, safety and utilisation."""
 REPLICATION_PATHS = 2
+_MOST_NEIGHBOURS = 7
+"""The nodes that share a failed node's VMs. More gain little, and each owner order is a VM class to evaluate."""
 
 
 def apportion(weights: Mapping[str, int], count: int) -> tuple[str, ...]:
@@ -60,6 +63,32 @@ def balance(loads: Mapping[str, int], capacities: Mapping[str, int], used: Mappi
         placed[key] = min(fill, key=fill.__getitem__)
         held[placed[key]] += load
     return placed
+
+
+def local_owners(vms: Iterable[VirtualMachine], sites: Iterable[Sequence[str]]) -> dict[str, tuple[str, ...]]:
+    """Return each VM's preferred owners at its own site, given the node ids of each site. Its node comes first.
+
+    The VMs of a node differ in their second owner, so that the node's failure spreads their memory evenly.
+    """
+    needs: defaultdict[str, dict[str, int]] = defaultdict(dict)
+    for vm in vms:
+        needs[vm.node][vm.id] = memory_need_mib(vm)
+    owners: dict[str, tuple[str, ...]] = {}
+    for node_ids in sites:
+        for home in node_ids:
+            neighbours = starting_at(node_ids, home)[1:]
+            if not neighbours:
+                owners |= dict.fromkeys(needs[home], (home,))
+                continue
+            for vm_id, second in balance(needs[home], dict.fromkeys(neighbours[:_MOST_NEIGHBOURS], 1), {}).items():
+                owners[vm_id] = (home, *starting_at(neighbours, second))
+    return owners
+
+
+def starting_at(node_ids: Sequence[str], first: str) -> tuple[str, ...]:
+    """Rotate the ids so that ``first`` leads."""
+    start = node_ids.index(first)
+    return (*node_ids[start:], *node_ids[:start])
 
 
 def memory_need_mib(vm: VirtualMachine) -> int:

@@ -188,3 +188,14 @@ def test_what_no_inventory_names_is_called_in_the_language_of_the_person():
     design = draft(wording=DefaultNames(array="Pole {letter}")).design
 
     assert [array.name for array in design.arrays] == ["Pole P", "Pole S"]
+
+
+def test_a_repeated_guest_address_is_a_remark_and_stays_out_of_the_plan():
+    hosts = (replace(HOSTS[0], address="10.0.0.1"), *HOSTS[1:])
+    addresses = ("192.168.56.1, 10.0.0.5", "192.168.56.1", "10.0.0.1", "10.0.0.6")
+    found = draft(*(Machine(f"app{n}", address=address) for n, address in enumerate(addresses)), hosts=hosts)
+
+    assert [vm.address for vm in found.design.vms] == ["10.0.0.5", "", "", "10.0.0.6"]
+    assert any(
+        "192.168.56.1" in text and "10.0.0.1)" in text and "app2" in text and "app3" not in text for text in said(found)
+    )

@@ -124,7 +124,7 @@ class SelectionPage(QWidget):
 
     def _offered(self) -> list[Machine]:
         takes_all = self.switched_off.isChecked()
-        machines = (vm for vm in self._estate.machines if vm.is_running or takes_all)
+        machines = (vm for vm in self._estate.machines if not vm.is_powered_off or takes_all)
         return [vm for vm in machines if self._cluster_of(vm) not in self._left_clusters]
 
     def _refresh(self) -> None:
@@ -142,7 +142,7 @@ class SelectionPage(QWidget):
 
     def _row(self, vm: Machine) -> Row:
         text = self._context.text
-        name = vm.name if vm.is_running else text(msg("{name} (powered off)", name=vm.name))
+        name = text(msg("{name} (powered off)", name=vm.name)) if vm.is_powered_off else vm.name
         sizes = (Cell(text(size_text(mib)) if mib else "–") for mib in (vm.memory_mib, vm.disk_mib))
         system = Cell(vm.system, Role.DIM, hint=vm.system)
         return Row((Cell(name, hint=name), system, Cell(str(vm.processors or "–")), *sizes), vm.name)

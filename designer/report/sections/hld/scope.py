@@ -49,6 +49,9 @@ def _totals(estate: EstateSummary) -> Message:
             vcpus=estate.vcpus,
             memory=memory_text(estate.memory_mib),
         ),
+        msg_n("{n} further VM is suspended.", "{n} further VMs are suspended.", estate.suspended)
+        if estate.suspended
+        else None,
     )
 
 

@@ -78,3 +78,11 @@ def test_the_archive_of_the_collector_is_opened():
         archive.writestr("LiveOptics_4711_VMWARE.xlsx", liveoptics())
 
     assert drafted(file.getvalue()).design.vms[0].name == "sql"
+
+
+def test_measured_writes_go_to_the_vm_with_that_id():
+    vms = [("MOB ID", "VM Name", "Virtual CPU"), ("vm-1", "db", 2), ("vm-2", "db", 2), ("vm-3", "web", 2)]
+    rates = [("VM Name", "MOB ID", "Peak Write MB/s", "Avg Write MB/s"), ("db", "vm-2", 80, 0), ("db", "vm-1", 120, 30)]
+    luns = drafted(workbook({"Details": [], "VMs": vms, "VM Performance": rates})).design.luns
+
+    assert [(lun.write_mib_s, lun.peak_write_mib_s) for lun in luns] == [(30, 120), (0, 80), (None, None)]

@@ -206,8 +206,8 @@ def test_short_and_full_host_names_are_matched_or_the_mismatch_is_stated(listed,
     sheets = {"vInfo": [["VM", "Host"], ["a", "esx1.corp.example"]], "vHost": [["Host", "# Memory"], [listed, 65_536]]}
     estate = reading(workbook(sheets)).estate
 
-    assert (estate.machines[0].host == listed) is (notes == 0)
-    assert sum("matches no entry" in str(note) for note in estate.assumptions) == notes
+    assert estate.machines[0].host == listed
+    assert sum("is not in the list of hosts" in str(note) for note in estate.assumptions) == notes
 
 
 def test_unknown_headings_are_previewed_and_can_be_assigned():

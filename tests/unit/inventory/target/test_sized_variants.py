@@ -12,7 +12,7 @@ from designer.base.errors import DesignerError
 from designer.editing.commands.importing import ImportDesign
 from designer.inventory.composition import compose
 from designer.inventory.draft import ImportOptions
-from designer.inventory.inventory import Inventory, Machine, Origin
+from designer.inventory.inventory import Host, Inventory, Machine, Origin
 from designer.inventory.reimport import known_in
 from designer.inventory.target.proposal import preview
 from designer.inventory.target_options import Target
@@ -194,3 +194,48 @@ def test_a_second_import_adds_variants_with_the_same_vm_ids():
     assert [design.label for design in project.designs] == ["1+1", "2+2", "2+2 (2)", "1+1 (2)"]
     assert [one.id for one in project.designs[3].vms] == ["vm-04", "vm-01", "vm-02", "vm-03"]
     assert (project.estate.file, project.estate.running) == ("b.csv", 4)
+
+
+def test_measured_averages_and_peaks_add_up_on_a_csv_and_the_peak_sizes_the_link():
+    """Two paths each carry 2,002 MiB/s × 20 Mbit/s with margins = 40,040 Mbit/s: two ports of 32 Gbit/s."""
+    measured = (vm("a", write_mib_s=30, peak_write_mib_s=1200), vm("b", write_mib_s=10, peak_write_mib_s=800))
+    design = drafted(inventory((*measured, vm("c"))), nodes=((2, 2),), volumes=1, growth_percent=0).design
+
+    assert [(lun.write_mib_s, lun.peak_write_mib_s) for lun in design.luns] == [(42, 2002)]
+    assert [link.rate_mbit for link in design.replication_links] == [128_000]
+
+
+def at_sites(*names):
+    return inventory(vm(f"app{n}", datacenter=name) for n, name in enumerate(names))
+
+
+def site_names(design):
+    return [design.site(design.node(guest.node).site).name for guest in design.vms]
+
+
+def test_two_named_sites_keep_their_names_and_their_vms():
+    names = ["Slough", "London", "London", "London", "London"]
+
+    assert site_names(drafted(at_sites(*names), nodes=((2, 2),)).design) == names
+
+
+def test_the_sites_of_the_hosts_are_those_of_their_vms():
+    hosts = (Host("old", site="Brno"), Host("idle", site="Praha"))
+    design = drafted(replace(equal(3), hosts=hosts), nodes=((2, 2),)).design
+
+    assert site_names(design) == ["Brno"] * 3
+    assert design.site("site-s").name == "Praha"
+
+
+def test_the_vms_of_a_third_site_fill_the_emptiest_nodes():
+    draft = drafted(at_sites("York", "London", "London", "London", "Slough", "Slough"), nodes=((1, 1),))
+
+    assert site_names(draft.design) == ["Slough", "London", "London", "London", "Slough", "Slough"]
+    assert any("names 3 sites" in str(text) for text in draft.assumptions)
+
+
+def test_pseudonyms_hide_the_names_of_the_sites():
+    wishes = ImportOptions(target=Target(nodes=((1, 1),)), pseudonyms=True)
+    design = compose(at_sites("London", "London", "Slough"), wishes, "list.csv").design
+
+    assert site_names(design) == ["Primary site", "Primary site", "Secondary site"]
