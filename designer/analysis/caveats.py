@@ -19,12 +19,13 @@ from designer.topology.pool import copies_per_node, has_four_copies
 
 
 class Result(Enum):
-    """The figures that a caveat can affect."""
+    """The figures that a caveat can affect. ``SURVIVAL`` is whether the VMs can run at all."""
 
     RECOVERY = auto()
     MIGRATION = auto()
     AVAILABILITY = auto()
     RESYNC = auto()
+    SURVIVAL = auto()
 
 
 @record
@@ -99,7 +100,7 @@ CAVEATS: tuple[Caveat, ...] = (
     ),
     Caveat(
         "pool-four-copies",
-        _FAILOVER,
+        (*_FAILOVER, Result.SURVIVAL),
         lambda design: has_four_copies(design) and copies_per_node(design) == 1,
         msg(
             "Four copies are taken to survive a rack and then one drive or node, as Microsoft states. Its general rule "
@@ -108,8 +109,17 @@ CAVEATS: tuple[Caveat, ...] = (
         ),
     ),
     Caveat(
+        "rack-tie-break",
+        (*_FAILOVER, Result.SURVIVAL),
+        lambda design: design.pool is not None,
+        msg(
+            "Neither rack can be preferred. Where votes are tied, the rack with the core group is assumed to continue; "
+            "in reality it may be the other."
+        ),
+    ),
+    Caveat(
         "pool-nested-mirror",
-        _FAILOVER,
+        (*_FAILOVER, Result.SURVIVAL),
         lambda design: copies_per_node(design) > 1,
         msg(
             "Four copies on 1+1 are taken as a nested two-way mirror that survives a node and one more drive, as "

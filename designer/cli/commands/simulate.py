@@ -125,6 +125,8 @@ def _notes(design: Design, timeline: Timeline) -> list[Message]:
         notes += [saving_note(design), caveats_note(design, Result.MIGRATION)]
     if timeline.outcome is Outcome.RECOVERED:
         notes.append(caveats_note(design, Result.RECOVERY))
+    elif not timeline.rounds:
+        notes.append(caveats_note(design, Result.SURVIVAL))
     if timeline.has_resync:
         luns = [lun.id for lun in design.luns]
         notes += [caveats_note(design, Result.RESYNC), *resync_time(design, luns, timeline.total_us).notes]

@@ -4,8 +4,11 @@ import pytest
 
 from designer.analysis.caveats import Result, caveats
 from designer.analysis.run import analyse
+from designer.cli.main import main
 from designer.model.blueprint import WitnessPlace
+from designer.model.project import Project
 from designer.model.storage.pool_capacity import pool_capacity
+from designer.persistence.files import save
 from tests.support.pool_designs import AZURE, campus, preferring, with_nodes
 
 
@@ -57,3 +60,17 @@ def test_results_that_rest_on_microsofts_word_have_a_caveat(nodes, copies, expec
     found = caveats(campus(nodes, copies), Result.RECOVERY)
 
     assert [caveat.id for caveat in found if caveat.id.startswith("pool")] == expected
+
+
+@pytest.mark.parametrize(
+    ("event", "words"),
+    [("site:site-s then drive:p1", "as Microsoft states"), ("witness then site:site-s", "it may be the other")],
+)
+def test_a_run_without_impact_has_its_caveat_too(tmp_path, capsys, event, words):
+    path = tmp_path / "campus.geocluster"
+    save(Project(designs=(campus(2, 4),)), path)
+
+    assert main(["simulate", str(path), "--fail", event]) == 0
+    told = " ".join(capsys.readouterr().out.split())
+    assert "no impact on any VM" in told
+    assert words in told

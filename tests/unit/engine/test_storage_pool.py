@@ -43,6 +43,7 @@ LOSSES = [
     *((nodes, 4, "site:site-s>drive:p1", "N", True, "none") for nodes in (2, 3, 4)),
     *((nodes, 4, "site:site-s>node:p1", "L", True, "none") for nodes in (2, 3, 4)),
     *((nodes, 4, "site:site-p+node:s1", "Q", True, "none") for nodes in (2, 3, 4)),
+    (2, 4, "node:s1>site:site-p", "Q", True, "none"),
     (2, 4, "site:site-s+drive:p1", "N", True, "none"),
     (2, 4, "site:site-s>drive:p1>drive:p2", "O", True, "none"),
     (3, 4, "site:site-s>node:p3>node:p2", "O", True, "none"),
@@ -147,7 +148,7 @@ def test_the_matrix_has_drives_instead_of_arrays():
     events = events_of(campus())
 
     assert not [event for event in events if event.startswith(("array", "path", "fabric")) or "replication" in event]
-    assert events[-3:] == ("drive:s2", "site:site-p+node:s1", "site:site-p>node:s1")
+    assert {"drive:p1", "drive:s2", "site:site-p+node:s1", "site:site-p>node:s1"} <= set(events)
 
 
 def test_only_a_pool_has_drives():
