@@ -13,6 +13,7 @@ from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.files.welcome import WelcomePage
 from designer.app.modes.compare.sweep.sweep_dialog import SweepDialog
 from designer.app.modes.document.document_page import DocumentPage
+from designer.app.panels.fields.product_fields import unused_fields
 from designer.app.panels.model_tree import ModelTree
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.panels.tables.table_cells import Rows
@@ -24,7 +25,7 @@ from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.products import products_of
 from designer.model.project import Project
-from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, SNAPMIRROR_ACTIVE_SYNC, STORAGE_REPLICA
 from designer.model.storage_change import StorageChoice
 
 TODAY = pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS], ids=lambda one: one.id)
@@ -243,3 +244,11 @@ def test_an_ordinary_job_takes_few_clicks_from_the_welcome_page_to_the_pdf(qtbot
     with pypdfium2.PdfDocument(next(tmp_path.glob("*.pdf"))) as document:
         text = " ".join(page.get_textpage().get_text_range() for page in document)
     assert all(word in text for word in ("3+3", "4+2", "2+2", "Windows Server 2025", "ActiveCluster"))
+
+
+def test_only_a_pod_offers_to_have_no_preferred_side():
+    pure, netapp = (project_on(product).designs[0] for product in (ACTIVECLUSTER, SNAPMIRROR_ACTIVE_SYNC))
+
+    assert "no_preference" not in unused_fields(pure, pure.luns[0])
+    assert "no_preference" in unused_fields(netapp, netapp.luns[0])
+    assert "writable" in unused_fields(pure, pure.luns[0].evolve(no_preference=True))

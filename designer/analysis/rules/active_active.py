@@ -14,8 +14,9 @@ from designer.model.link import PLAIN_IP_PROTOCOLS, LinkProtocol, NetworkLink, W
 from designer.model.products import product_of
 from designer.model.reference.limits import Limit, Standing
 from designer.model.storage.product import Arbitration, HostPaths, StorageProduct
+from designer.resilience.cluster.array_race import site_with_quorum_after_split
 from designer.resilience.evaluation.name_lists import named
-from designer.resilience.storage.active_active import is_active_active, site_with_quorum_after_split
+from designer.resilience.storage.active_active import is_active_active
 from designer.topology.down import Down
 from designer.topology.mediation import lacks_preference, witness_mirror
 from designer.topology.reach import connected_sites

@@ -167,7 +167,7 @@ def role_label(design: Design, array_id: str, condition: Condition) -> Message |
 def leading_array(lun: LunPair, condition: Condition) -> str:
     """Return the id of the array that is the LUN's source or, if both are active, its preferred side."""
     pair, product = condition.pair_of(lun), product_for(lun.technology)
-    if product.arbitration is not None and product.arbitration.serves_both:
+    if product.arbitration is not None and product.arbitration.keeps_preference:
         return lun.writable_array
     if product.arbitration is not None or product.switching is Switching.CLUSTER:
         return pair.writable or pair.source

@@ -16,6 +16,7 @@ from designer.model.array import (
     LunPair,
 )
 from designer.model.design import Design
+from designer.model.link import ReplicationLink
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.workload import ResourceGroup
@@ -83,7 +84,7 @@ def third_site(steps: FixBuilder) -> Site:
     return third
 
 
-def set_all(kind: type[LunPair] | type[ResourceGroup], path: str, value: Value, name: _Name) -> MakeFix:
+def set_all(kind: type[LunPair | ResourceGroup | ReplicationLink], path: str, value: Value, name: _Name) -> MakeFix:
     """Return a fix that sets one field on all subjects of a type."""
 
     def make(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:

@@ -9,6 +9,7 @@ from dataclasses import replace
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import Access, PairCondition
 from designer.model.array import LunPair, PairState
+from designer.resilience.cluster.array_race import favoured_array
 from designer.resilience.storage.active_active import is_active_active, open_sides
 from designer.topology.down import Down
 from designer.topology.links import arrays_connected
@@ -37,6 +38,8 @@ def with_open_sides(
         winner = after.writable or preferred  # an administrator has promoted the suspended side
     elif before.state is PairState.SYNCHRONIZED and after.state in _NOT_REPLICATING:
         connected = isinstance(lost, Down) and arrays_connected(plan.design, lost, lun)  # suspended by hand
+        if isinstance(lost, Down) and not connected:
+            preferred = favoured_array(plan.design, lost, lun, preferred)
         sides = open_sides(plan.design, lun, before.state, preferred, lost, replicating=connected)
         if not sides:
             return replace(after, source_access=Access.NOT_READY, target_access=Access.NOT_READY)

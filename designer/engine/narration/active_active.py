@@ -10,7 +10,7 @@ from designer.engine.narration.pair import caught_up_saying, pair_saying, partit
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
-from designer.resilience.storage.active_active import ruling_on
+from designer.resilience.cluster.array_race import ruling_on
 from designer.resilience.storage.io_pause import ruling_text
 from designer.topology.down import Down
 from designer.topology.mediation import Ground, other_side

@@ -10,7 +10,7 @@ from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EndIoPause
 from designer.engine.kernel.state import ClusterState, Phase, VmCondition
 from designer.model.array import PairState
-from designer.resilience.storage.active_active import ruling_on
+from designer.resilience.cluster.array_race import ruling_on
 from designer.resilience.storage.io_pause import io_pause_text, io_pause_us, ruling_text
 from designer.topology.links import arrays_connected
 from designer.topology.mediation import remembered

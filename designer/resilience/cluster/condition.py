@@ -9,6 +9,7 @@ from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.array_race import favoured_array
 from designer.resilience.cluster.failover_kind import Option, StoragePlan
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.storage_affinity import StorageAffinity
@@ -255,7 +256,10 @@ class Case:
             return (pair.writable,)
         if pair.halted and not lun.domino:
             return ()
-        return open_sides(self.design, lun, pair.state, pair.writable, self.down, replicating=self.replicates(lun))
+        first, replicating = pair.writable, self.replicates(lun)
+        if pair.state is PairState.SYNCHRONIZED and not replicating:
+            first = favoured_array(self.design, self.down, lun, first)
+        return open_sides(self.design, lun, pair.state, first, self.down, replicating=replicating)
 
     def reaches_disks(self, vm: VirtualMachine, node_id: str) -> bool:
         """Whether the node has host paths of its own to a writable side of all LUNs of the VM."""

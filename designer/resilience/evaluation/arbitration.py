@@ -7,11 +7,11 @@ from designer.base.units import US_PER_MS
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.array_race import ruling_on
 from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
-from designer.resilience.storage.active_active import ruling_on
 from designer.resilience.storage.io_pause import (
     crossing_text,
     exceeds_disk_timeout,

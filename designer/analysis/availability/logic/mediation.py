@@ -7,7 +7,7 @@ from designer.analysis.availability.logic.losses import ElementStates
 from designer.analysis.availability.logic.site_links import SiteLinks
 from designer.model.array import LunPair
 from designer.model.products import mediator_of
-from designer.resilience.storage.active_active import favoured_array
+from designer.resilience.cluster.array_race import favoured_array
 from designer.topology.down import Down
 from designer.topology.mediation import (
     is_frozen,

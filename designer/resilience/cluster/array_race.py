@@ -1,0 +1,32 @@
+"""The race of two active arrays for a volume without a preferred side, decided against the cluster."""
+
+from designer.model.array import LunPair
+from designer.model.design import Design
+from designer.resilience.cluster.votes import count_votes, initial_votes
+from designer.topology.down import Down
+from designer.topology.mediation import Ruling, arbitrate, lacks_preference, other_side
+
+
+def ruling_on(design: Design, down: Down, lun: LunPair, preferred: str) -> Ruling:
+    """Decide which array continues to serve the LUN; without a preference, as in the worse ending of the race."""
+    return arbitrate(design, down, lun, favoured_array(design, down, lun, preferred))
+
+
+def favoured_array(design: Design, down: Down, lun: LunPair, preferred: str) -> str:
+    """Return the array that wins a tie: the preferred one or, without a preference, the one that does more harm.
+
+    That is a failed array, or else the one away from the site that keeps quorum when the sites lose contact.
+    """
+    if not lacks_preference(lun):
+        return preferred
+    site = site_with_quorum_after_split(design, {design.array(array).site for array in lun.arrays})
+    near = next((copy.array for copy in lun.copies if design.array(copy.array).site == site), lun.writable_array)
+    return near if near in down.arrays else other_side(lun, near)
+
+
+def site_with_quorum_after_split(design: Design, sites: set[str]) -> str | None:
+    """Return the site that keeps quorum when all links between these sites fail; None if none does."""
+    links = {link.id for link in design.network_links if {link.a, link.b} <= sites}
+    down = Down(links=frozenset(links | {link.id for link in design.replication_links}))
+    living = {design.node(node_id).site for node_id in count_votes(design, initial_votes(design), down).living} & sites
+    return living.pop() if len(living) == 1 else None
