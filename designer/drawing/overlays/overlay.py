@@ -26,6 +26,7 @@ from designer.engine.kernel.state import Health as PartHealth
 from designer.engine.kernel.state import VmCondition as GuestCondition
 from designer.engine.kernel.timeline import Interval, Moment, Timeline
 from designer.model.design import Design
+from designer.resilience.cluster.votes import is_witness_unreachable
 
 _GUESTS = {
     GuestCondition.RUNNING: VmStatus.RUNNING,
@@ -141,7 +142,7 @@ def _links_with_failed_end(design: Design, state: ClusterState) -> Iterator[str]
 def _votes(design: Design, state: ClusterState) -> dict[str, int]:
     votes = dict(state.quorum.votes)
     if design.witness is not None:
-        votes[design.witness.id] = state.quorum.witness_votes
+        votes[design.witness.id] = 0 if is_witness_unreachable(design) else state.quorum.witness_votes
     return votes
 
 

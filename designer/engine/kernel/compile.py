@@ -388,17 +388,16 @@ def _initial_quorum(plan: Plan) -> QuorumState:
     votes = initial_votes(design)
     counted = count_votes(design, votes, down)
     living = counted.living
-    own = votes.of(living)
     return QuorumState(
         votes=votes.nodes,
         witness_votes=votes.witness,
         need=votes.need,
-        votes_held=own + (votes.witness if counted.needed_witness or living else 0),
+        votes_held=counted.gathered,
         members=living,
         partitions=partitions(design, down),
         living=living,
         rivals=counted.winners,
-        witness_holder=living[0] if living and votes.witness else None,
+        witness_holder=living[0] if living and counted.gathered > votes.of(living) else None,
     )
 
 

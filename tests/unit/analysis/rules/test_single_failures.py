@@ -1,14 +1,20 @@
 """Findings that come from the evaluator, and those about a cluster that cannot form."""
 
+import json
+
 import pytest
 
 from designer.analysis.run import analyse
+from designer.cli.main import main
+from designer.engine.kernel.compile import compile_design
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.note import Waiver
 from designer.model.policy import FailoverPolicy
+from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
+from designer.persistence.codec import encode
 from designer.resilience.cluster.votes import initial_quorum, reachable_witness_vote
 from designer.resilience.evaluation.single_failures import failing_elements
 from tests.support.designs import changed, sound
@@ -59,6 +65,17 @@ def test_unreachable_witness_gives_no_vote_but_raises_the_static_majority():
     design = build(Blueprint(2, 1, WitnessPlace.THIRD)).evolve(witness_paths=())
 
     assert (reachable_witness_vote(design), initial_quorum(design).gathered, initial_quorum(design).need) == (0, 3, 3)
+
+
+def test_unreachable_witness_has_no_vote_in_json_or_in_a_simulation(tmp_path, capsys):
+    path = tmp_path / "design.geocluster"
+    path.write_bytes(encode(Project(designs=(without_paths(),))))
+
+    main(["failures", str(path), "--json"])
+
+    document = json.loads(capsys.readouterr().out)
+    assert (document["votes"], document["need"]) == ({"p1": 1, "s1": 1, "witness": 0}, 2)
+    assert compile_design(without_paths())[1].quorum.votes_held == 2
 
 
 def test_pairs_without_a_replication_link_are_an_error():
