@@ -6,6 +6,7 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialogButtonBox, QFileDialog, QPushButton
 
+from designer.analysis.rules.active_active import preferences_differ
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.variants.form import choose
 from designer.app.dialogs.variants.new_variant import NewVariantDialog
@@ -20,6 +21,7 @@ from designer.app.panels.tables.table_cells import Rows
 from designer.app.panels.tables.table_editor import TableEditor
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
+from designer.editing.fixes import fix_for
 from designer.model.array import PairState
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
@@ -252,3 +254,16 @@ def test_only_a_pod_offers_to_have_no_preferred_side():
     assert "no_preference" not in unused_fields(pure, pure.luns[0])
     assert "no_preference" in unused_fields(netapp, netapp.luns[0])
     assert "writable" in unused_fields(pure, pure.luns[0].evolve(no_preference=True))
+
+
+def test_the_fix_of_a_race_gives_the_pod_its_preference_back(controller, inspector):
+    controller.adopt(project_on(ACTIVECLUSTER), None)
+    volume = controller.design.luns[0].id
+    controller.select((volume,))
+
+    inspector.row("no_preference").editor.click()
+    (finding,) = preferences_differ(controller.design)
+    controller.run(fix_for(controller.project, controller.design.id, "ST39", finding.subjects))
+
+    assert volume in finding.subjects
+    assert not controller.design.lun(volume).no_preference
