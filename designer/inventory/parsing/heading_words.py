@@ -20,7 +20,7 @@ class Resource(Enum):
 
 
 _USAGE = (
-    r"%|pct|percent\w*|procent\w*|prozent|[mg]hz|used|usage|use|utili[sz]\w+|util|consumed|free|available|ready|load"
+    r"%|pct|percent\w*|procent\w*|prozent|[mg]hz|used|usage|actual|use|utili[sz]\w+|util|consumed|free|available|ready|load"
     r"|peak|avg|average|iops|[kmg]bps|read|write|latency|speed|reserv\w+|shares|weight|buffer|snapshots?|file"
     r"|(vy|po)uzit\w*|vytizen\w*|obsazen\w*|zabran\w*|voln[aeoy]|zatez|\w*auslastung|\w*nutzung|belegt\w*|[gb]enutzt\w*"
     r"|verwendet\w*|frei(e[rs]?)?"
@@ -31,12 +31,14 @@ _TOTAL = r"total|sum|logical|celkem|celkov\w+|gesamt\w*|summe"
 _FIRST_DISK = r"0?[01]|c|os|system\w*|boot\w*|root\w*|osdisk"
 _OTHER_DISK = (
     r"\d{1,2}|[d-z]|dat(a|en|ov[ey])\w*|logs?|temp|swap|db|second(ary)?|additional|extra|other|dalsi|druhy|weitere"
+    r"|ssd|nvme|tier"
 )
 _NEUTRAL = (
     r"size|capacity|space|amount|of|in|v|vm|virtual\w*|virtuell\w*|hard|system|guest|velikost|kapacita|grosse|kapazitat"
     r"|[kmgt]i?b|bytes"
 )
 _WORD = re.compile(r"[KMGT]i?B(?![a-z])|v?CPUs?|vRAM|[MG]Hz|[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+|[%#]")
+_PER_VM = re.compile(r"(\b(per|pro|je|na)\s+|/\s*)(vm|server)\b|\beach\b", re.IGNORECASE)
 _DRIVE_LETTER = re.compile(r"[c-z]:.*|[c-h]\s*[(\[]?[mgt]i?b[)\]]?", re.IGNORECASE)
 
 
@@ -103,4 +105,6 @@ class HeadingWords:
 def words_of(heading: str) -> HeadingWords:
     """Split a heading at spaces, punctuation, digits and capitals."""
     plain = unicodedata.normalize("NFKD", heading[:200].replace("ß", "ss")).encode("ascii", "ignore").decode()
-    return HeadingWords(tuple(map(str.casefold, _WORD.findall(plain))), bool(_DRIVE_LETTER.fullmatch(plain)))
+    return HeadingWords(
+        tuple(map(str.casefold, _WORD.findall(_PER_VM.sub(" ", plain)))), bool(_DRIVE_LETTER.fullmatch(plain))
+    )

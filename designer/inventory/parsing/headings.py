@@ -166,6 +166,7 @@ GUEST: Names = {
         "Total storage",
         "Disk size",
         "Virtual disk size",
+        "Virtual size",
         "VHD size",
         "VHDX size",
         "Max size",

@@ -5,7 +5,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from itertools import accumulate, zip_longest
-from statistics import median_low
 
 from designer.base.record import record
 from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, Field
@@ -32,6 +31,7 @@ from designer.inventory.readers.size_columns import (
     disks_in,
     holds_amounts,
     may_be_size,
+    row_totals,
 )
 
 _Vocabulary = Mapping[Field, Sequence[str]]
@@ -225,13 +225,16 @@ def _all_headings() -> frozenset[str]:
 def map_table(table: Table, choices: ColumnChoices = NO_CHOICES, sheet: str = "") -> MappedTable:
     """Give the columns their fields and units. ``sheet`` is the name of the sheet or file, which may say “Hosts”."""
     rows = list(table)
-    chosen = {
+    chosen: dict[int, Field | None] = {
         place: field
         for head, field in choices.columns
         for place, own in enumerate(table.labels)
         if is_same_heading(head, own)
     }
     places = _places(table, rows[:_SAMPLE], _OF_VMS, chosen)
+    if Field.QUANTITY in places:
+        chosen = dict.fromkeys(row_totals(table)) | chosen
+        places = _places(table, rows[:_SAMPLE], _OF_VMS, chosen)
     of_hosts = False if Field.NAME in chosen.values() else _lists_hosts(table, places, sheet)
     is_guess = of_hosts is None and (_has_sockets(table) or _look_like_hosts(table, places))
     if of_hosts or is_guess:
@@ -303,10 +306,8 @@ def _lists_hosts(table: Table, as_vms: Mapping[Field, Sequence[int]], sheet: str
     if any(map(_ONLY_HOSTS.fullmatch, names)) or _HOST_SHEET.fullmatch(plain_head(sheet)[0]):
         return True
     if _has_sockets(table):  # Proxmox, oVirt and Nutanix give VMs sockets too
-        sizes, has_disks = _memory_mib(table, as_vms), Field.DISK in as_vms
-        if median_low(sizes or [_HOST_MIB]) < (_HOST_MIB if has_disks else _SMALL_HOST_MIB):
-            return False
-        return None if has_disks else True
+        least_mib = _HOST_MIB if Field.DISK in as_vms else _SMALL_HOST_MIB
+        return False if any(0 < size < least_mib for size in _memory_mib(table, as_vms)) else None
     return Field.DISK not in as_vms and (table.has("Manufacturer", "Model", "Výrobce") or None)
 
 

@@ -19,6 +19,7 @@ from designer.inventory.column_mapping import (
 from designer.inventory.inventory import Host, Inventory, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
+from designer.inventory.parsing.heading_words import words_of
 from designer.inventory.parsing.table import Row
 from designer.inventory.processors import cpu_vendor_of, era_of
 from designer.inventory.readers.accounting import sheet_mapping, skipped_rows
@@ -161,6 +162,15 @@ def _warnings(mapped: MappedTable) -> Iterator[Message]:
             "Warning: {n} columns of numbers are not read and could hold sizes: {columns}. Assign or ignore them.",
             len(mapped.doubtful),
             columns=tuple(mapped.table.labels[place] for place in mapped.doubtful[:_MOST_NAMED]),
+        )
+    sizes = (field for field in (Field.VCPUS, Field.MEMORY, Field.DISK) if field in mapped.columns)
+    totals = tuple(mapped.heading(field) for field in sizes if words_of(mapped.heading(field)).is_total)
+    if totals and Field.QUANTITY in mapped.columns:
+        yield msg(
+            "Warning: the numbers under {columns} are read as sizes of one VM and multiplied by “{quantity}”. If they "
+            "are totals of the row, add columns for one VM.",
+            columns=totals,
+            quantity=mapped.heading(Field.QUANTITY),
         )
     rows = mapped.table if mapped.has_vms else ()
     if cells := [text for row in rows for _, text in mapped.unreadable(row) if any(map(str.isdigit, text))]:

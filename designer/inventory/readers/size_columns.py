@@ -67,8 +67,19 @@ def disk_columns(table: Table, rows: Sequence[Row], main: int | None, free: Coll
 
     rests = [size(row, main) - sum(size(row, place) for place in parts) for row in rows]
     has_first = any(words_of(heads[place]).is_first_disk for place in parts)
-    is_total = (has_first and min(rests, default=0) > -1) or (len(parts) > 1 and not any(map(round, rests)))
+    is_total = has_first and min(rests, default=0) > -1
     return [main] if is_total or words_of(heads[main]).is_total else sorted((main, *parts))
+
+
+def row_totals(table: Table) -> set[int]:
+    """Return the columns that, beside a quantity, total what other columns give for one VM."""
+    headings = list(map(words_of, table.labels))
+    single = {
+        words.resource or Resource.DISK
+        for words in headings
+        if not words.is_total and (words.is_one_disk or any(map(words.is_amount_of, Resource)))
+    }
+    return {place for place, words in enumerate(headings) if words.is_total and words.resource in single}
 
 
 def may_be_size(table: Table, rows: Sequence[Row], place: int, missing: Collection[Field]) -> bool:

@@ -1,7 +1,7 @@
 """Read VMs from hand-made lists of PowerShell output, with one row per VM or per disk and varied headings."""
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -164,15 +164,21 @@ def merge_vms(tables: Sequence[MappedTable]) -> Guests:
 
 def _machines(mapped: MappedTable, left_out: list[Skipped]) -> Iterator[tuple[Row, Machine]]:
     """Yield the VM of each row, as many times as its quantity says."""
+    copies = Counter[str]()
     for row, machine in _with_further_disks(mapped):
-        quantity = mapped.count(row, Field.QUANTITY)
-        if quantity is None or quantity == 1 or not machine.name:
+        quantity, name = mapped.count(row, Field.QUANTITY), machine.name
+        if quantity is None or not name:
             yield row, machine
         elif quantity == 0:
-            left_out.append(Skipped(Subject.VM, machine.name, msg("quantity is 0")))
+            left_out.append(Skipped(Subject.VM, name, msg("quantity is 0")))
         else:
-            for number in range(1, quantity + 1):
-                yield row, replace(machine, name=f"{machine.name}-{number:02d}", key="", address="")
+            for _ in range(quantity):
+                copies[name] += 1
+                is_only = quantity == copies[name] == 1
+                yield (
+                    row,
+                    machine if is_only else replace(machine, name=f"{name}-{copies[name]:02d}", key="", address=""),
+                )
 
 
 def _with_further_disks(mapped: MappedTable) -> list[tuple[Row, Machine]]:

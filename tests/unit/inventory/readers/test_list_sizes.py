@@ -74,6 +74,9 @@ ONE_VM = [
     "Name,vCPU,RAM (GB),Disk\ndb,4,16,80 GB\n,,,250 GB\n,,,250 GB",
     "Name,vCPU,RAM (GB),Disk (GB)\ndb,4,16,290\ndb,,,290",
     "Name,vCPU,RAM (GB),Disk,Capacity (GB)\ndb,4,16,Hard disk 1,290\ndb,4,16,Hard disk 2,290",
+    "Name,vCPU,RAM (GB),Disk,Disk 2,Disk 3\ndb,4,16,290,145,145",
+    "Name,vCPU,RAM (GB),HDD,SSD\ndb,4,16,500,80",
+    "Name,vCPU,RAM (GB),Actual Size,Virtual Size\ndb,4,16,100 GiB,580 GiB",
     # Consoles
     " VMID NAME  STATUS   CPUS MEM(MB)  BOOTDISK(GB) PID\n  100 db    running  4    16384    580.00 1234",
     "┌──┐\n│ name │ maxcpu │ maxmem │ maxdisk │\n╞══╡\n│ db │ 4 │ 16.00 GiB │ 580.00 GiB │\n└──┘",
@@ -115,6 +118,29 @@ def test_a_quantity_multiplies_its_row(heads):
 
     assert sizes(text) == [("DC-01", None, 8, 100), ("DC-02", None, 8, 100), ("SQL", None, 64, 500)]
     assert [entry.name for entry in reading(text).estate.skipped] == ["Spare"]
+
+
+@pytest.mark.parametrize("heads", ["vCPU,RAM (GB),Disk (GB)", "vCPU per VM,RAM/VM (GB),Data disk (GB)"])
+def test_the_totals_of_a_row_are_not_multiplied_again(heads):
+    text = f"Role,Qty,Total vCPU,Total RAM (GB),Total disk (GB),{heads}\n"
+    text += "RDS,2,8,32,200,4,16,100\nRDS,1,4,16,100,4,16,100"
+
+    assert sizes(text) == [(f"RDS-0{number}", 4, 16, 100) for number in (1, 2, 3)]
+    assert reading(text).estate.warnings == ()
+
+
+def test_totals_alone_beside_a_quantity_are_a_warning():
+    (warning,) = reading("Server,Qty,Total RAM (GB)\nRDS,3,48").estate.warnings
+
+    assert "Total RAM (GB) are read as sizes of one VM" in str(warning)
+
+
+def test_entries_with_sockets_are_hosts_only_if_all_are_large_and_that_is_an_assumption():
+    hosts = reading("Name,Sockets,Cores,RAM (GB)\na,2,16,256\nb,2,16,512").estate
+
+    assert len(hosts.hosts) == 2
+    assert "read as hosts" in str(hosts.assumptions[0])
+    assert sizes("Name,Sockets,Cores,RAM (GB)\na,2,8,128\nb,1,4,16") == [("a", 16, 128, None), ("b", 4, 16, None)]
 
 
 def test_quantities_have_a_limit():
