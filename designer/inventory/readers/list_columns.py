@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
-from itertools import accumulate, zip_longest
+from itertools import zip_longest
 
 from designer.base.record import record
 from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, Field
@@ -153,7 +153,7 @@ class MappedTable:
 
     def unreadable(self, row: Row) -> Iterator[tuple[Field, str]]:
         """Yield the row's sizes and quantity that are filled in but are no numbers."""
-        for field in (Field.MEMORY, Field.VCPUS, Field.DISK, Field.QUANTITY):
+        for field in (Field.MEMORY, Field.VCPUS, Field.SOCKETS, Field.CORES_PER_SOCKET, Field.DISK, Field.QUANTITY):
             for cell in (row.at(column) for column in self.columns.get(field, ())):
                 read = disks_in if field is Field.DISK else size_in
                 if not is_blank(cell) and (read(cell, "gib") if field.is_size else count_in(cell)) is None:
@@ -196,8 +196,10 @@ def _are_subheadings(heads: Sequence[str], cells: Cells) -> bool:
 
 
 def _joined_headings(heads: Sequence[str], cells: Cells) -> tuple[str, ...]:
-    pairs = [(head or "", text_of(cell)) for head, cell in zip_longest(heads, cells)]
-    captions = accumulate((head for head, _ in pairs), lambda left, own: own or left)
+    pairs: list[tuple[str, str]] = [(head or "", text_of(cell)) for head, cell in zip_longest(heads, cells)]
+    captions: list[str] = []
+    for head, _ in pairs:
+        captions.append(head or (captions[-1] if captions else ""))
     return tuple(
         (f"{caption} {part}" if plain_head(part)[1] or is_blank(part) else f"{part} {caption}") if part else head
         for (head, part), caption in zip(pairs, captions, strict=True)

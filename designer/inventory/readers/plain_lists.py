@@ -27,6 +27,7 @@ from designer.inventory.readers.list_columns import MappedTable, is_same_heading
 from designer.inventory.readers.vm_lists import is_host, merge_vms
 
 _NO_HOST = re.compile(r"switch|router|firewall|storage|\bpdu\b|\bups\b|patch|přepínač|\bpole\b", re.IGNORECASE)
+_GROUPED = re.compile(r"[1-9][.,]\d{3}")
 _MOST_NAMED = 12
 _UNIT_NAMES = {spelling: unit for unit in UNITS for spelling in (unit.casefold(), unit.casefold().replace("i", ""))}
 
@@ -155,7 +156,26 @@ def _described(part: _Part) -> SheetMapping:
     return replace(sheet_mapping(part.sheet, mapped.table, used), has_hosts=mapped.has_hosts, reason=part.reason)
 
 
+def _ambiguous_disks(mapped: MappedTable) -> Iterator[str]:
+    """Yield the disk sizes such as “2.000” that are read as a few GiB but may mean thousands."""
+    for column in mapped.columns.get(Field.DISK, ()):
+        if column.unit in {"gb", "gib"}:
+            for row in mapped.table:
+                cell = row.at(column)
+                if (
+                    isinstance(cell, str)
+                    and _GROUPED.fullmatch(cell.strip())
+                    and (row.size_at(column) or 0) < 10 * 1024
+                ):
+                    yield cell.strip()
+
+
 def _warnings(mapped: MappedTable) -> Iterator[Message]:
+    if text := next(_ambiguous_disks(mapped), None):
+        yield msg(
+            "Warning: the disk size “{text}” is read as a decimal number. If it means thousands, remove the separator.",
+            text=text,
+        )
     if mapped.doubtful:
         yield msg_n(
             "Warning: {n} column of numbers is not read and could hold a size: {columns}. Assign it or ignore it.",

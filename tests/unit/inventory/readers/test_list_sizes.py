@@ -166,6 +166,13 @@ def test_an_unread_column_that_could_be_a_size_is_a_warning_until_it_is_ignored(
     assert reading(text, ColumnChoices(((label, None),))).estate.warnings == ()
 
 
+def test_a_disk_size_whose_point_may_group_thousands_is_a_warning():
+    (warning,) = reading("Name,vCPU,RAM (GB),Disk (GB)\na,4,16,2.000").estate.warnings
+
+    assert "“2.000” is read as a decimal number" in str(warning)
+    assert reading("Name;vCPU;RAM (GB);Disk (GB)\na;4;16;2.000").estate.warnings == ()
+
+
 def test_a_size_that_is_not_understood_is_a_warning():
     (warning,) = reading("Name,vCPU,RAM (GB),Disk 1,Disk 2\na,4,16,80,100\nb,4,16,80,100-200").estate.warnings
 
