@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from enum import StrEnum
+from itertools import chain, takewhile
 
 from designer.base.ids import next_id
 from designer.base.texts import Message, msg
@@ -33,6 +34,7 @@ from designer.model.policy import QuorumMode
 from designer.model.pool import StoragePool
 from designer.model.products import products_of
 from designer.model.site import Site, SiteRole
+from designer.model.sizing.packing import owners_by_turn
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind, change_by_class
 
@@ -166,7 +168,7 @@ def new_workloads(design: Design, wanted: Iterable[tuple[Node, str]], *, shares:
             lun = _lun(design, array, f"lun-{number}", named(f"LUN-{number}"))
             added.append(lun)
             vm = vm.evolve(luns=(lun.id,))
-        added += [vm, new_group(design, vm, f"group-{number}")]
+        added += [vm, new_group(design, vm, f"group-{number}", added)]
     return added
 
 
@@ -181,16 +183,21 @@ def new_role(design: Design, node: Node, kind: WorkloadKind, name: str = "") -> 
     ]
 
 
-def new_group(design: Design, vm: VirtualMachine, group_id: str) -> ResourceGroup:
-    """Create a VM's group. Preferred owners are its node, the same site, then the rest; all are possible owners."""
+def new_group(design: Design, vm: VirtualMachine, group_id: str, added: Sequence[Element] = ()) -> ResourceGroup:
+    """Create a VM's group. Preferred owners are its node, the same site, then the rest; all are possible owners.
+
+    ``added`` are new elements that the design does not hold yet.
+    """
     home = design.node(vm.node)
-    near = [node.id for node in design.nodes_in(home.site) if node.id != home.id]
+    earlier = takewhile(lambda other: other.id != vm.id, chain(design.vms, added))
+    turn = sum(isinstance(other, VirtualMachine) and other.node == home.id for other in earlier)
+    near = owners_by_turn([node.id for node in design.nodes_in(home.site)], home.id, turn)
     far = [node.id for node in design.nodes if node.site != home.site]
     return ResourceGroup(
         id=group_id,
         name=vm.name,
         vm=vm.id,
-        preferred_owners=(home.id, *near, *far),
+        preferred_owners=(*near, *far),
         possible_owners=tuple(node.id for node in design.nodes),
     )
 

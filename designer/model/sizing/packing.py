@@ -85,6 +85,13 @@ def local_owners(vms: Iterable[VirtualMachine], sites: Iterable[Sequence[str]]) 
     return owners
 
 
+def owners_by_turn(node_ids: Sequence[str], home: str, turn: int) -> tuple[str, ...]:
+    """Return the preferred owners at its site for a node's VM number ``turn``; the neighbours take turns as second."""
+    neighbours = starting_at(node_ids, home)[1:]
+    shift = turn % min(len(neighbours), _MOST_NEIGHBOURS) if neighbours else 0
+    return (home, *neighbours[shift:], *neighbours[:shift])
+
+
 def starting_at(node_ids: Sequence[str], first: str) -> tuple[str, ...]:
     """Rotate the ids so that ``first`` leads."""
     start = node_ids.index(first)

@@ -4,6 +4,7 @@ from collections import Counter
 
 import pytest
 
+from designer.editing.support.new_elements import new_group
 from designer.inventory.composition import compose
 from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Host, Inventory, Machine, Origin
@@ -19,15 +20,21 @@ def imported(target):
     return compose(Inventory(Origin("List"), hosts, machines), ImportOptions(target=target), "list.csv").design
 
 
+def regrouped():
+    design = build(Blueprint(4, 4, WitnessPlace.THIRD, vms=24))
+    return design.evolve(groups=tuple(new_group(design, vm, f"group-{vm.id}") for vm in design.vms))
+
+
 @pytest.mark.parametrize(
     "make",
     [
         lambda: imported(None),
         lambda: imported(Target(nodes=((4, 4),))),
         lambda: build(Blueprint(4, 4, WitnessPlace.THIRD, vms=24)),
+        regrouped,
         lambda: reshape(build(Blueprint(1, 1, vms=24)), Shape(4, 4, WitnessPlace.THIRD)),
     ],
-    ids=["as it is", "sized", "new", "reshaped"],
+    ids=["as it is", "sized", "new", "edited", "reshaped"],
 )
 def test_six_vms_go_to_three_neighbours_two_each(make):
     design = make()
