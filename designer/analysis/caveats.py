@@ -85,8 +85,9 @@ CAVEATS: tuple[Caveat, ...] = (
         _FAILOVER,
         lambda design: any(lacks_preference(lun) for lun in design.luns),
         msg(
-            "Either array can win a volume without a preferred side. The figures assume the worse ending: the array "
-            "away from the site that normally keeps quorum wins."
+            "Either array can win a volume without a preferred side. The figures assume that the array away from the "
+            "site that normally keeps quorum wins. That is the worse ending, unless the site with quorum fails next: a "
+            "volume stops whenever the winner's site fails before the copies are in sync again."
         ),
     ),
     Caveat(

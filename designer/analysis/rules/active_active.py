@@ -64,7 +64,7 @@ def mediator_beside_array(design: Design) -> Iterator[Observation]:
             (mediator.id, mediator.site),
             msg(
                 "{mediator} is at {site}, together with one of the arrays that it arbitrates. If that site fails, the "
-                "other array cannot reach it and may stop too.",
+                "other array cannot reach it and stops too.",
                 mediator=mediator.name,
                 site=design.name_of(mediator.site),
             ),
