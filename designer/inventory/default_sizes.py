@@ -36,7 +36,7 @@ def with_warnings(draft: Draft, estate: Inventory, wishes: ImportOptions) -> Dra
 
 
 def _wanted(estate: Inventory, wishes: ImportOptions) -> list[Machine]:
-    return [machine for machine in estate.machines if machine.is_running or wishes.switched_off]
+    return [machine for machine in estate.machines if not machine.is_powered_off or wishes.switched_off]
 
 
 def _warnings(unknown: dict[Field, int], total: int) -> Iterator[Message]:

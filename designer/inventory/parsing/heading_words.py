@@ -39,6 +39,7 @@ _NEUTRAL = (
 )
 _WORD = re.compile(r"[KMGT]i?B(?![a-z])|v?CPUs?|vRAM|[MG]Hz|[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+|[%#]")
 _PER_VM = re.compile(r"(\b(per|pro|je|na)\s+|/\s*)(vm|server)\b|\beach\b", re.IGNORECASE)
+_USED_OF = re.compile(rf"\b(?:{_USAGE})\s*/\s*(?=(?:{_TOTAL}|{_ALLOCATED})\b)", re.IGNORECASE)
 _DRIVE_LETTER = re.compile(r"[c-z]:.*|[c-h]\s*[(\[]?[mgt]i?b[)\]]?", re.IGNORECASE)
 
 
@@ -105,6 +106,5 @@ class HeadingWords:
 def words_of(heading: str) -> HeadingWords:
     """Split a heading at spaces, punctuation, digits and capitals."""
     plain = unicodedata.normalize("NFKD", heading[:200].replace("ß", "ss")).encode("ascii", "ignore").decode()
-    return HeadingWords(
-        tuple(map(str.casefold, _WORD.findall(_PER_VM.sub(" ", plain)))), bool(_DRIVE_LETTER.fullmatch(plain))
-    )
+    words = _WORD.findall(_USED_OF.sub(" ", _PER_VM.sub(" ", plain)))
+    return HeadingWords(tuple(map(str.casefold, words)), bool(_DRIVE_LETTER.fullmatch(plain)))

@@ -20,21 +20,27 @@ from designer.inventory.parsing.table import (
     is_blank,
     number,
     plain_head,
-    size_in,
     text_of,
 )
 from designer.inventory.parsing.text_lists import Lines
+from designer.inventory.readers.host_lists import lists_hosts, look_like_hosts
 from designer.inventory.readers.size_columns import (
     RESOURCES,
+    amount_in,
     count_in,
     disk_columns,
     disks_in,
     holds_amounts,
     may_be_size,
     row_totals,
+    total_in,
 )
 
 _Vocabulary = Mapping[Field, Sequence[str]]
+_QUANTITY = (
+    "Qty", "Quantity", "Count", "Pcs", "Počet", "Počet kusů", "Počet serverů", "Ks", "Kusů", "Množství", "Anzahl",
+    "Menge", "Stück",
+)  # fmt: skip
 _SHARED: _Vocabulary = {
     Field.SITE: HOST["site"],
     Field.CLUSTER: ("Cluster", "Cluster name", "Klastr", "Název clusteru"),
@@ -69,10 +75,7 @@ _OF_VMS: _Vocabulary = {
     Field.KEY: ("VMId", "VM UUID", "Id"),
     Field.TEMPLATE: ("Template", "Šablona", "Vorlage"),
     Field.CLUSTERED: ("IsClustered",),
-    Field.QUANTITY: (
-        "Qty", "Quantity", "Count", "Instances", "VM count", "Number of VMs", "# of VMs", "Pcs", "Počet", "Počet VM",
-        "Počet kusů", "Počet serverů", "Ks", "Kusů", "Množství", "Anzahl", "Anzahl VMs", "Menge", "Stück",
-    ),
+    Field.QUANTITY: (*_QUANTITY, "Instances", "VM count", "Number of VMs", "# of VMs", "Počet VM", "Anzahl VMs"),
     **_SHARED,
 }  # fmt: skip
 _OF_HOSTS: _Vocabulary = {
@@ -85,23 +88,13 @@ _OF_HOSTS: _Vocabulary = {
     Field.SYSTEM: HOST["os"],
     Field.MANUFACTURER: ("Manufacturer", "Vendor", "Výrobce"),
     Field.MODEL: ("Model", "Hardware"),
+    Field.QUANTITY: (*_QUANTITY, "Host count", "Node count", "Number of hosts", "Number of nodes", "Počet uzlů"),
     **_SHARED,
 }
 _COUNTS = frozenset({Field.VCPUS, Field.SOCKETS, Field.CORES, Field.CORES_PER_SOCKET, Field.THREADS, Field.QUANTITY})
-_ONLY_VMS = re.compile(r"vm|vmname|(nazev|jmeno)vm|virtual.*|.*vcpus?|processorcount|memorystartup|guestos|vmid")
-_ONLY_HOSTS = re.compile(r"cpumodel|hbas?|servicetag|serialnumber")
-_SOCKETS = re.compile(r".*sockets?|.*so(c)?ketu|sokety|patice|.*sockel|corespercpu")
 _CORES = re.compile(r"(cpu|v)?(cores?|kerne)|jadra(cpu)?|pocetjader")
-_VM_ROLE = re.compile(r"vm|virtu[aáe]l.*|qemu", re.IGNORECASE)
-_HOST_SHEET = re.compile(
-    r"(physical|fyzicke|hyperv|esxi?|v)?(hosts?|hostitele|hosty|nodes|nody|uzly|hypervi[sz]or[sy]?)"
-)
 _PLATFORM = re.compile(r"vmware|hyper-?v|esxi?|kvm|xen|ahv|proxmox", re.IGNORECASE)
-_HOST_NAME = re.compile(r"hv|hyperv|esx|host|nod", re.IGNORECASE)
-_VM_NAME = re.compile(r"sql|db|hana|sap|erp|ora|app|exch", re.IGNORECASE)
 _SAMPLE = 200
-_HOST_MIB, _MOST_HOST_GIB = 128 * 1024, 1536
-_SMALL_HOST_MIB = 32 * 1024
 
 
 @record
@@ -155,14 +148,12 @@ class MappedTable:
         """Yield the row's sizes and quantity that are filled in but are no numbers."""
         for field in (Field.MEMORY, Field.VCPUS, Field.SOCKETS, Field.CORES_PER_SOCKET, Field.DISK, Field.QUANTITY):
             for cell in (row.at(column) for column in self.columns.get(field, ())):
-                read = disks_in if field is Field.DISK else size_in
-                if not is_blank(cell) and (read(cell, "gib") if field.is_size else count_in(cell)) is None:
+                if not is_blank(cell) and (amount_in(cell, field) if field.is_size else count_in(cell)) is None:
                     yield field, text_of(cell)
 
     def size_mib(self, row: Row, field: Field) -> float | None:
-        read = disks_in if field is Field.DISK else size_in
-        cells = ((row.at(column), column.unit or "mib") for column in self.columns.get(field, ()))
-        sizes = [size for cell in cells if (size := read(*cell, decimal_comma=row.decimal_comma)) is not None]
+        cells = ((row.at(column), field, column.unit or "mib") for column in self.columns.get(field, ()))
+        sizes = [size for cell in cells if (size := amount_in(*cell, decimal_comma=row.decimal_comma)) is not None]
         return sum(sizes) if sizes else None
 
 
@@ -237,8 +228,8 @@ def map_table(table: Table, choices: ColumnChoices = NO_CHOICES, sheet: str = ""
     if Field.QUANTITY in places:
         chosen = dict.fromkeys(row_totals(table)) | chosen
         places = _places(table, rows[:_SAMPLE], _OF_VMS, chosen)
-    of_hosts = False if Field.NAME in chosen.values() else _lists_hosts(table, places, sheet)
-    is_guess = of_hosts is None and (_has_sockets(table) or _look_like_hosts(table, places))
+    of_hosts = False if Field.NAME in chosen.values() else lists_hosts(table, places, sheet)
+    is_guess = of_hosts is None and look_like_hosts(table, places)
     if of_hosts or is_guess:
         places = _places(table, rows[:_SAMPLE], _OF_HOSTS, chosen)
     elif Field.NAME not in places and Field.HOST in places and Field.HOST not in chosen.values():
@@ -285,57 +276,21 @@ def _doubtful(mapped: MappedTable, rows: Sequence[Row], chosen: Mapping[int, Fie
         counts = ((count_in(row.at(Column(place))) or 0, mapped.vcpus(row)) for row in rows)
         return is_cpus and holds_amounts(table, rows, place, Field.VCPUS) and any(n > (own or n) for n, own in counts)
 
+    def may_multiply(place: int) -> bool:  # “Threads” beside sockets and cores are per core or in total
+        return Field.CORES_PER_SOCKET in columns and words_of(table.labels[place]).words == ("threads",)
+
     unread = (place for place in range(len(table.labels)) if place not in read and place not in chosen)
-    return tuple(place for place in unread if may_be_size(table, rows, place, missing) or has_more_cpus(place))
+    return tuple(
+        place
+        for place in unread
+        if may_be_size(table, rows, place, missing) or has_more_cpus(place) or may_multiply(place)
+    )
 
 
 def is_same_heading(typed: str, heading: str) -> bool:
     """Compare a heading with what the user typed, in which the unit may be left out."""
     (name, unit), own = plain_head(typed), plain_head(heading)
     return typed == heading or (bool(name) and name == own[0] and unit in {None, own[1]})
-
-
-def _lists_hosts(table: Table, as_vms: Mapping[Field, Sequence[int]], sheet: str) -> bool | None:
-    """Return whether the headings or the sheet's name say that the table lists hosts; None if they leave it open."""
-    names = [plain_head(head)[0] for head in table.heads]
-    if any(map(_ONLY_VMS.fullmatch, names)) or {Field.NAME, Field.HOST} <= as_vms.keys():
-        return False
-    roles = [text_of(row.at(Column(place))) for place in as_vms.get(Field.ROLE, ()) for row in table]
-    if roles and all(map(_VM_ROLE.fullmatch, roles)):
-        return False
-    if Field.NAME not in as_vms:
-        return Field.HOST in as_vms
-    if any(map(_ONLY_HOSTS.fullmatch, names)) or _HOST_SHEET.fullmatch(plain_head(sheet)[0]):
-        return True
-    if _has_sockets(table):  # Proxmox, oVirt and Nutanix give VMs sockets too
-        least_mib = _HOST_MIB if Field.DISK in as_vms else _SMALL_HOST_MIB
-        return False if any(0 < size < least_mib for size in _memory_mib(table, as_vms)) else None
-    return Field.DISK not in as_vms and (table.has("Manufacturer", "Model", "Výrobce") or None)
-
-
-def _has_sockets(table: Table) -> bool:
-    return any(_SOCKETS.fullmatch(plain_head(head)[0]) for head in table.heads)
-
-
-def _memory_mib(table: Table, as_vms: Mapping[Field, Sequence[int]]) -> list[float]:
-    """Return each row's memory, in the unit that it would have if the rows were hosts."""
-    if Field.MEMORY not in as_vms:
-        return []
-    place = as_vms[Field.MEMORY][0]
-    cells = [row.at(Column(place)) for row in table]
-    bare = [size for cell in cells if (size := units.bare_size(cell))]
-    unit = table.unit_at(place) or ("gib" if max(bare, default=0) <= _MOST_HOST_GIB else units.memory_unit(bare))
-    return [size_in(cell, unit) or 0 for cell in cells]
-
-
-def _look_like_hosts(table: Table, as_vms: Mapping[Field, Sequence[int]]) -> bool:
-    """Return whether all entries have a site and a host's memory but no state, and are equal or named like hosts."""
-    if Field.SITE not in as_vms or Field.MEMORY not in as_vms or Field.STATE in as_vms:
-        return False
-    sizes = _memory_mib(table, as_vms)
-    names = [text_of(row.at(Column(as_vms[Field.NAME][0]))) for row in table]
-    are_alike = len(set(sizes)) == 1 and not any(map(_VM_NAME.search, names))
-    return len(sizes) > 1 and min(sizes) >= _HOST_MIB and (are_alike or all(map(_HOST_NAME.search, names)))
 
 
 def _places(
@@ -400,7 +355,7 @@ def _with_units(mapped: MappedTable, rows: Sequence[Row], chosen: Mapping[Field,
         for column in columns[field]:
             unit = chosen.get(field, "").casefold() or column.unit
             if unit is None:
-                cells = (row.at(column) for row in rows)
+                cells = (total_in(row.at(column)) or row.at(column) for row in rows)
                 bare = [size for cell in cells if (size := units.bare_size(cell, decimal_comma=comma))]
                 unit = _inferred_unit(field, bare, columns, of_hosts=mapped.has_hosts)
                 guessed |= {column.position} if bare and unit != "bytes" else set()

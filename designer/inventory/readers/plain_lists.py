@@ -1,15 +1,15 @@
 """Reader for lists of VMs and hosts that people type or script, as delimited text or on the sheets of a workbook."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import PurePath
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg
 from designer.inventory.column_mapping import (
     NO_CHOICES,
-    UNITS,
     ColumnChoices,
     Field,
     MappedColumn,
@@ -19,17 +19,14 @@ from designer.inventory.column_mapping import (
 from designer.inventory.inventory import Host, Inventory, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.heading_words import words_of
 from designer.inventory.parsing.table import Row
 from designer.inventory.processors import cpu_vendor_of, era_of
 from designer.inventory.readers.accounting import sheet_mapping, skipped_rows
 from designer.inventory.readers.list_columns import MappedTable, is_same_heading, map_table, tables_in
-from designer.inventory.readers.vm_lists import is_host, merge_vms
+from designer.inventory.readers.list_notes import UNIT_NAMES, assumptions_of, warnings_of
+from designer.inventory.readers.vm_lists import copy_names, is_host, merge_vms
 
 _NO_HOST = re.compile(r"switch|router|firewall|storage|\bpdu\b|\bups\b|patch|přepínač|\bpole\b", re.IGNORECASE)
-_GROUPED = re.compile(r"[1-9][.,]\d{3}")
-_MOST_NAMED = 12
-_UNIT_NAMES = {spelling: unit for unit in UNITS for spelling in (unit.casefold(), unit.casefold().replace("i", ""))}
 
 
 @record
@@ -88,8 +85,8 @@ class PlainList:
             hosts,
             tuple(guests.machines.values()),
             skipped=(*guests.skipped, *skipped),
-            assumptions=tuple(dict.fromkeys(note for mapped in self._read for note in _guesses(mapped))),
-            warnings=tuple(dict.fromkeys(note for mapped in self._read for note in _warnings(mapped))),
+            assumptions=assumptions_of(self._read),
+            warnings=warnings_of(self._read, guests.subtotals),
         )
 
     def _parts_of(self, name: str) -> Iterator[_Part]:
@@ -145,7 +142,7 @@ def _described(part: _Part) -> SheetMapping:
         column.position: MappedColumn(
             labels[column.position],
             field,
-            _UNIT_NAMES[column.unit or "gib"] if field.is_size else "",
+            UNIT_NAMES[column.unit or "gib"] if field.is_size else "",
             is_unit_guessed=column.position in mapped.guessed,
             is_used=field is not Field.ROLE or mapped.has_hosts or any(is_host(mapped, row) for row in mapped.table),
         )
@@ -156,82 +153,11 @@ def _described(part: _Part) -> SheetMapping:
     return replace(sheet_mapping(part.sheet, mapped.table, used), has_hosts=mapped.has_hosts, reason=part.reason)
 
 
-def _ambiguous_disks(mapped: MappedTable) -> Iterator[str]:
-    """Yield the disk sizes such as “2.000” that are read as a few GiB but may mean thousands."""
-    for column in mapped.columns.get(Field.DISK, ()):
-        if column.unit in {"gb", "gib"}:
-            for row in mapped.table:
-                cell = row.at(column)
-                if (
-                    isinstance(cell, str)
-                    and _GROUPED.fullmatch(cell.strip())
-                    and (row.size_at(column) or 0) < 10 * 1024
-                ):
-                    yield cell.strip()
-
-
-def _warnings(mapped: MappedTable) -> Iterator[Message]:
-    if text := next(_ambiguous_disks(mapped), None):
-        yield msg(
-            "Warning: the disk size “{text}” is read as a decimal number. If it means thousands, remove the separator.",
-            text=text,
-        )
-    if mapped.doubtful:
-        yield msg_n(
-            "Warning: {n} column of numbers is not read and could hold a size: {columns}. Assign it or ignore it.",
-            "Warning: {n} columns of numbers are not read and could hold sizes: {columns}. Assign or ignore them.",
-            len(mapped.doubtful),
-            columns=tuple(mapped.table.labels[place] for place in mapped.doubtful[:_MOST_NAMED]),
-        )
-    sizes = (field for field in (Field.VCPUS, Field.MEMORY, Field.DISK) if field in mapped.columns)
-    totals = tuple(mapped.heading(field) for field in sizes if words_of(mapped.heading(field)).is_total)
-    if totals and Field.QUANTITY in mapped.columns:
-        yield msg(
-            "Warning: the numbers under {columns} are read as sizes of one VM and multiplied by “{quantity}”. If they "
-            "are totals of the row, add columns for one VM.",
-            columns=totals,
-            quantity=mapped.heading(Field.QUANTITY),
-        )
-    rows = mapped.table if mapped.has_vms else ()
-    if cells := [text for row in rows for _, text in mapped.unreadable(row) if any(map(str.isdigit, text))]:
-        yield msg_n(
-            "Warning: {n} cell with a size or quantity is not understood and is left out: “{text}”.",
-            "Warning: {n} cells with a size or quantity are not understood and are left out, such as “{text}”.",
-            len(cells),
-            text=cells[0][:40],
-        )
-
-
-def _guesses(mapped: MappedTable) -> Iterator[Message]:
-    if mapped.has_vms and {Field.SOCKETS, Field.CORES_PER_SOCKET} <= mapped.columns.keys():
-        yield msg(
-            "A VM's vCPUs are “{sockets}” times “{cores}”.",
-            sockets=mapped.heading(Field.SOCKETS),
-            cores=mapped.heading(Field.CORES_PER_SOCKET),
-        )
-    if Field.QUANTITY in mapped.columns:
-        yield msg(
-            "Each row stands for as many VMs as “{column}” says; its sizes are those of one VM.",
-            column=mapped.heading(Field.QUANTITY),
-        )
-    if mapped.are_hosts_guessed:
-        yield msg(
-            "The entries under “{column}” are read as hosts because of their size. If they are VMs, map that column to "
-            "the VM's name.",
-            column=mapped.heading(Field.HOST),
-        )
-    for column in (column for own in mapped.columns.values() for column in own if column.position in mapped.guessed):
-        yield msg(
-            "The column “{column}” names no unit; its numbers are read as {unit}.",
-            column=mapped.table.labels[column.position],
-            unit=_UNIT_NAMES[column.unit or "gib"],
-        )
-
-
 def _hosts(tables: Sequence[MappedTable]) -> tuple[tuple[Host, ...], list[Skipped]]:
     """Read the lists of hosts, and the rows that a list of VMs marks as hosts."""
     hosts: dict[str, Host] = {}
     skipped = []
+    copies = Counter[str]()
     for mapped in tables:
         for row in (row for row in mapped.table if mapped.has_hosts or is_host(mapped, row)):
             name = mapped.text(row, Field.HOST if mapped.has_hosts else Field.NAME)
@@ -239,10 +165,13 @@ def _hosts(tables: Sequence[MappedTable]) -> tuple[tuple[Host, ...], list[Skippe
                 skipped.append(Skipped(Subject.HOST, "–", msg("no name")))
             elif _NO_HOST.search(mapped.text(row, Field.ROLE)):
                 skipped.append(Skipped(Subject.HOST, name, msg("not a virtualisation host")))
-            elif name.casefold() in hosts:
+            elif not (names := copy_names(name, mapped.count(row, Field.QUANTITY), copies)):
+                skipped.append(Skipped(Subject.HOST, name, msg("quantity is 0")))
+            elif any(own.casefold() in hosts for own in names):
                 skipped.append(Skipped(Subject.HOST, name, msg("listed more than once")))
             else:
-                hosts[name.casefold()] = _host(mapped, row, name)
+                host = _host(mapped, row, name)
+                hosts |= {own.casefold(): host if own == name else replace(host, name=own, address="") for own in names}
     return tuple(hosts.values()), skipped
 
 

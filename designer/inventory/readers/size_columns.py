@@ -23,6 +23,21 @@ def count_in(cell: object) -> int | None:
     return None if found is None or found < 0 else round(found)
 
 
+def total_in(cell: object) -> str | None:
+    """Return the total of a cell that gives the used size and the total, as “20 GiB / 580 GiB” does."""
+    if not isinstance(cell, str) or cell.count("/") != 1:
+        return None
+    used, total = map(str.strip, cell.split("/"))
+    both, whole = size_in(f"{used}+{total}", "gib"), size_in(total, "gib")  # in a sum, the last unit serves for both
+    return total if both and whole and both <= 2 * whole else None
+
+
+def amount_in(cell: object, field: Field, unit: str = "gib", *, decimal_comma: bool = False) -> float | None:
+    """Read the cell of a size in MiB; ``unit`` is for numbers without one."""
+    read = disks_in if field is Field.DISK else size_in
+    return read(total_in(cell) or cell, unit, decimal_comma=decimal_comma)
+
+
 def disks_in(cell: object, unit: str, *, decimal_comma: bool = False) -> float | None:
     """Add up the disks of a cell in MiB: one a line, “80; 500” or “C: 80 GB, D: 1 TB”."""
     if isinstance(cell, str):
@@ -46,8 +61,7 @@ def holds_amounts(table: Table, rows: Sequence[Row], place: int, field: Field) -
         is_few = field is Field.DISK and not words.is_one_disk and median_low(numbers) <= _MOST_USUAL_DISKS
         if words.is_count or is_share or (is_few and max(numbers) < 100):
             return False
-    read = disks_in if field is Field.DISK else size_in
-    return not cells or any(read(cell, "gib") is not None for cell in cells)
+    return not cells or any(amount_in(cell, field) is not None for cell in cells)
 
 
 def disk_columns(table: Table, rows: Sequence[Row], main: int | None, free: Collection[int]) -> list[int]:
@@ -63,7 +77,8 @@ def disk_columns(table: Table, rows: Sequence[Row], main: int | None, free: Coll
         return parts
 
     def size(row: Row, place: int) -> float:
-        return disks_in(row.at(Column(place)), table.unit_at(place) or "gib", decimal_comma=table.decimal_comma) or 0
+        unit = table.unit_at(place) or "gib"
+        return amount_in(row.at(Column(place)), Field.DISK, unit, decimal_comma=table.decimal_comma) or 0
 
     rests = [size(row, main) - sum(size(row, place) for place in parts) for row in rows]
     has_first = any(words_of(heads[place]).is_first_disk for place in parts)
@@ -85,8 +100,8 @@ def row_totals(table: Table) -> set[int]:
 def may_be_size(table: Table, rows: Sequence[Row], place: int, missing: Collection[Field]) -> bool:
     """Return whether an unread column of numbers could be memory, disks or one of the ``missing`` sizes."""
     words, cells = words_of(table.labels[place]), _cells(rows, place)
-    sizes = [cell for cell in cells if disks_in(cell, "gib")]
-    if not sizes or 2 * sum(disks_in(cell, "gib") is not None for cell in cells) < len(cells):
+    sizes = [cell for cell in cells if amount_in(cell, Field.DISK)]
+    if not sizes or 2 * sum(amount_in(cell, Field.DISK) is not None for cell in cells) < len(cells):
         return False
     if _is_usage(table, place):
         return False

@@ -60,12 +60,16 @@ class _Memory:
 
 @dataclass(slots=True)
 class Guests:
-    """VMs in order of first appearance, the number of unnamed rows, whether any unit was guessed, and other rows."""
+    """VMs in order of first appearance, the number of unnamed rows, whether any unit was guessed, and other rows.
+
+    ``subtotals`` names the VMs that were given a further disk which may be a subtotal.
+    """
 
     machines: dict[str, Machine] = field(default_factory=dict)
     unnamed: int = 0
     is_guessed: bool = False
     left_out: list[Skipped] = field(default_factory=list)
+    subtotals: list[str] = field(default_factory=list)
 
     @property
     def skipped(self) -> tuple[Skipped, ...]:
@@ -131,7 +135,7 @@ def merge_vms(tables: Sequence[MappedTable]) -> Guests:
     for number, mapped in enumerate(tables):
         is_disk = mapped.table.has(*_SINGLE_DISK) or not mapped.has_sizes
         labels = _disk_label_columns(mapped)
-        for row, machine in _machines(mapped, guests.left_out):
+        for row, machine in _machines(mapped, guests):
             disk_mib, label = machine.disk_mib, tuple(text_of(row.at(column)) for column in labels)
             if not machine.name:
                 guests.unnamed += 1
@@ -162,40 +166,54 @@ def merge_vms(tables: Sequence[MappedTable]) -> Guests:
     return guests
 
 
-def _machines(mapped: MappedTable, left_out: list[Skipped]) -> Iterator[tuple[Row, Machine]]:
+def copy_names(name: str, quantity: int | None, copies: Counter[str]) -> list[str]:
+    """Return the names of the entries that a row stands for; ``copies`` counts those of earlier rows."""
+    if quantity is None:
+        return [name]
+    first = copies[name] + 1
+    copies[name] += quantity
+    return [name] if quantity == first == 1 else [f"{name}-{number:02d}" for number in range(first, first + quantity)]
+
+
+def _machines(mapped: MappedTable, guests: Guests) -> Iterator[tuple[Row, Machine]]:
     """Yield the VM of each row, as many times as its quantity says."""
     copies = Counter[str]()
-    for row, machine in _with_further_disks(mapped):
-        quantity, name = mapped.count(row, Field.QUANTITY), machine.name
-        if quantity is None or not name:
-            yield row, machine
-        elif quantity == 0:
-            left_out.append(Skipped(Subject.VM, name, msg("quantity is 0")))
-        else:
-            for _ in range(quantity):
-                copies[name] += 1
-                is_only = quantity == copies[name] == 1
-                yield (
-                    row,
-                    machine if is_only else replace(machine, name=f"{name}-{copies[name]:02d}", key="", address=""),
-                )
+    for row, machine in _with_further_disks(mapped, guests.subtotals):
+        names = copy_names(machine.name, mapped.count(row, Field.QUANTITY) if machine.name else None, copies)
+        if not names:
+            guests.left_out.append(Skipped(Subject.VM, machine.name, msg("quantity is 0")))
+        for name in names:
+            yield row, machine if name == machine.name else replace(machine, name=name, key="", address="")
 
 
-def _with_further_disks(mapped: MappedTable) -> list[tuple[Row, Machine]]:
-    """Add a row with only a disk to the VM above it; merged cells have their value in the first row only."""
+def _with_further_disks(mapped: MappedTable, subtotals: list[str]) -> list[tuple[Row, Machine]]:
+    """Add a row with only a disk to the VM above it; merged cells have their value in the first row only.
+
+    A last row that totals all others is no disk. One that totals the rows just above may be either: it is added,
+    which errs on the large side, and its VM is noted in ``subtotals``.
+    """
     found: list[tuple[Row, Machine]] = []
-    total_mib = 0.0
+    total_mib = plain_mib = 0.0  # of the rows so far, with and without the possible subtotals
+    starts: set[int] = set()  # the values of plain_mib that two or more disks have followed
+    latest: set[int] = set()
     rows = [row for row in mapped.table if not is_host(mapped, row)]
     for row in rows:
         machine = _machine(mapped, row)
         disk_mib = machine.disk_mib or 0
-        is_total = row is rows[-1] and len(found) > 1 and abs(disk_mib - total_mib) < 1
+        is_total = row is rows[-1] and len(found) > 1 and round(disk_mib) in {round(total_mib), round(plain_mib)}
         total_mib += disk_mib
         if found and disk_mib and not (machine.name or machine.memory_mib or machine.processors or is_total):
             first, owner = found[-1]
             found[-1] = first, replace(owner, disk_mib=(owner.disk_mib or 0) + disk_mib)
+            if round(plain_mib - disk_mib) in starts:
+                subtotals.append(owner.name)
+                continue
         else:
             found.append((row, machine))
+        if disk_mib:
+            starts |= latest
+            latest = {round(plain_mib)}
+            plain_mib += disk_mib
     return found
 
 

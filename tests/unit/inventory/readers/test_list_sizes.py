@@ -213,3 +213,47 @@ def test_a_nutanix_collector_workbook_has_its_sizes_on_other_sheets():
 
     assert reading(data).estate.origin.product == "Nutanix Collector"
     assert sizes(data) == [("db", 16, 128, 580), ("db", 2, 8, None)]
+
+
+@pytest.mark.parametrize("heads", ["RAM,Disk", "RAM (used / total),Disk (used/allocated)"])
+def test_of_used_and_total_in_one_cell_the_total_is_read_with_a_warning(heads):
+    text = f"Name,vCPU,{heads}\na,2,512 / 8192 MB,20 GiB / 580 GiB\nb,4,3/16 GB,900 GB / 2 TB"
+
+    assert sizes(text) == [("a", 2, 8, 580), ("b", 4, 16, 2048)]
+    assert "only the second is read" in str(*reading(text).estate.warnings)
+
+
+def test_a_pair_whose_first_size_is_larger_is_not_used_and_total():
+    assert sizes("Name,RAM (GB),Disk (GB)\na,8,500 / 80\nb,8,60") == [("a", None, 8, None), ("b", None, 8, 60)]
+
+
+def test_a_further_disk_that_may_be_a_subtotal_is_a_warning():
+    text = "Name,RAM (GB),Disk (GB)\na,8,100\nb,8,200\n,,300\nc,8,50\n,,50\nd,8,70\n,,170\n,,470"
+
+    assert [vm[3] for vm in sizes(text)] == [100, 500, 100, 240]
+    assert "further disk to b and d." in str(*reading(text).estate.warnings)
+
+
+def test_a_quantity_multiplies_hosts_but_their_count_of_vms_does_not():
+    rows = "Sockets,Cores per socket,RAM (GB)\nR750,Brno,2,2,16,512\nR750,Praha,2,2,16,256"
+    hosts = reading(f"Host,Site,Qty,{rows}").estate.hosts
+
+    assert [(host.name, host.site) for host in hosts] == [
+        ("R750-01", "Brno"),
+        ("R750-02", "Brno"),
+        ("R750-03", "Praha"),
+        ("R750-04", "Praha"),
+    ]
+    assert [host.name for host in reading(f"Host,Site,VM count,{rows}").estate.hosts] == ["R750"]
+
+
+def test_threads_beside_sockets_and_cores_are_a_warning():
+    (warning,) = reading("Name,Sockets,Cores,Threads,RAM (GB)\na,2,2,2,8").estate.warnings
+
+    assert "size: Threads." in str(warning)
+
+
+def test_suspended_vms_count_towards_the_warning_about_defaults():
+    (warning,) = sized("Name,State,vCPU,RAM (GB),Disk (GB)\na,Running,2,8,80\nb,Saved,2,,80\nc,Saved,2,,80").warnings
+
+    assert "memory of most VMs (2 of 3)" in str(warning)
