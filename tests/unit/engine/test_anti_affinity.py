@@ -12,14 +12,14 @@ def apart(of: Design, *vms: str) -> Design:
 
 
 def test_twins_of_a_lost_node_go_to_different_neighbours():
-    """3+1: VM-01 and VM-04 stand on P1. Together they would both go to P2, the next in the list."""
-    of = with_share(3, 1, vms=4)
+    """3+1: VM-01 and VM-07 stand on P1. Together they would both go to P2, the next in the list."""
+    of = with_share(3, 1, vms=7)
 
     together = running_on(ran(of, None, fails("node:p1")))
-    parted = running_on(ran(apart(of, "vm-01", "vm-04"), None, fails("node:p1")))
+    parted = running_on(ran(apart(of, "vm-01", "vm-07"), None, fails("node:p1")))
 
-    assert together["vm-01"] == together["vm-04"] == "p2"
-    assert {parted["vm-01"], parted["vm-04"]} == {"p2", "p3"}
+    assert together["vm-01"] == together["vm-07"] == "p2"
+    assert {parted["vm-01"], parted["vm-07"]} == {"p2", "p3"}
 
 
 def test_a_neighbour_that_carries_the_twin_is_avoided():
@@ -35,5 +35,5 @@ def test_where_there_is_no_other_node_twins_run_together():
 
 
 def test_evaluator_and_engine_part_them_alike():
-    same_end(apart(with_share(3, 1, vms=4), "vm-01", "vm-02", "vm-04"))
+    same_end(apart(with_share(3, 1, vms=7), "vm-01", "vm-02", "vm-07"))
     same_end(apart(design(2, 2, vms=4), "vm-01", "vm-03"))

@@ -123,13 +123,13 @@ def apart(design: Design, *vms: str) -> Design:
 
 
 def test_groups_of_one_class_start_on_different_nodes_where_that_is_as_easy():
-    """3+1: VM-01 and VM-04 stand on P1. Without the class both go to P2, the next in the list."""
-    design = build(Blueprint(3, 1, vms=4, witness=WitnessPlace.THIRD))
+    """3+1: VM-01 and VM-07 stand on P1. Without the class both go to P2, the next in the list."""
+    design = build(Blueprint(3, 1, vms=7, witness=WitnessPlace.THIRD))
 
-    together, parted = (places(judged(one, "node:p1")) for one in (design, apart(design, "vm-01", "vm-04")))
+    together, parted = (places(judged(one, "node:p1")) for one in (design, apart(design, "vm-01", "vm-07")))
 
-    assert (together["vm-01"], together["vm-04"]) == ("p2", "p2")
-    assert {parted["vm-01"], parted["vm-04"]} == {"p2", "p3"}
+    assert (together["vm-01"], together["vm-07"]) == ("p2", "p2")
+    assert {parted["vm-01"], parted["vm-07"]} == {"p2", "p3"}
 
 
 def test_a_class_does_not_send_a_group_to_the_other_site():
