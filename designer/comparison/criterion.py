@@ -1,8 +1,8 @@
 """One row of a comparison: a value per design, and which is best."""
 
-from enum import StrEnum
 from typing import Literal
 
+from designer.assessment.outcome_words import Judgement
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.resilience.cluster.outcome import RANK, Outcome
@@ -11,14 +11,6 @@ Better = Literal["lower", "higher", "none"]
 Value = str | int | float | None
 HEADROOM = "memory-headroom"
 """Id of the only criterion whose target is a minimum rather than a time limit."""
-
-
-class Judgement(StrEnum):
-    """Absolute rating of a value, independent of other designs."""
-
-    GOOD = "good"
-    DOUBTFUL = "doubtful"
-    BAD = "bad"
 
 
 @record

@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from math import inf
 
+from designer.assessment.outcome_words import SHORT_WORDS
 from designer.base.texts import Decimal, Message, msg
 from designer.comparison.criterion import HEADROOM, Cell, Criterion, figure_text
-from designer.comparison.outcome_labels import SHORT_WORDS
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 
 _CLEAR_RATIO = 1.25

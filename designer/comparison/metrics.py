@@ -14,13 +14,13 @@ from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.headroom import verdict_text, worst_headroom
 from designer.analysis.lookups import swaps_roles
 from designer.analysis.rules.products import figures_note
+from designer.assessment.outcome_words import Judgement, impact_of
 from designer.assets.reliability import reliability
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Decimal, msg, msg_in, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, percent_text, seconds, seconds_text
-from designer.comparison.criterion import Cell, Judgement
+from designer.comparison.criterion import Cell
 from designer.comparison.memory_left import Fit, fullest, memory_left, shortage, squeezed
-from designer.comparison.outcome_labels import impact_of
 from designer.engine.kernel.timeline import Outcome as RunOutcome
 from designer.engine.run import run
 from designer.model.design import Design

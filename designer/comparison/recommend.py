@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from enum import StrEnum
 
 from designer.analysis.headroom import missed_headroom, verdict_text, worst_headroom
+from designer.assessment.outcome_words import changes_site
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice
@@ -11,7 +12,6 @@ from designer.comparison.criterion import HEADROOM, Criterion
 from designer.comparison.drawbacks import clearly_worst, missed_targets
 from designer.comparison.memory_left import Fit, MemoryLeft, memory_left, shortage, squeezed
 from designer.comparison.metrics import least_memory, of_kind, severity, worst
-from designer.comparison.outcome_labels import changes_site
 from designer.model.design import Design
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import LossKind

@@ -64,7 +64,7 @@ MOVED_MODULES: dict[str, str] = {
     "comparison.altered_text": "comparison.diff.change_texts",
     "comparison.consequences": "comparison.diff.consequences",
     "comparison.difference": "comparison.diff.difference",
-    "comparison.short_words": "comparison.outcome_labels",
+    "comparison.short_words": "assessment.outcome_words",
     "comparison.takeover": "comparison.automatic_failover",
     "comparison.trade": "comparison.trade_off",
     "comparison.weighing": "comparison.weights",

@@ -1,9 +1,9 @@
 """Display texts for the model's enumerations, dates and outages in documents."""
 
 from designer.analysis.finding import Severity
+from designer.assessment.outcome_words import Judgement
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import duration_text
-from designer.comparison.criterion import Judgement
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import Outcome as RunOutcome
 from designer.engine.kernel.timeline import Timeline

@@ -5,11 +5,10 @@ from types import MappingProxyType
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell
+from designer.assessment.outcome_words import Judgement, impact_of, outcome_impact
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_S, seconds_text
 from designer.comparison.criterion import Cell as Figure
-from designer.comparison.criterion import Judgement
-from designer.comparison.outcome_labels import impact_of, outcome_impact
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.model.help.role_wording import worded_for

@@ -3,6 +3,7 @@
 from argparse import Namespace
 from collections.abc import Sequence
 
+from designer.assessment.outcome_words import Judgement
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.cli.baseline_changes import print_changes
@@ -11,7 +12,7 @@ from designer.cli.console import Console, rounded
 from designer.cli.projects import add_project_options, find_design
 from designer.cli.usage import Options
 from designer.comparison.compare import Comparison, compare
-from designer.comparison.criterion import Cell, Criterion, Judgement, Value, with_its_unit
+from designer.comparison.criterion import Cell, Criterion, Value, with_its_unit
 from designer.comparison.recommend import outcome_words
 from designer.persistence.files import load
 from designer.resilience.cluster.outcome import Outcome

@@ -4,12 +4,12 @@ from argparse import Namespace
 
 from designer.analysis.caveats import Result, caveats, caveats_note
 from designer.analysis.rules.products import figures_note
+from designer.assessment.outcome_words import impact_of
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import seconds_text
 from designer.cli.console import Console, in_seconds
 from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options
-from designer.comparison.outcome_labels import impact_of
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import RANK
 from designer.resilience.cluster.votes import initial_quorum, initial_votes, reachable_witness_vote, uses_dynamic_votes

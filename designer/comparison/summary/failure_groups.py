@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
+from designer.assessment.outcome_words import impact_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.metrics import worst
-from designer.comparison.outcome_labels import impact_of
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target

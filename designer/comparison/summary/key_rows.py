@@ -8,13 +8,13 @@ from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.bom.costs import costs
 from designer.analysis.rules.products import figures_note
+from designer.assessment.outcome_words import Judgement, impact_of, joined
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, duration_text, microseconds, percent_text
 from designer.comparison import metrics
 from designer.comparison.compare import Column, Comparison, node_loss, site_loss
-from designer.comparison.criterion import HEADROOM, Cell, Judgement, with_its_unit
-from designer.comparison.outcome_labels import impact_of, joined
+from designer.comparison.criterion import HEADROOM, Cell, with_its_unit
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.reference import limits

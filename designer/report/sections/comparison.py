@@ -2,13 +2,13 @@
 
 from designer.analysis.availability.texts import minutes_text
 from designer.analysis.headroom import missed_headroom
+from designer.assessment.outcome_words import outcome_impact
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.comparison.annual_downtime import yearly
 from designer.comparison.compare import Comparison, criterion_title
 from designer.comparison.criterion import HEADROOM, Criterion, figure_text
 from designer.comparison.criterion import Cell as Value
-from designer.comparison.outcome_labels import outcome_impact
 from designer.comparison.recommend import question_words
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.comparison.summary.key_rows import Answer, key_caveats, key_rows

@@ -2,10 +2,10 @@
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
+from designer.assessment.outcome_words import impact_of, outcome_impact
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text
 from designer.comparison.metrics import longest_outage_us, misses_rto
-from designer.comparison.outcome_labels import impact_of, outcome_impact
 from designer.comparison.summary.failure_groups import FailureGroup, failure_groups
 from designer.model.design import Design
 from designer.report.content import (

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
+from designer.assessment.outcome_words import impact_of
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
-from designer.comparison.outcome_labels import impact_of
 from designer.engine.kernel.timeline import Outcome as RunOutcome
 from designer.model.design import Design
 from designer.report.content import Cell, Column, Landscape, Paragraph, Row, Section, Table

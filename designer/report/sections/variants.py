@@ -1,9 +1,9 @@
 """The options and architecture chapters: each variant's diagram, key figures and failure behaviour."""
 
+from designer.assessment.outcome_words import impact_of
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
 from designer.comparison.metrics import of_kind, slowest
-from designer.comparison.outcome_labels import impact_of
 from designer.model.design import Design
 from designer.model.help.role_texts import role_counts
 from designer.model.site import SiteRole

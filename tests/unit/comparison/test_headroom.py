@@ -4,8 +4,9 @@ import pytest
 
 from designer.analysis.headroom import worst_headroom
 from designer.analysis.run import analyse
+from designer.assessment.outcome_words import Judgement
 from designer.comparison.compare import compare, with_priorities
-from designer.comparison.criterion import HEADROOM, Judgement
+from designer.comparison.criterion import HEADROOM
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.priorities import Priorities
 from designer.model.project import Project

@@ -2,8 +2,8 @@
 
 import pytest
 
+from designer.assessment.outcome_words import Judgement
 from designer.comparison.compare import compare, with_priorities
-from designer.comparison.criterion import Judgement
 from designer.model.blueprint import Blueprint, build
 from designer.model.policy import Targets
 from designer.model.priorities import Priorities

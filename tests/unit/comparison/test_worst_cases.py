@@ -4,9 +4,9 @@ from random import Random
 
 import pytest
 
+from designer.assessment.outcome_words import Judgement
 from designer.base.units import seconds
 from designer.comparison.compare import compare, figures
-from designer.comparison.criterion import Judgement
 from designer.comparison.metrics import misses_rto
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.project import Project

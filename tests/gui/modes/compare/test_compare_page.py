@@ -13,8 +13,8 @@ from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.widgets.fact_table import Cell, FactTable
 from designer.app.widgets.wrapped_text import wrap_text
+from designer.assessment.outcome_words import impact_of
 from designer.base.texts import msg
-from designer.comparison.outcome_labels import impact_of
 from designer.editing.commands.comparison import SetWeight
 from designer.editing.commands.properties import SetVote
 from designer.model.blueprint import Blueprint, build

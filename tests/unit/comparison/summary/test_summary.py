@@ -4,10 +4,9 @@ from functools import cache
 
 import pytest
 
+from designer.assessment.outcome_words import Judgement, impact_of
 from designer.assets.loader import sample_bytes
 from designer.comparison.compare import Comparison, compare
-from designer.comparison.criterion import Judgement
-from designer.comparison.outcome_labels import impact_of
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.comparison.summary.key_rows import Topic, key_caveats, key_rows
 from designer.model.blueprint import Blueprint, build

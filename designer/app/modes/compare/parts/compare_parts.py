@@ -12,8 +12,9 @@ from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Cell, FactTable, Row
 from designer.app.widgets.parts import PADDING, Scrolled, plain_label
 from designer.app.widgets.verdicts import LONG_S, outcome_cell, time_text
+from designer.assessment.outcome_words import Judgement
 from designer.base.texts import Message
-from designer.comparison.criterion import Criterion, Judgement, figure_text
+from designer.comparison.criterion import Criterion, figure_text
 from designer.drawing.graphics.ink import Face, Role
 
 _HIGH, _BRIEF = 116, 84

@@ -10,10 +10,9 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
 from designer.app.widgets.verdicts import TONE_ROLES
+from designer.assessment.outcome_words import Impact, Judgement
 from designer.base.record import record
 from designer.base.texts import Message, msg_in
-from designer.comparison.criterion import Judgement
-from designer.comparison.outcome_labels import Impact
 from designer.drawing.graphics.ink import Face, Role
 
 _ROW = 26

@@ -6,9 +6,9 @@ from PySide6.QtWidgets import QScrollArea, QVBoxLayout, QWidget
 from designer.app.modes.compare.parts.outcome_bars import OutcomeBars, count_outcomes
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, clear, plain_label, section_head
+from designer.assessment.outcome_words import impact_of
 from designer.base.texts import msg
 from designer.comparison.compare import Column, Comparison
-from designer.comparison.outcome_labels import impact_of
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.drawing.graphics.ink import Face, Role
 from designer.resilience.cluster.outcome import Outcome

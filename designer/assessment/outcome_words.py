@@ -1,17 +1,26 @@
 """Failure outcomes in words, shared by the window and the documents. The codes are for JSON only."""
 
 from collections.abc import Mapping
+from enum import StrEnum
 from types import MappingProxyType
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
-from designer.comparison.criterion import Judgement
 from designer.model.design import Design
 from designer.model.help.role_texts import has_only_vms
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.storage.failover_table import DataLoss
+
+
+class Judgement(StrEnum):
+    """Absolute rating of a value, independent of other designs."""
+
+    GOOD = "good"
+    DOUBTFUL = "doubtful"
+    BAD = "bad"
+
 
 SHORT_WORDS: Mapping[Outcome, Message] = MappingProxyType(
     {
