@@ -3,6 +3,8 @@
 Texts use a non-breaking space before the unit.
 """
 
+from math import floor, log10
+
 from designer.base.texts import Decimal, Message, msg
 
 US_PER_MS = 1_000
@@ -10,10 +12,8 @@ US_PER_S = 1_000_000
 KIB_PER_MIB = 1024
 MIB_PER_GIB = 1024
 BITS_PER_MIB = 8 * 1024 * 1024
-_WHOLE_MS_FROM_US = 10_000
-_MINUTES_FROM_US = 120 * US_PER_S
-_HOURS_FROM_US = 3 * 3600 * US_PER_S
-_TENTHS_BELOW_US = 600 * US_PER_S
+US_PER_MIN = 60 * US_PER_S
+US_PER_H = 60 * US_PER_MIN
 
 
 def seconds(microseconds: int) -> float:
@@ -46,17 +46,35 @@ def milliseconds_text(value_us: int) -> Message:
     return msg("{value}\u00a0ms", value=Decimal(value_us / US_PER_MS, 2, keep_zeros=False))
 
 
+def two_digits(value: float, *, keep_zeros: bool = False) -> Decimal:
+    """Round an estimate to two significant digits, halves up."""
+    if value <= 0:
+        return Decimal(value, 0)
+    step = 10.0 ** (floor(log10(value)) - 1)
+    rounded = floor(round(value / step, 6) + 0.5) * step
+    return Decimal(rounded, max(0, 1 - floor(round(log10(rounded), 6))), keep_zeros)
+
+
 def duration_text(time_us: int) -> Message:
-    """Format a duration: milliseconds below one second, seconds up to two minutes, minutes up to three hours."""
+    """Format an estimated duration to two significant digits: 310 ms, 8.8 s, 1.7 min, 62 min, 15 h."""
+    if time_us > 0 and (value := two_digits(time_us / US_PER_MS)).value < 1000:
+        return msg("{value}\u00a0ms", value=value)
+    if (value := two_digits(time_us / US_PER_S)).value < 60:
+        return msg("{value}\u00a0s", value=value)
+    if (value := two_digits(time_us / US_PER_MIN)).value < 100:
+        return msg("{value}\u00a0min", value=value)
+    return msg("{value}\u00a0h", value=two_digits(time_us / US_PER_H))
+
+
+def exact_duration_text(time_us: int) -> Message:
+    """Format a setting or a target without rounding: 500 ms, 90 s, 15 min, 2 h."""
     if 0 < time_us < US_PER_S:
-        return milliseconds_text(time_us if time_us < _WHOLE_MS_FROM_US else round(time_us, -3))
-    if time_us < _MINUTES_FROM_US:
-        return msg("{value}\u00a0s", value=Decimal(time_us / US_PER_S, 1, keep_zeros=False))
-    if time_us >= _HOURS_FROM_US:
-        return msg("{value}\u00a0h", value=Decimal(time_us / US_PER_S / 3600, 1, keep_zeros=False))
-    return msg(
-        "{value}\u00a0min", value=Decimal(time_us / US_PER_S / 60, int(time_us < _TENTHS_BELOW_US), keep_zeros=False)
-    )
+        return milliseconds_text(time_us)
+    if not time_us or time_us % US_PER_MIN:
+        return msg("{value}\u00a0s", value=Decimal(time_us / US_PER_S, 3, keep_zeros=False))
+    if time_us % US_PER_H:
+        return msg("{value}\u00a0min", value=time_us // US_PER_MIN)
+    return msg("{value}\u00a0h", value=time_us // US_PER_H)
 
 
 def rate_text(rate_mbit: int) -> Message:
@@ -83,8 +101,8 @@ _TIMES = (
     (msg("{value}\u00a0µs"), 1),
     (msg("{value}\u00a0ms"), US_PER_MS),
     (msg("{value}\u00a0s"), US_PER_S),
-    (msg("{value}\u00a0min"), 60 * US_PER_S),
-    (msg("{value}\u00a0h"), 3600 * US_PER_S),
+    (msg("{value}\u00a0min"), US_PER_MIN),
+    (msg("{value}\u00a0h"), US_PER_H),
     (msg("{value}\u00a0d"), 86_400 * US_PER_S),
 )
 _Ladder = tuple[tuple[Message, int], ...]

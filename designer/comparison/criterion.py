@@ -2,9 +2,11 @@
 
 from typing import Literal
 
+from designer.analysis.availability.texts import minutes_text
 from designer.assessment.outcome_words import Judgement
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
+from designer.base.units import duration_text, microseconds
 from designer.resilience.cluster.outcome import RANK, Outcome
 
 Better = Literal["lower", "higher", "none"]
@@ -79,21 +81,19 @@ class Criterion:
 
 
 def figure_text(criterion: Criterion, cell: Cell) -> Message:
-    """Format a value with its unit, in minutes from 120 s up; a dash if there is none. Not for outcomes."""
+    """Format a value with its unit; a dash if there is none. Not for outcomes."""
     if cell.told is not None:
         return cell.told
     if cell.value is None or isinstance(cell.value, str):
         return msg("{value}", value=cell.value or "–")
-    if criterion.unit == "s" and cell.value >= _LONG_S:
-        return msg("{value}\u00a0min", value=Decimal(cell.value / 60, 0))
     return with_its_unit(cell.value, criterion.unit)
 
 
 def with_its_unit(value: float, unit: str) -> Message:
-    """Format to one decimal; minutes keep a trailing zero, so that 12.0 aligns with 23.5."""
-    shown = Decimal(value, 1, keep_zeros=unit == "min")
+    """Format a duration as an estimate, and any other value to one decimal."""
+    if unit == "s":
+        return duration_text(microseconds(value))
+    if unit == "min":
+        return minutes_text(value)
+    shown = Decimal(value, 1, keep_zeros=False)
     return msg("{value}\u00a0{unit}", value=shown, unit=unit) if unit else msg("{value}", value=shown)
-
-
-_LONG_S = 120
-"""Times from this many seconds up are shown in minutes."""

@@ -4,15 +4,12 @@ from collections.abc import Sequence
 from math import inf
 
 from designer.assessment.outcome_words import SHORT_WORDS
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Message, msg
 from designer.comparison.criterion import HEADROOM, Cell, Criterion, figure_text
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 
 _CLEAR_RATIO = 1.25
 """Ratio from which a value counts as clearly worse."""
-_MINUTES_FROM_S, _LEAST_IN_MINUTES_S = 120, 30
-"""Compared times are given in minutes if the longest reaches the first limit and none is below the second."""
-_MOST_DIGITS = 4
 
 
 def missed_targets(criteria: Sequence[Criterion], place: int) -> tuple[Message, ...] | None:
@@ -35,9 +32,9 @@ def clearly_worst(criteria: Sequence[Criterion], place: int, others: Sequence[tu
         if widest < _CLEAR_RATIO or any(0.0 < lag < 1.0 for lag, _, _ in lags):
             continue
         ahead = [(criterion.cells[other], label) for lag, other, label in lags if lag >= _CLEAR_RATIO]
-        value, *values = _value_texts(criterion, [criterion.cells[place], *(cell for cell, _ in ahead)])
+        value = _value_text(criterion, criterion.cells[place])
         better = tuple(
-            msg("{value} in {label}", value=shown, label=label) for shown, (_, label) in zip(values, ahead, strict=True)
+            msg("{value} in {label}", value=_value_text(criterion, cell), label=label) for cell, label in ahead
         )
         text = msg("{criterion}: {value}, but {others}.", criterion=criterion.title, value=value, others=better)
         found.append((widest, text))
@@ -67,23 +64,6 @@ def _ratio(mine: float, theirs: float) -> float:
 def _harm(letter: str) -> float:
     outcome = Outcome(letter)
     return 0.0 if outcome is Outcome.N or outcome in AUTOMATIC else 1.0
-
-
-def _value_texts(criterion: Criterion, cells: Sequence[Cell]) -> list[Message]:
-    """Format compared values in one unit, with enough decimals to tell the first from the others."""
-    values = [cell.value for cell in cells if isinstance(cell.value, int | float) and cell.told is None]
-    unit = criterion.unit
-    if len(values) < len(cells) or not unit:
-        return [_value_text(criterion, cell) for cell in cells]
-    if unit == "s" and max(values) >= _MINUTES_FROM_S and not any(0 < value < _LEAST_IN_MINUTES_S for value in values):
-        unit, values = "min", [value / 60 for value in values]
-    digits = 1
-    while digits < _MOST_DIGITS and any(round(value, digits) == round(values[0], digits) for value in values[1:]):
-        digits += 1
-    keep_zeros = criterion.unit == "min"
-    return [
-        msg("{value}\u00a0{unit}", value=Decimal(value, digits, keep_zeros=keep_zeros), unit=unit) for value in values
-    ]
 
 
 def _value_text(criterion: Criterion, cell: Cell) -> Message:

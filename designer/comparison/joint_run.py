@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import US_PER_S, seconds_text
+from designer.base.units import duration_text
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.run import run
 from designer.model.design import Design
@@ -80,8 +80,8 @@ def _ending(timeline: Timeline, runs_again_us: int | None) -> Message:
         case Outcome.COMPLETED:
             return msg(
                 "Completed in {time}; blackout {blackout}",
-                time=seconds_text(timeline.total_us / US_PER_S),
-                blackout=seconds_text(timeline.blackout_us / US_PER_S),
+                time=duration_text(timeline.total_us),
+                blackout=duration_text(timeline.blackout_us),
             )
         case Outcome.CANCELLED:
             return msg("Cancelled; no VM was interrupted")
@@ -90,6 +90,6 @@ def _ending(timeline: Timeline, runs_again_us: int | None) -> Message:
         case Outcome.UNAFFECTED:
             return msg("No VM is interrupted")
     if runs_again_us is not None:
-        return msg("All VMs recovered after {time}", time=seconds_text(runs_again_us / US_PER_S))
+        return msg("All VMs recovered after {time}", time=duration_text(runs_again_us))
     down = len(timeline.still_down)
     return msg_n("{n} VM is down until manual intervention", "{n} VMs are down until manual intervention", down)

@@ -18,7 +18,7 @@ from designer.assessment.outcome_words import Judgement, impact_of
 from designer.assets.reliability import reliability
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Decimal, msg, msg_in, msg_n, sentences
-from designer.base.units import MIB_PER_GIB, percent_text, seconds, seconds_text
+from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds, percent_text, seconds
 from designer.comparison.criterion import Cell
 from designer.comparison.memory_left import Fit, fullest, memory_left, shortage, squeezed
 from designer.engine.kernel.timeline import Outcome as RunOutcome
@@ -156,7 +156,7 @@ def with_target(cell: Cell, target: float | None) -> Cell:
     if target is None:
         return cell
     judged = replace(cell, target=target)
-    limit = seconds_text(target, 0 if target == round(target) else 1)
+    limit = exact_duration_text(microseconds(target))
     text = msg("Target {limit}: met.", limit=limit) if judged.is_met else msg("Target {limit}: missed.", limit=limit)
     return replace(judged, reason=sentences(text, cell.reason))
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import duration_text, memory_text
+from designer.base.units import duration_text, exact_duration_text, memory_text
 from designer.engine.kernel.state import ClusterState, NodeCondition, ProcedureKind, ResourceKind, VmCondition
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
@@ -364,7 +364,7 @@ def _failback(design: Design, passage: Passage) -> Caption:
 
 def _nodes_awaited(design: Design, passage: Passage) -> Caption:
     return msg("The cluster waits for {nodes}", nodes=_names(design, _subjects(passage))), msg(
-        "A node has {time} to return before its VMs fail over.", time=duration_text(passage.steps[0].duration_us)
+        "A node has {time} to return before its VMs fail over.", time=exact_duration_text(passage.steps[0].duration_us)
     )
 
 

@@ -6,7 +6,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import duration_text
+from designer.base.units import duration_text, exact_duration_text
 from designer.comparison.metrics import longest_outage_us, slowest
 from designer.model.design import Design
 from designer.model.era import facts
@@ -149,4 +149,4 @@ def _facts(design: Design, dialect: Dialect, ends: SitePair | None) -> Iterator[
 
 
 def _target_text(seconds: int | None) -> Message:
-    return msg("no target set") if seconds is None else duration_text(seconds * 1_000_000)
+    return msg("no target set") if seconds is None else exact_duration_text(seconds * 1_000_000)

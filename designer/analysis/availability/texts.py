@@ -1,13 +1,13 @@
 """Availability texts shared by the GUI, the command line and reports: downtime causes, assumptions, data grades."""
 
-from math import floor, log10
+from math import ceil, floor, log10
 
 from designer.analysis.availability.assess import Availability, PartResult
 from designer.analysis.availability.logic.components import Part
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.caveats import Result, caveats
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
-from designer.base.units import percent_text
+from designer.base.units import percent_text, two_digits
 from designer.model.reliability import (
     COMMON_CAUSES,
     AssumedFigure,
@@ -119,17 +119,19 @@ def hours_range_text(low: float, high: float) -> Message:
 
 
 def minutes_text(value: float) -> Message:
-    """Format minutes with one to three decimals, more for smaller values."""
-    digits = 0 if value == 0 else 3 if value < 0.1 else 2 if value < 1 else 1
-    return msg("{value}\u00a0min", value=Decimal(value, digits))
+    """Format an annual downtime, always in minutes, to two significant digits."""
+    return msg("{value}\u00a0min", value=two_digits(value, keep_zeros=True))
 
 
 def nines_text(unavailability: float) -> Message:
-    """Format availability in per cent, with enough digits to differ from 100."""
-    digits, share = 1, unavailability * 100
-    while share > 0 and digits < 9 and round(share, digits) * 10**digits < 10:
-        digits += 1
-    return msg("{value}\u00a0%", value=Decimal(100 - share, digits, keep_zeros=False))
+    """Format availability in per cent, down to the first digit that is not a nine.
+
+    The downtime is uncertain by a factor, so further digits mean nothing. Rounding down never adds a nine.
+    """
+    share = unavailability * 100
+    digits = min(9, max(0, -floor(round(log10(share), 9)))) if share > 0 else 0
+    shown = 100 - ceil(round(share * 10**digits, 6)) / 10**digits
+    return msg("{value}\u00a0%", value=Decimal(shown, digits, keep_zeros=False))
 
 
 def share_text(value: float) -> Message:

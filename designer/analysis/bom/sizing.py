@@ -8,7 +8,7 @@ from designer.analysis.bom.materials import drives, mediator_host
 from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_links, rack_loads, write_budget
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import percent_text
+from designer.base.units import duration_text, microseconds, percent_text
 from designer.model.design import Design
 from designer.model.reference import limits
 from designer.resilience.evaluation.name_lists import named
@@ -70,7 +70,7 @@ def _load(design: Design, load: LinkLoad) -> Iterator[SizingRow]:
     hours = limits.OUTAGE_S.value // 3600
     yield SizingRow(
         msg("Resync after a {hours}\u00a0h outage", hours=hours),
-        None if load.resync_s is None else msg("{hours}\u00a0h", hours=Decimal(load.resync_s / 3600)),
+        None if load.resync_s is None else duration_text(microseconds(load.resync_s)),
         msg("Writes saturate the link, so the resync never completes.")
         if load.resync_s is None
         else msg(

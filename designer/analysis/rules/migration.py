@@ -11,7 +11,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, ip_between, swaps_roles
 from designer.analysis.rule import MEMORY, WRITES, Observation, Rule, eras_before
 from designer.base.texts import Decimal, msg, sentences
-from designer.base.units import US_PER_MS, rate_text, seconds, seconds_text
+from designer.base.units import US_PER_MS, duration_text, microseconds, rate_text, seconds, seconds_text
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.help.choice_labels import name_of_choice
@@ -122,7 +122,7 @@ def long_blackout(design: Design) -> Iterator[Observation]:
     if slow:
         longest = max(slow, key=lambda move: move.copied.downtime_s)
         vms = named(design, (move.vm.id for move in slow))
-        blackout = seconds_text(longest.copied.downtime_s)
+        blackout = duration_text(microseconds(longest.copied.downtime_s))
         yield Observation(
             tuple(move.vm.id for move in slow),
             msg(
@@ -164,7 +164,7 @@ def pause_sensitive_guests(design: Design) -> Iterator[Observation]:
             msg(
                 "The live migration blackout of {vm} is estimated at {blackout}; guest cluster members and "
                 "pause-sensitive VMs tolerate {most}. Affected VMs: {vms}. A guest cluster would evict the member.",
-                blackout=seconds_text(longest.copied.downtime_s),
+                blackout=duration_text(microseconds(longest.copied.downtime_s)),
                 vm=longest.vm.name,
                 most=seconds_text(most, 0),
                 vms=named(design, (move.vm.id for move in slow)),

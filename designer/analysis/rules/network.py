@@ -6,7 +6,14 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ip_between, is_stretched, networks_with, oldest_era, site_pairs
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Decimal, Message, msg, sentences
-from designer.base.units import US_PER_MS, US_PER_S, duration_text, milliseconds_text, seconds, seconds_text
+from designer.base.units import (
+    US_PER_MS,
+    US_PER_S,
+    exact_duration_text,
+    milliseconds_text,
+    seconds,
+    seconds_text,
+)
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import NetworkLink, NetworkRole, PortUse
@@ -250,7 +257,9 @@ def detection_time(design: Design) -> Iterator[Observation]:
         else msg("A node failure is detected after {same}.", same=seconds_text(seconds(same_ms * US_PER_MS))),
         msg("Compare this with the required RTO.")
         if target is None
-        else msg("This time counts against the RTO target of {promised}.", promised=duration_text(target * US_PER_S)),
+        else msg(
+            "This time counts against the RTO target of {promised}.", promised=exact_duration_text(target * US_PER_S)
+        ),
     )
 
 

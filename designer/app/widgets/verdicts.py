@@ -7,7 +7,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell
 from designer.assessment.outcome_words import Judgement, impact_of, outcome_impact
 from designer.base.texts import Message, msg
-from designer.base.units import US_PER_S, seconds_text
+from designer.base.units import duration_text
 from designer.comparison.criterion import Cell as Figure
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
@@ -19,8 +19,6 @@ from designer.resilience.storage.failover_table import DataLoss
 TONE_ROLES: Mapping[Judgement, Role] = MappingProxyType(
     {Judgement.GOOD: Role.ONLINE, Judgement.DOUBTFUL: Role.PENDING, Judgement.BAD: Role.FAILED}
 )
-LONG_S = 120
-"""Durations from this many seconds up are shown in minutes and seconds."""
 
 
 def verdict_cell(context: AppContext, design: Design, verdict: Verdict | None, key: str) -> Cell:
@@ -44,20 +42,12 @@ def outcome_cell(context: AppContext, figure: Figure, key: str) -> Cell:
     return Cell(label, role, hint=f"{label}\n{context.text(figure.reason)}", ground=role, key=key, wraps=True)
 
 
-def time_text(value_s: float) -> Message:
-    """Format a duration; from two minutes up, in minutes and seconds."""
-    if value_s < LONG_S:
-        return seconds_text(value_s, 0)
-    minutes, seconds = divmod(round(value_s), 60)
-    return msg("{minutes}\u00a0min {seconds}\u00a0s", minutes=minutes, seconds=seconds)
-
-
 def hint_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     """Return one line each for the RTO, the data loss and the VMs that do not start, even if there are none."""
     if verdict.rto_us is None:
         time = msg("RTO: until repair")
     else:
-        time = msg("RTO: {time}", time=time_text(verdict.rto_us / US_PER_S))
+        time = msg("RTO: {time}", time=duration_text(verdict.rto_us))
     names = tuple(design.name_of(vm_id) for vm_id in verdict.not_started)
     off = msg("Not started: {vms}", vms=names) if names else worded_for(design, msg("All VMs start."))
     return time, msg("Data: {loss}", loss=data_loss_text(verdict.data_loss)), off
@@ -70,7 +60,7 @@ def verdict_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     if outage_us is None:
         found.append(msg("until repair"))
     elif outage_us:
-        found.append(msg("recovered after {time}", time=time_text(outage_us / US_PER_S)))
+        found.append(msg("recovered after {time}", time=duration_text(outage_us)))
     if verdict.not_started:
         names = tuple(design.name_of(vm_id) for vm_id in verdict.not_started)
         found.append(msg("not enough memory to start: {vms}", vms=names))

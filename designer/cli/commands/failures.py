@@ -6,7 +6,7 @@ from designer.analysis.caveats import Result, caveats, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.assessment.outcome_words import impact_of
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import seconds_text
+from designer.base.units import duration_text
 from designer.cli.console import Console, in_seconds
 from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options
@@ -146,4 +146,4 @@ _DATA_LOSS_TEXTS = {
 
 
 def _time(verdict: Verdict) -> Message | str:
-    return "–" if verdict.rto_us is None else seconds_text(verdict.rto_us / 1_000_000, 0)
+    return "–" if verdict.rto_us is None else duration_text(verdict.rto_us)

@@ -11,7 +11,7 @@ from designer.analysis.rules.products import figures_note
 from designer.assessment.outcome_words import Judgement, impact_of, joined
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import US_PER_S, duration_text, microseconds, percent_text
+from designer.base.units import duration_text, microseconds, percent_text
 from designer.comparison import metrics
 from designer.comparison.compare import Column, Comparison, node_loss, site_loss
 from designer.comparison.criterion import HEADROOM, Cell, with_its_unit
@@ -93,7 +93,7 @@ def _failure(column: Column, row: Row | None) -> Answer:
     if row is None:
         return _blank(reason)
     impact, time = impact_of(column.design, row.verdict), metrics.longest_outage_us(row.verdict)
-    outage = msg("{time} of downtime", time=_time_text(time)) if time else None
+    outage = msg("{time} of downtime", time=duration_text(time)) if time else None
     if row.verdict.outcome is Outcome.O:
         outage = msg("until repair")
     loses_more = any(side.not_started or side.data_loss is not DataLoss.NONE for _, side in row.verdict.branches)
@@ -108,7 +108,7 @@ def _recovery(column: Column, cells: dict[str, Cell]) -> Answer:
     if not sites:
         return _blank(times[0].reason)
     slower = max(times, key=lambda cell: inf if cell.weight is None else cell.weight)
-    rto = msg("until repair") if slower.weight is None else _time_text(microseconds(slower.weight))
+    rto = msg("until repair") if slower.weight is None else duration_text(microseconds(slower.weight))
     rpo, lost_s = site_data_loss(column.design, sites)
     targets = column.design.cluster.targets
     misses_rto = any(cell.is_met is False for cell in times)
@@ -144,7 +144,7 @@ def site_data_loss(design: Design, sites: list[Row]) -> tuple[Message, float]:
     if loss is DataLoss.NONE and all(verdict.outcome is not Outcome.O for verdict in verdicts):
         return msg("{value}", value=0), 0
     if loss is DataLoss.SECONDS and lag_s:
-        return _time_text(microseconds(lag_s)), lag_s
+        return duration_text(microseconds(lag_s)), lag_s
     return msg("not guaranteed"), inf
 
 
@@ -181,11 +181,6 @@ def _cost(column: Column, cells: dict[str, Cell]) -> Answer:
     total = msg("{value}\u00a0{unit}", value=Decimal(figure.total, 0), unit=figure.currency)
     period = msg_n("over {n} year", "over {n} years", figure.years)
     return Answer(total, reason, joined(servers, msg("some prices missing") if figure.unpriced else period))
-
-
-def _time_text(time_us: int) -> Message:
-    """Format a duration without fractions of a second, which the estimates do not justify."""
-    return duration_text(round(time_us / US_PER_S) * US_PER_S if time_us > US_PER_S else time_us)
 
 
 def _blank(reason: Message) -> Answer:

@@ -6,7 +6,7 @@ from typing import TypeVar
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.base.units import US_PER_MS, duration_text, memory_text
+from designer.base.units import US_PER_MS, exact_duration_text, memory_text
 
 Text = Message | str
 T = TypeVar("T")
@@ -86,7 +86,7 @@ class Subject:
         return self.judged(item, wanted, None if found is None else seen, is_equal=is_equal)
 
     def time(self, item: Text, designed: int, found: int | None, *, unit_ms: int = 1) -> Check:
-        return self.value(item, designed, found, lambda value: duration_text(value * unit_ms * US_PER_MS))
+        return self.value(item, designed, found, lambda value: exact_duration_text(value * unit_ms * US_PER_MS))
 
     def capacity(self, item: Text, designed_mib: int, found_mib: int | None) -> Check:
         """Compare the size of hardware or of a volume with its nominal size."""

@@ -2,7 +2,7 @@
 
 from designer.analysis.caveats import caveats
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import duration_text, percent_text
+from designer.base.units import exact_duration_text, percent_text, seconds_text
 from designer.model.design import Design
 from designer.model.policy import MigrationSettings, MigrationTransport, PrecopyLaw, ResiliencySettings
 from designer.model.products import products_of
@@ -104,7 +104,7 @@ def _timing_rows(design: Design, names: dict[str, Message]) -> list[Row]:
     kinds = {product.switching for product in products_of(design)}
     own = _REVERSAL if kinds and not kinds & {Switching.ENABLER, Switching.EXTERNAL} else {}
     return [
-        (own.get(name, title), duration_text(getattr(timings, name) * 1000), _ESTIMATED)
+        (own.get(name, title), exact_duration_text(getattr(timings, name) * 1000), _ESTIMATED)
         for name, title in names.items()
         if not kinds or any(name not in _UNUSED.get(kind, ()) for kind in kinds)
     ]
@@ -122,7 +122,7 @@ def _migration_rows(design: Design) -> list[Row]:
         (msg("Dirty-page model"), law, _grade(migration, "law", _MEASURED)),
         (
             msg("Remaining transfer time at which pre-copy stops"),
-            duration_text(migration.downtime_target_ms * 1000),
+            exact_duration_text(migration.downtime_target_ms * 1000),
             _ESTIMATED,
         ),
         *_transport_rows(design),
@@ -170,10 +170,12 @@ def _resiliency_rows(design: Design) -> list[Row]:
     resiliency = design.cluster.resiliency
     if supports_resiliency(design):
         title = msg("Wait for an unresponsive node (ResiliencyDefaultPeriod), included in the RTO")
-        rows.append((title, duration_text(isolation_us(design)), _grade(resiliency, "period_s", _DOCUMENTED)))
+        rows.append(
+            (title, seconds_text(isolation_us(design) / 1_000_000, 0), _grade(resiliency, "period_s", _DOCUMENTED))
+        )
     if limit_us := max((pause_us(design, vm) for vm in design.vms), default=0):
         grade = _grade(resiliency, "storage_timeout_s", _DOCUMENTED)
-        rows.append((msg("Longest pause of a VM whose CSV does not respond"), duration_text(limit_us), grade))
+        rows.append((msg("Longest pause of a VM whose CSV does not respond"), exact_duration_text(limit_us), grade))
         rows.append(
             (msg("Paused VM after a manual, asynchronous or lossy storage failover"), msg("restarts"), _ESTIMATED)
         )
@@ -187,7 +189,7 @@ def _active_active_rows(design: Design) -> list[Row]:
         if product.arbitration is not None:
             pause = io_pause(design, product.arbitration)
             grade = _DOCUMENTED if pause.standing is Standing.PUBLISHED else _ESTIMATED
-            rows.append((msg("I/O pause of {product}", product=product.label), duration_text(pause.value), grade))
+            rows.append((msg("I/O pause of {product}", product=product.label), exact_duration_text(pause.value), grade))
             if product.arbitration.races:
                 rows.append((msg("Winner of the arrays' race to the mediator"), msg("the preferred array"), _ESTIMATED))
     if rows and design.mediator is None and design.cluster.metro_witness:
@@ -218,4 +220,4 @@ def _writes_rows(design: Design) -> list[Row]:
 
 
 def _heartbeat_text(threshold: int, delay_ms: int) -> Message:
-    return msg("{n} × {delay}", n=threshold, delay=duration_text(delay_ms * 1000))
+    return msg("{n} × {delay}", n=threshold, delay=exact_duration_text(delay_ms * 1000))

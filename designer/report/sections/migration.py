@@ -7,7 +7,7 @@ from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
-from designer.base.units import US_PER_S, duration_text, percent_text, seconds_text
+from designer.base.units import US_PER_S, duration_text, exact_duration_text, percent_text, seconds_text
 from designer.drawing.charts.phase_bars import phase_bars
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.lettering import Lettering
@@ -263,8 +263,8 @@ def _driver(design: Design, timeline: Timeline, phase: Phase) -> Message:
         timings = design.cluster.timings
         return msg(
             "the arrays swap R1 and R2: {base} plus {each} per additional device",
-            base=duration_text(timings.role_change_ms * 1000),
-            each=duration_text(timings.role_change_per_device_ms * 1000),
+            base=exact_duration_text(timings.role_change_ms * 1000),
+            each=exact_duration_text(timings.role_change_per_device_ms * 1000),
         )
     return _DRIVERS[phase]
 

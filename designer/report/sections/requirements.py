@@ -9,7 +9,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.rules.products import figures_note
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, sentences
-from designer.base.units import duration_text, microseconds, milliseconds_text, percent_text
+from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
 from designer.comparison.compare import Comparison
 from designer.comparison.criterion import HEADROOM, Criterion, figure_text
 from designer.comparison.metrics import downtime_of, of_kind, slowest
@@ -52,7 +52,7 @@ def recovery_point(studied: AnalysedDesign) -> RecoveryPoint | None:
     limit = design.cluster.targets.data_loss_s
     if limit is None:
         return RecoveryPoint(text, None, None)
-    return RecoveryPoint(text, duration_text(microseconds(limit)), lost_s <= limit)
+    return RecoveryPoint(text, exact_duration_text(microseconds(limit)), lost_s <= limit)
 
 
 def annual_downtime(evidence: Evidence) -> Minutes | None:
@@ -174,7 +174,7 @@ def _automatic_recovery(design: Design, comparison: Comparison, place: int) -> I
 
 def _time(criterion: Criterion, place: int) -> _Cells:
     cell = criterion.cells[place]
-    target = _NOTHING if cell.target is None else duration_text(microseconds(cell.target))
+    target = _NOTHING if cell.target is None else exact_duration_text(microseconds(cell.target))
     if not isinstance(cell.value, int | float):
         return _row(criterion.title, target, cell.reason, cell.is_met)
     time = duration_text(microseconds(cell.value))

@@ -7,7 +7,7 @@ from designer.analysis.bom.costs import costs
 from designer.analysis.finding import Severity
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import US_PER_S, duration_text, seconds
+from designer.base.units import US_PER_S, duration_text, exact_duration_text, seconds
 from designer.comparison.metrics import longest_outage_us, of_kind, slowest
 from designer.model.design import Design
 from designer.model.help.role_texts import has_only_vms, role_counts
@@ -253,7 +253,7 @@ def _against(figure: KeyFigure, target: Message | None, *, is_met: bool | None) 
 def _checked_outage(design: Design, verdict: Verdict, label: Message) -> KeyFigure:
     """The outage against the RTO target, which it misses if VMs stay off."""
     limit, time = design.cluster.targets.recovery_s, longest_outage_us(verdict)
-    target = None if limit is None else duration_text(limit * US_PER_S)
+    target = None if limit is None else exact_duration_text(limit * US_PER_S)
     if time is None:
         return _against(KeyFigure(msg("until repair"), label, tone=Tone.BAD), target, is_met=False)
     figure = _outage(verdict, time, label)

@@ -78,11 +78,24 @@ def test_counts_have_no_unit(name):
         (0, "0\u00a0s"),
         (300_000, "300\u00a0ms"),
         (8_810_000, "8.8\u00a0s"),
-        (75_000_000, "75\u00a0s"),
+        (999_000, "1\u00a0s"),
+        (37_500_000, "38\u00a0s"),
+        (59_700_000, "1\u00a0min"),
+        (75_000_000, "1.3\u00a0min"),
+        (102_000_000, "1.7\u00a0min"),
+        (5_990_000_000, "1.7\u00a0h"),
         (206_000_000, "3.4\u00a0min"),
         (3_686_000_000, "61\u00a0min"),
-        (55_376_983_569, "15.4\u00a0h"),
+        (55_376_983_569, "15\u00a0h"),
     ],
 )
 def test_durations(time_us: int, expected: str) -> None:
     assert ENGLISH.render(units.duration_text(time_us)) == expected
+
+
+@pytest.mark.parametrize(
+    ("time_s", "expected"),
+    [(0, "0 s"), (0.125, "125 ms"), (1.25, "1.25 s"), (255, "255 s"), (6300, "105 min"), (7200, "2 h")],
+)
+def test_settings_and_targets_are_not_rounded(time_s: float, expected: str) -> None:
+    assert str(units.exact_duration_text(units.microseconds(time_s))) == expected.replace(" ", "\u00a0")

@@ -41,7 +41,7 @@ def test_every_option_is_told_by_the_same_criteria_whichever_is_recommended():
     """Whatever speaks against one variant and for another is said of both; the recommended one is no exception."""
     sides = sides_of(article())
 
-    assert "Annual downtime per VM: 12.0\u00a0min." in sides["2+1"][0]
+    assert "Annual downtime per VM: 12\u00a0min." in sides["2+1"][0]
     assert [("Annual downtime" in good, "Annual downtime" in bad) for good, bad in sides.values()] == [
         (False, True),
         (True, False),

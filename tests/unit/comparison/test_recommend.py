@@ -58,7 +58,7 @@ def test_what_a_variant_is_clearly_worst_in_is_its_price_whatever_is_refused():
 
     price = [str(one) for one in found.recommendation.price]
     assert found.recommendation.design == "one-plus-one"
-    assert any(one.startswith("Annual downtime per VM: 79.1\u00a0min, but") for one in price)
+    assert any(one.startswith("Annual downtime per VM: 79\u00a0min, but") for one in price)
     assert any(one.startswith("RTO after node failure") for one in price)
     assert any(one.startswith("Inter-site LAN failure: no quorum, but no impact in 2+1") for one in price)
 

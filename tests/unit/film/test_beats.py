@@ -172,4 +172,4 @@ def test_a_slow_role_swap_is_not_called_a_small_difference(migration: Film) -> N
     film = film_of(move(), design=DESIGN.evolve(cluster=DESIGN.cluster.evolve(timings=slow)))
 
     assert titles(migration)[-1] == "Migrating to the other site takes only 7.5 s longer"
-    assert titles(film)[-1] == "Migrating to the other site takes 37.5 s longer"
+    assert titles(film)[-1] == "Migrating to the other site takes 38 s longer"

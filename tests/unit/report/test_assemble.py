@@ -143,7 +143,7 @@ def test_the_key_figures_of_the_summary(high_level: Document) -> None:
     """
     figures = next(block for block in blocks(high_level) if isinstance(block, KeyFigures))
 
-    assert [shown(item.value) for item in figures.items[:3]] == ["75\u00a0s", "62\u00a0min", "0\u00a0s"]
+    assert [shown(item.value) for item in figures.items[:3]] == ["1.3\u00a0min", "62\u00a0min", "0\u00a0s"]
     assert [item.origin is Origin.ASSUMED for item in figures.items] == [True, True, False, True]
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.analysis.lookups import is_stretched, oldest_era
 from designer.analysis.rule import eras_before
 from designer.base.texts import Message, msg, sentences
-from designer.base.units import US_PER_MS, US_PER_S, duration_text
+from designer.base.units import US_PER_MS, US_PER_S, exact_duration_text
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole, PortUse
 from designer.model.reference import limits
@@ -79,7 +79,7 @@ def _paths(design: Design) -> Iterator[Message]:
     yield msg(
         "A node at the other site is declared down after {time} without a heartbeat, so any rerouting between the "
         "sites must be faster than that.",
-        time=duration_text(delay_ms * threshold * US_PER_MS),
+        time=exact_duration_text(delay_ms * threshold * US_PER_MS),
     )
     if len({link.route or link.id for link in design.network_links}) == 1:
         yield msg("All cluster traffic between the sites takes one route; cutting it partitions the cluster.")
@@ -128,7 +128,7 @@ def _records(design: Design) -> Message | None:
     clients, point = _client_networks(design), design.cluster.access_point
     if not clients:
         return None
-    ttl = duration_text(point.host_record_ttl_s * US_PER_S)
+    ttl = exact_duration_text(point.host_record_ttl_s * US_PER_S)
     if all(network.stretched for network in clients):
         return msg(
             "No address changes in a failover, so the TTL of the cluster's DNS records (HostRecordTTL, {ttl}) does "

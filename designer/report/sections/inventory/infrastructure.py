@@ -4,7 +4,14 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, msg_in
-from designer.base.units import US_PER_S, duration_text, memory_text, milliseconds_text, rate_text
+from designer.base.units import (
+    US_PER_S,
+    exact_duration_text,
+    memory_text,
+    milliseconds_text,
+    rate_text,
+    seconds_text,
+)
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.help.choice_labels import name_of_choice
@@ -143,17 +150,17 @@ def _resiliency(design: Design) -> tuple[tuple[Text, Cell | Text], ...]:
     if not supports_resiliency(design):
         return ()
     settings, time_us = design.cluster.resiliency, isolation_us(design)
-    kept = msg("for {time}", time=duration_text(time_us)) if time_us else msg("no")
+    kept = msg("for {time}", time=seconds_text(time_us / US_PER_S, 0)) if time_us else msg("no")
     out = msg(
         "after {n} failures in an hour, for {time}",
         n=settings.quarantine_threshold,
-        time=duration_text(settings.quarantine_s * US_PER_S),
+        time=exact_duration_text(settings.quarantine_s * US_PER_S),
     )
     return (msg("VMs keep running on isolated nodes"), kept), (msg("Quarantine"), out)
 
 
 def _heartbeat(delay_ms: int, threshold: int) -> Message:
-    return msg("interval {delay}, threshold {n}", delay=duration_text(delay_ms * 1000), n=threshold)
+    return msg("interval {delay}, threshold {n}", delay=exact_duration_text(delay_ms * 1000), n=threshold)
 
 
 def _sites(design: Design) -> Table:

@@ -4,7 +4,14 @@ from collections.abc import Iterator
 
 from designer.analysis.sources import bibliography, citation
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import MIB_PER_GIB, US_PER_MS, US_PER_S, duration_text, memory_text, milliseconds_text
+from designer.base.units import (
+    MIB_PER_GIB,
+    US_PER_MS,
+    US_PER_S,
+    exact_duration_text,
+    memory_text,
+    milliseconds_text,
+)
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of, products_of
@@ -123,7 +130,7 @@ def _facts(design: Design, product: StorageProduct, luns: list[LunPair]) -> Iter
     yield msg("Mediator"), _mediator(design)
     yield msg("Preferred side"), _sides(design, luns)
     yield msg("Host paths"), _paths(design)
-    yield msg("I/O pause during arbitration"), _graded(duration_text(pause.value), pause)
+    yield msg("I/O pause during arbitration"), _graded(exact_duration_text(pause.value), pause)
 
 
 def _arbitration(design: Design, arbitration: Arbitration) -> Message:

@@ -185,7 +185,7 @@ def test_a_decision_is_recorded_with_options_reasons_weights_and_date(qtbot, pag
     assert entry.date == QDate.currentDate().toString(Qt.DateFormat.ISODate)
     assert [option.label for option in entry.options] == ["1+1", "2+2", "2+1"]
     assert [option.chosen for option in entry.options] == [True, False, False]  # what the project recommends
-    assert "Annual downtime per VM: 12.0\u00a0min" in entry.options[2].speaks_for
+    assert "Annual downtime per VM: 12\u00a0min" in entry.options[2].speaks_for
     assert entry.weights == controller.project.priorities.weights
 
 
@@ -340,7 +340,7 @@ def test_long_times_are_told_in_minutes(page):
     cells = next(row.cells for row in page.criteria.table.facts.rows if row.key == "rto-site-s")
     seconds = page.comparison.criterion("rto-site-s").cells[0].value
 
-    assert cells[1].text == f"{seconds // 60:.0f}\u00a0min {seconds % 60:.0f}\u00a0s"
+    assert cells[1].text == f"{seconds / 60:.0f}\u00a0min"
 
 
 def test_no_outcome_code_is_shown(page):

@@ -444,7 +444,13 @@ def test_unknown_parts_are_refused():
 
 @pytest.mark.parametrize(
     ("share", "text"),
-    [(1e-5, "99.999\u00a0%"), (0.0, "100\u00a0%"), (2.46e-6, "99.99975\u00a0%"), (0.01, "99\u00a0%")],
+    [
+        (1e-5, "99.999\u00a0%"),
+        (0.0, "100\u00a0%"),
+        (2.46e-6, "99.9997\u00a0%"),
+        (1.2e-5, "99.998\u00a0%"),
+        (0.01, "99\u00a0%"),
+    ],
 )
 def test_nines_show_what_tells_them_from_all(share, text):
     assert str(nines_text(share)) == text
@@ -452,7 +458,7 @@ def test_nines_show_what_tells_them_from_all(share, text):
 
 def test_minutes_show_as_many_digits_as_matter():
     assert [str(minutes_text(value)) for value in (0.0, 0.0456, 1.234, 12.34)] == [
-        "0\u00a0min", "0.046\u00a0min", "1.2\u00a0min", "12.3\u00a0min"
+        "0\u00a0min", "0.046\u00a0min", "1.2\u00a0min", "12\u00a0min"
     ]  # fmt: skip
 
 

@@ -82,10 +82,10 @@ def test_the_year_writes_every_total_and_says_the_parts():
     years = [("a", "1+1", Minutes(repair=1.0, manual=99.0)), ("b", "2+2", Minutes(failover=2.5))]
     scene = yearly_bars(LETTERING, years, 480.0)
     texts = {text.text for text, _ in texts_of(scene.marks)}
-    assert {"1+1", "2+2", "100.0\u00a0min", "2.5\u00a0min"} <= texts
+    assert {"1+1", "2+2", "100\u00a0min", "2.5\u00a0min"} <= texts
     assert scene.by_key["part:a:1"].bounds.width > scene.by_key["part:b:2"].bounds.width
     hint = scene.by_key["part:a:1"].hint
-    assert str(hint) == "1+1: manual recovery 99.0\u00a0min per year"
+    assert str(hint) == "1+1: manual recovery 99\u00a0min per year"
 
 
 def test_the_longest_name_keeps_its_last_letters():

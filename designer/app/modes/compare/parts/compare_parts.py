@@ -11,7 +11,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Cell, FactTable, Row
 from designer.app.widgets.parts import PADDING, Scrolled, plain_label
-from designer.app.widgets.verdicts import LONG_S, outcome_cell, time_text
+from designer.app.widgets.verdicts import outcome_cell
 from designer.assessment.outcome_words import Judgement
 from designer.base.texts import Message
 from designer.comparison.criterion import Criterion, figure_text
@@ -135,8 +135,7 @@ def criterion_cell(context: AppContext, criterion: Criterion, place: int, key: s
         return Cell("–", Role.FAINT, right=True, hint=hint, key=key)
     if isinstance(cell.value, str):
         return outcome_cell(context, cell, key)
-    is_long = criterion.unit == "s" and cell.value >= LONG_S
-    shown = context.text(time_text(cell.value) if is_long else figure_text(criterion, cell))
+    shown = context.text(figure_text(criterion, cell))
     if cell.judgement is None:
         return Cell(shown, right=True, bold=is_best, hint=hint, key=key)
     sign, role = RATING_STYLES[cell.judgement]
