@@ -121,7 +121,10 @@ def _chapter(
         case Chapter.SUMMARY:
             yield from summary_blocks(evidence, _reasons(evidence))
         case Chapter.SINGLE_POINTS if Chapter.FAILURES in wanted:
-            yield Landscape((single_points_section(evidence),))  # the failure modes continue on the same page
+            return  # too short for a chapter: it opens the failure modes
+        case Chapter.FAILURES:
+            opening = single_points_section(evidence).blocks if Chapter.SINGLE_POINTS in wanted else ()
+            yield failures_section(evidence.chosen, opening=opening)
         case Chapter.QUORUM if profile is Profile.HLD:  # which has no chapter on resource groups
             yield with_dependencies(quorum_section(evidence.chosen), evidence, briefly=True)
         case Chapter.SITES:
@@ -171,7 +174,6 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.SECURITY: lambda evidence: operations.security_section(evidence.chosen.design),
     Chapter.BACKUP: lambda evidence: operations.backup_section(evidence.chosen.design),
     Chapter.MONITORING: lambda evidence: operations.monitoring_section(evidence.chosen.design),
-    Chapter.FAILURES: lambda evidence: failures_section(evidence.chosen),
     Chapter.REGISTERS: registers_section,
     Chapter.CHANGES: changes_section,
     Chapter.VARIANTS: lambda evidence: target_section(evidence.chosen),

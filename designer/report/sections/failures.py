@@ -1,7 +1,9 @@
 """The failure modes and effects (FMEA) and single points of failure chapters."""
 
+from dataclasses import replace
+
 from designer.analysis.caveats import Result, caveats_note
-from designer.analysis.rules.products import figures_note
+from designer.assessment.effects import single_effects
 from designer.assessment.outcome_words import impact_of, outcome_impact
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text
@@ -10,6 +12,7 @@ from designer.comparison.summary.failure_groups import FailureGroup, failure_gro
 from designer.model.design import Design
 from designer.report.content import (
     Align,
+    Block,
     Cell,
     Column,
     Landscape,
@@ -18,25 +21,32 @@ from designer.report.content import (
     Row,
     Section,
     Table,
-    Text,
     Tone,
 )
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.terms import DATA_LOSS, JUDGEMENT, outage_text
+from designer.resilience.cluster.outcome import affected
 from designer.resilience.evaluation.matrix import Row as FailureRow
 from designer.resilience.evaluation.name_lists import named
+from designer.resilience.evaluation.reasons import reason
+from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.storage.failover_table import LOSS_RANK
+from designer.resilience.storage.failover_table import LOSS_RANK, DataLoss
 
 
-def failures_section(studied: AnalysedDesign, *, with_codes: bool = False) -> Landscape:  # noqa: ARG001 - released
+def failures_section(
+    studied: AnalysedDesign,
+    *,
+    with_codes: bool = False,  # noqa: ARG001 - released
+    opening: tuple[Block, ...] = (),
+) -> Landscape:
     """The failures of one design, most important first. Outcomes are in words, so ``with_codes`` has no effect."""
     leaves_off = any(row.verdict.not_started for row in studied.failures)
     table = Table(
         msg("Failure modes of variant {label}", label=studied.design.label),
         (
-            Column(msg("Failure"), share=3),
-            Column(msg("Outcome"), least=100),
+            Column(msg("Failure"), share=2),
+            Column(msg("Outcome"), share=2, least=100),
             Column(msg("Outage"), Align.RIGHT),
             Column(msg("Data lost")),
             *((Column(msg("VMs not started")),) if leaves_off else ()),
@@ -52,16 +62,30 @@ def failures_section(studied: AnalysedDesign, *, with_codes: bool = False) -> La
         "Outage is the time until the last affected VM is running again. Equivalent failures share a row, and a race "
         "shows its worse ending."
     )
-    intro = Paragraph(sentences(outage, figures_note(studied.design), caveats_note(studied.design, Result.RECOVERY)))
-    return Landscape((Section(msg("Failure modes and effects"), (intro, table)),))
+    intro = Paragraph(sentences(outage, _resiliency_wait(studied), caveats_note(studied.design, Result.RECOVERY)))
+    return Landscape((Section(msg("Failure modes and effects"), (*opening, intro, table)),))
 
 
 def single_points_section(evidence: Evidence) -> Section:
-    """Components, including whole sites, whose failure alone needs a repair or manual intervention."""
+    """Components, including whole sites, whose failure alone needs a repair or an administrator, or loses data."""
     studied = evidence.chosen
     column = [variant.design.id for variant in evidence.comparison.columns].index(studied.design.id)
-    components = Paragraph(evidence.comparison.criterion("single-points").cells[column].reason)
-    return Section(msg("Single points of failure"), (components,))
+    lossy = tuple(e.title for e in single_effects(studied.design).of() if e.verdict.data_loss is not DataLoss.NONE)
+    text = sentences(
+        evidence.comparison.criterion("single-points").cells[column].reason,
+        msg("Single failures that can lose data: {failures}.", failures=lossy) if lossy else None,
+    )
+    return Section(msg("Single points of failure"), (Paragraph(text),))
+
+
+def _resiliency_wait(studied: AnalysedDesign) -> Message | None:
+    held_us = max((row.verdict.held_us for row in studied.failures), default=0)
+    if not held_us:
+        return None
+    return msg(
+        "Where nodes are lost, it includes up to {time} of waiting for them (ResiliencyDefaultPeriod).",
+        time=duration_text(held_us),
+    )
 
 
 def _row(studied: AnalysedDesign, group: FailureGroup, row: FailureRow, *, leaves_off: bool) -> Row:
@@ -70,7 +94,7 @@ def _row(studied: AnalysedDesign, group: FailureGroup, row: FailureRow, *, leave
     left_off, explanation = verdict.not_started, _explanation(studied.design, verdict)
     return (
         Cell(group.title, capital=True, strong=True),
-        outcome_cell(verdict, studied.design),
+        outcome_cell(verdict, studied.design, with_notes=True),
         _outage(studied.design, row),
         DATA_LOSS[max(losses, key=LOSS_RANK.__getitem__)],
         *((msg("{vms}", vms=named(studied.design, left_off)),) if leaves_off else ()),
@@ -89,21 +113,27 @@ def _outage(design: Design, row: FailureRow) -> Cell:
     return Cell(outage_text(time), origin=origin)
 
 
-def _explanation(design: Design, verdict: Verdict) -> Text:
-    branches = dict(verdict.branches)
-    if not branches:
-        return verdict.reason
-    return msg(
-        "{reason} If the primary site wins: {primary}. If the secondary site wins: {secondary}.",
-        reason=verdict.reason,
-        primary=_branch(design, branches["primary"]) if "primary" in branches else "–",
-        secondary=_branch(design, branches["secondary"]) if "secondary" in branches else "–",
+def _explanation(design: Design, verdict: Verdict) -> Message:
+    """Explain the verdict; for a race the worse ending, and another ending if only that one loses data."""
+    if not verdict.branches:
+        return _reason(design, verdict)
+    worse = worse_ending(verdict)
+    endings = [worse]
+    if worse.data_loss is DataLoss.NONE:
+        endings += [branch for _, branch in verdict.branches if branch.data_loss is not DataLoss.NONE]
+    first, *others = (_reason(design, ending) for ending in endings)
+    return sentences(
+        msg("The sites race for the witness, and this is the worse ending."),
+        first,
+        *(msg("If the other site wins: {reason}", reason=other) for other in others),
     )
 
 
-def _branch(design: Design, verdict: Verdict) -> Message:
-    label = impact_of(design, verdict).label
-    return msg("{label} ({note})", label=label, note=duration_text(verdict.outage_us)) if verdict.outage_us else label
+def _reason(design: Design, verdict: Verdict) -> Message:
+    """The verdict's reason, without what the introduction and the outcome column already say."""
+    vms = tuple(replace(vm, held_us=0) for vm in verdict.vms)
+    votes = verdict.quorum if affected(vms) else None
+    return sentences(reason(design, votes, vms, unprotected=False, pool=verdict.pool), verdict.arbitration)
 
 
 def outcome_cell(verdict: Verdict | None, design: Design | None = None, *, with_notes: bool = False) -> Cell:

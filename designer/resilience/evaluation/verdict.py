@@ -86,7 +86,7 @@ class Verdict:
     ``rto_us`` is the recovery time of the last VM, including the wait for failed nodes: 0 for N, and None for O or if
     no affected VM fits into memory. For a race (``R``) the other fields describe the default branch, and ``branches``
     maps ``primary`` and ``secondary`` to the verdict if that side wins. ``arbitration`` is the part of the reason that
-    explains what active-active arrays do.
+    explains what active-active arrays do, and ``pool`` the part about the storage pool.
     """
 
     outcome: Outcome
@@ -101,6 +101,7 @@ class Verdict:
     branches: tuple[tuple[str, "Verdict"], ...] = ()
     default: str | None = None
     arbitration: Message | None = None
+    pool: Message | None = None
 
     @property
     def io_pause_us(self) -> int:
@@ -214,19 +215,19 @@ def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlie
     outcome = worst_outcome(vms)
     times = [vm.rto_us for vm in touched if vm.started and vm.rto_us is not None]
     unprotected, arbitration = is_unprotected(case, after), arbitration_text(case, vms, after)
+    pool = _pool_text(case, quorum)
     return Verdict(
         outcome=outcome,
         unprotected=unprotected,
         data_loss=max((vm.data_loss for vm in touched), key=LOSS_RANK.__getitem__, default=DataLoss.NONE),
         rto_us=None if outcome is Outcome.O or (touched and not times) else max(times, default=0),
         not_started=tuple(vm.vm for vm in touched if vm.has_no_room),
-        reason=sentences(
-            reason(case.design, quorum, vms, unprotected=unprotected, pool=_pool_text(case, quorum)), arbitration
-        ),
+        reason=sentences(reason(case.design, quorum, vms, unprotected=unprotected, pool=pool), arbitration),
         vms=vms,
         quorum=quorum,
         after=after,
         arbitration=arbitration,
+        pool=pool,
     )
 
 
