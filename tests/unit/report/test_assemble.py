@@ -109,7 +109,7 @@ def test_the_failure_table_tells_the_trap_of_two_plus_one(high_level: Document) 
 
     _, outcome, outage, lost, why = found["Primary site"]
 
-    assert outcome == "Manual failover"
+    assert outcome == "Manual failover (quorum lost; replication stops)"
     assert outage == "62\u00a0min"
     assert lost == "none"
     assert "No partition has quorum: 2 of 3 votes are needed" in why
