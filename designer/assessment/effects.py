@@ -1,6 +1,6 @@
 """What a failure does to a design, in figures and in words, and the worst single failure of each kind."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from enum import StrEnum
 from math import inf
 
@@ -17,17 +17,18 @@ from designer.model.node import Node
 from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
-from designer.resilience.cluster.fault_syntax import Instant, LossKind, describe, failing, format_target
+from designer.resilience.cluster.condition import Condition, at_start
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing, format_target, subjects
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
-from designer.resilience.evaluation.single_failures import left_down, single_failures, worse_ending
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.single_failures import failing_elements, left_down, worse_ending
+from designer.resilience.evaluation.verdict import Verdict, evaluate
 from designer.resilience.storage.failover_table import DataLoss
 
 
 class FailureKind(StrEnum):
     """What fails. ``LINK`` joins the cluster's two sites; ``PATH`` leads to storage or to the third site.
 
-    ``ARBITER`` is the witness, the mediator or the third site that holds them.
+    ``ARRAY`` is also a drive of the pool. ``ARBITER`` is the witness, the mediator or the third site that holds them.
     """
 
     NODE = "node"
@@ -43,7 +44,7 @@ class Effect:
     """The effect of the fault expression ``event``. ``verdict`` is the worse ending where ``is_race``.
 
     ``rto_s`` is the time until the last VM runs again, and ``rpo_s`` the age of the newest write that is sure to
-    survive. Each is infinite where it has no bound.
+    survive. Each is infinite where it has no bound, and holds for both endings of a race.
     """
 
     event: str
@@ -63,6 +64,16 @@ class Effect:
     def is_automatic(self) -> bool:
         """Whether every VM keeps running or recovers without an administrator."""
         return not left_down(self.verdict)
+
+    @property
+    def loses_data(self) -> bool:
+        """Whether writes that a VM saw acknowledged can be lost."""
+        return self.verdict.data_loss is not DataLoss.NONE
+
+    @property
+    def left_off(self) -> tuple[str, ...]:
+        """The ids of the VMs that stay off until a repair, whatever an administrator does."""
+        return tuple(vm.vm for vm in left_down(self.verdict) if not vm.started)
 
     @property
     def gravity(self) -> tuple[float, ...]:
@@ -88,33 +99,66 @@ class SingleEffects:
 @cached_per_design
 def single_effects(design: Design) -> SingleEffects:
     """Evaluate every single failure. This needs neither a simulation nor the availability model."""
-    return SingleEffects(
-        tuple(
-            (_kind(found.element), _effect(design, (failing((found.element,)),), found.verdict, is_race=found.is_race))
-            for found in single_failures(design)
-        )
+    start = at_start(design)
+    return SingleEffects(tuple((kind, evaluated(design, ((loss,),), start)) for kind, loss in _single_losses(design)))
+
+
+@cached_per_design
+def site_then_node(design: Design) -> Effect | None:
+    """Return the loss of a site and then of a surviving node that leaves most VMs off; None without two sites."""
+    start = at_start(design)
+    effects = (
+        evaluated(design, (failing((site,)), failing((node,))), start)
+        for site in design.sites
+        if site.role is not SiteRole.THIRD
+        for node in design.nodes
+        if node.site != site.id
     )
+    return max(effects, key=lambda effect: (len(effect.left_off), effect.gravity), default=None)
+
+
+def evaluated(design: Design, instants: tuple[Instant, ...], start: Condition | None = None) -> Effect:
+    """Evaluate any event, from ``start`` or the design's initial condition."""
+    return effect_of(design, instants, evaluate(design, instants, start))
 
 
 def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> Effect:
     """Describe any event from its verdict, which may be a race."""
-    return _effect(design, instants, worse_ending(verdict), is_race=bool(verdict.branches))
+    worse, endings = worse_ending(verdict), tuple(_endings(verdict))
+    return Effect(
+        event=format_target(instants),
+        title=describe(design, instants),
+        verdict=worse,
+        is_race=bool(verdict.branches),
+        impact=impact_of(design, worse),
+        rto_s=max(map(_recovery_time_s, endings)),
+        rpo_s=max(_recovery_point_s(design, instants, ending) for ending in endings),
+    )
 
 
 def worst_effect(effects: Iterable[Effect]) -> Effect | None:
     return max(effects, key=lambda effect: effect.gravity, default=None)
 
 
-def _effect(design: Design, instants: tuple[Instant, ...], ending: Verdict, *, is_race: bool) -> Effect:
-    return Effect(
-        event=format_target(instants),
-        title=describe(design, instants),
-        verdict=ending,
-        is_race=is_race,
-        impact=impact_of(design, ending),
-        rto_s=inf if ending.rto_us is None or ending.not_started else seconds(ending.rto_us),
-        rpo_s=_recovery_point_s(design, instants, ending),
-    )
+def _single_losses(design: Design) -> Iterator[tuple[FailureKind, Loss]]:
+    """Yield each element, then the parts that are no elements: a site's host path and a node's drive."""
+    for element in failing_elements(design):
+        yield from ((_kind(element), loss) for loss in failing((element,)))
+    for site in design.sites:
+        if design.arrays_in(site.id):
+            yield FailureKind.PATH, Loss(LossKind.PATH, site.id)
+    yield from ((FailureKind.ARRAY, Loss(LossKind.DRIVE, node.id)) for node in subjects(design, LossKind.DRIVE))
+
+
+def _endings(verdict: Verdict) -> Iterator[Verdict]:
+    if not verdict.branches:
+        yield verdict
+    for _, branch in verdict.branches:
+        yield from _endings(branch)
+
+
+def _recovery_time_s(ending: Verdict) -> float:
+    return inf if ending.rto_us is None or ending.not_started else seconds(ending.rto_us)
 
 
 def _recovery_point_s(design: Design, instants: tuple[Instant, ...], ending: Verdict) -> float:

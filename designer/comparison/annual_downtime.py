@@ -2,9 +2,9 @@
 
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import assumption_texts, minutes_reason, patching_warning
+from designer.assessment.downtime import SHIPPED, downtime_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
-from designer.comparison.metrics import SHIPPED, downtime_of
 from designer.model.design import Design
 from designer.model.reliability import TypedReliability
 

@@ -3,6 +3,9 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+from designer.assessment.assess import Assessment, assess
+from designer.assessment.downtime import SHIPPED
+from designer.assessment.effects import site_then_node
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.comparison import metrics
@@ -24,7 +27,13 @@ class Column:
 
     design: Design
     rows: tuple[Row, ...]
-    typed: TypedReliability = metrics.SHIPPED
+    typed: TypedReliability = SHIPPED
+    assessed: Assessment | None = None
+
+    @property
+    def assessment(self) -> Assessment:
+        """The design's assessment. A column that :func:`compare` did not make is assessed on demand, without prices."""
+        return self.assessed or assess(self.design, Project(designs=(self.design,), reliability=self.typed), self.rows)
 
 
 @record
@@ -63,16 +72,10 @@ def compare(
     """Compare the given designs in order, by default all of them.
 
     ``progress`` receives the fraction of failures evaluated (above 0, up to 1); then ``counting`` receives the fraction
-    of designs whose availability is computed (0 to 1). Raises ``UnknownElement`` for an unknown id.
+    of designs that are assessed (0 to 1). Raises ``UnknownElement`` for an unknown id.
     """
     designs = project.designs if design_ids is None else tuple(project.design(design_id) for design_id in design_ids)
-    columns = _columns(designs, project.reliability, progress)
-    if counting is not None:
-        counting(0.0)
-        for number, design in enumerate(designs, start=1):
-            if design.vms:
-                metrics.downtime_of(design, project.reliability)  # warms the cache for the criteria
-            counting(number / len(designs))
+    columns = _assessed(_columns(designs, project.reliability, progress), project, counting or (lambda _share: None))
     criteria = tuple(_with_advice(_criterion(measure, columns), columns) for measure in _MEASURES)
     return with_priorities(Comparison(columns, criteria, _failures(columns), None), project.priorities)
 
@@ -89,9 +92,7 @@ def criterion_title(criterion_id: str) -> Message:
     return titles.get(criterion_id, msg("{id}", id=criterion_id))
 
 
-def figures(
-    design: Design, measures: Sequence[str], typed: TypedReliability = metrics.SHIPPED
-) -> tuple[Criterion, ...]:
+def figures(design: Design, measures: Sequence[str], typed: TypedReliability = SHIPPED) -> tuple[Criterion, ...]:
     """Evaluate the given criteria for one design, in order; raises ``KeyError`` for an unknown one."""
     known = {measure[0]: measure for measure in _MEASURES}
     columns = _columns((design,), typed, None)
@@ -107,6 +108,15 @@ def _columns(
         part = None if progress is None else _ProgressSlice(progress, sum(sizes[:place]), sizes[place], sum(sizes)).tell
         columns.append(Column(design, matrix(design, part), typed))
     return tuple(columns)
+
+
+def _assessed(columns: tuple[Column, ...], project: Project, progress: Callable[[float], None]) -> tuple[Column, ...]:
+    progress(0.0)
+    done = []
+    for column in columns:
+        done.append(replace(column, assessed=assess(column.design, project, column.rows)))
+        progress(len(done) / len(columns))
+    return tuple(done)
 
 
 @record
@@ -234,6 +244,13 @@ _MEASURES: tuple[_Measure, ...] = (
         "",
         "lower",
         lambda column: metrics.not_started(column.design, metrics.least_memory(column.design, _site_losses(column))),
+    ),
+    (
+        "not-started-after-site-and-node",
+        msg("VMs off after a site and then a node"),
+        "",
+        "lower",
+        lambda column: metrics.left_off(site_then_node(column.design)),
     ),
     (
         HEADROOM,

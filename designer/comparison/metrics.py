@@ -2,43 +2,32 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import lru_cache
 from math import inf
 
-from designer.analysis.availability.assess import Availability, Study, assess_downtime, completed
 from designer.analysis.availability.texts import minutes_reason, patching_warning
 from designer.analysis.bom.costs import cost_reason, costs
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.figures.memory import use_text
-from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.headroom import verdict_text, worst_headroom
-from designer.analysis.lookups import swaps_roles
-from designer.analysis.rules.products import figures_note
+from designer.assessment.blackout import worst_blackout
+from designer.assessment.downtime import SHIPPED, downtime_of
+from designer.assessment.effects import Effect
 from designer.assessment.outcome_words import Judgement, impact_of
-from designer.assets.reliability import reliability
-from designer.base.errors import SimulationRefused
-from designer.base.texts import Decimal, msg, msg_in, msg_n, sentences
+from designer.base.texts import msg, msg_in, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds, percent_text, seconds
 from designer.comparison.criterion import Cell
 from designer.comparison.memory_left import Fit, fullest, memory_left, shortage, squeezed
-from designer.engine.kernel.timeline import Outcome as RunOutcome
-from designer.engine.run import run
 from designer.model.design import Design
 from designer.model.help.role_texts import has_only_vms
 from designer.model.node import Edition, edition_in
 from designer.model.reference import limits
 from designer.model.reliability import TypedReliability
-from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.model.site import SiteRole
-from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
 from designer.resilience.cluster.outcome import RANK
 from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.verdict import Verdict
-
-SHIPPED = TypedReliability()
-"""No overrides: the catalogue's MTTF and MTTR values apply."""
 
 
 def severity(verdict: Verdict) -> int:
@@ -323,58 +312,20 @@ def not_started(design: Design, row: Row | None) -> Cell:
     )
 
 
+def left_off(effect: Effect | None) -> Cell:
+    """Count the VMs that no administrator can start after the event, for lack of memory, nodes or storage."""
+    if effect is None:
+        return Cell(None, msg("This event does not apply to the design."))
+    if all(vm.never_ran for vm in effect.verdict.vms):
+        return Cell(None, effect.verdict.reason)
+    reason = msg("Failure of {event}: {why}", event=effect.title, why=effect.verdict.reason)
+    return Cell(len(effect.left_off), reason)
+
+
 def blackout(design: Design) -> Cell:
-    """Simulate the worst cross-site live migration and return its blackout in seconds."""
-    vm, node_id = _worst_migration(design)
-    if vm is None or node_id is None:
-        return Cell(None, msg("No VM can be moved to the other site."))
-    movement = Movement(kind=MovementKind.LIVE, vm=vm.id, to=node_id)
-    try:
-        timeline = run(design, Scenario(id="blackout", name="blackout", movement=movement))
-    except SimulationRefused as refused:
-        return Cell(None, refused.message)
-    if timeline.outcome is not RunOutcome.COMPLETED or timeline.is_lasting:
-        last = timeline.steps[-1].text if timeline.steps else msg("nothing happened")
-        return Cell(None, msg("The live migration of {vm} does not complete: {why}", vm=vm.name, why=last))
-    value = seconds(timeline.blackout_us)
-    pause = msg(
-        "{vm}, the VM with the longest blackout, pauses for {value} s when migrating to {node}; the R1/R2 swap time "
-        "included in this is an assumption.",
-        vm=vm.name,
-        value=Decimal(value, 1),
-        node=design.name_of(node_id),
-    )
-    if not swaps_roles(design):
-        pause = msg(
-            "{vm}, the VM with the longest blackout, pauses for {value} s when migrating to {node}.",
-            vm=vm.name,
-            value=Decimal(value, 1),
-            node=design.name_of(node_id),
-        )
-    return Cell(value, sentences(pause, figures_note(design)))
-
-
-def _worst_migration(design: Design) -> tuple[VirtualMachine | None, str | None]:
-    """The clustered VM with the longest blackout by the closed form, and its first owner at another site."""
-    moves = moves_of(design)
-
-    def hardness(vm: VirtualMachine) -> tuple[float, float, int]:
-        move = moves.across(vm)
-        return 0.0 if move is None else move.copied.downtime_s, vm.dirty_mib_s, vm.memory.startup_mib
-
-    movable = sorted((vm for vm in design.vms if vm.is_vm and _peer(design, vm) is not None), key=lambda vm: vm.id)
-    hardest = max(movable, key=hardness, default=None)
-    return hardest, None if hardest is None else _peer(design, hardest)
-
-
-def _peer(design: Design, vm: VirtualMachine) -> str | None:
-    group = design.group_of(vm.id)
-    if group is None:
-        return None
-    home = design.node(vm.node).site
-    listed = (*group.preferred_owners, *(group.possible_owners or sorted(design.node_ids)))
-    owners = group.hosts_among(dict.fromkeys(listed))
-    return next((node_id for node_id in owners if design.node(node_id).site != home), None)
+    """Return the blackout of the worst cross-site live migration in seconds."""
+    found = worst_blackout(design)
+    return Cell(found.time_s, found.reason)
 
 
 def minutes_per_year(design: Design, typed: TypedReliability = SHIPPED) -> Cell:
@@ -407,24 +358,6 @@ def single_points(design: Design, typed: TypedReliability = SHIPPED) -> Cell:
             what=tuple(cause.title for cause in found),
         ),
     )
-
-
-@lru_cache(maxsize=16)
-def downtime_of(design: Design, typed: TypedReliability = SHIPPED) -> Availability:
-    """Assess the annual downtime with the user's overrides; cached, as several criteria use it."""
-    return assess_downtime(design, reliability(typed))
-
-
-@lru_cache(maxsize=16)
-def availability_of(design: Design, typed: TypedReliability = SHIPPED) -> Availability:
-    """Return :func:`downtime_of` with the exact unavailability, the importance measures and the double failures."""
-    return completed(downtime_of(design, typed))
-
-
-@lru_cache(maxsize=8)
-def trial_study(design: Design, typed: TypedReliability = SHIPPED) -> Study:
-    """Return a cached study prepared for what-if runs."""
-    return Study(design, reliability(typed), tries=True)
 
 
 def node_count(design: Design) -> Cell:

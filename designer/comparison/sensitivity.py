@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 
 from designer.analysis.availability.assess import Study
 from designer.analysis.availability.sensitivity import Parameter, Swing, Trial, minutes_by, parameters, tornado
+from designer.assessment.downtime import downtime_of, trial_study
 from designer.base.record import record
-from designer.comparison.metrics import downtime_of, trial_study
 from designer.model.project import Project
 
 

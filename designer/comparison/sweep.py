@@ -7,11 +7,11 @@ from collections.abc import Sequence
 
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
+from designer.assessment.downtime import SHIPPED
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.comparison.compare import figures
 from designer.comparison.criterion import Criterion, Value
-from designer.comparison.metrics import SHIPPED
 from designer.comparison.trade_off import COST, DOWNTIME, PRICE_REASONS, SERVERS
 from designer.model.design import Design
 from designer.model.reliability import TypedReliability

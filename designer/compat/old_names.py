@@ -435,10 +435,12 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "broken_promises": "comparison.drawbacks:missed_targets",
     },
     "comparison.metrics": {
+        "availability_of": "assessment.downtime:availability_of",
         "breaks_recovery": "comparison.metrics:misses_rto",
         "letter": "comparison.metrics:outcome_cell",
         "promised": "comparison.metrics:with_target",
         "promised_blackout_s": "comparison.metrics:blackout_target_s",
+        "trial_study": "assessment.downtime:trial_study",
     },
     "comparison.recommend": {
         "broken_text": "comparison.recommend:missed_targets_text",

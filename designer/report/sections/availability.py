@@ -25,9 +25,9 @@ from designer.analysis.availability.texts import (
     share_text,
 )
 from designer.analysis.availability.uncertainty import Range, uncertainty
+from designer.assessment.downtime import downtime_of, trial_study
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text
-from designer.comparison.metrics import downtime_of, trial_study
 from designer.drawing.charts.tornado import Tornado, tornado_bars
 from designer.drawing.graphics.lettering import Lettering
 from designer.model.reliability import PartFigures, Spread

@@ -7,12 +7,13 @@ from designer.analysis.availability.texts import nines_text
 from designer.analysis.figures.replication_link import write_budget
 from designer.analysis.finding import Severity
 from designer.analysis.rules.products import figures_note
+from designer.assessment.downtime import downtime_of
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, sentences
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
 from designer.comparison.compare import Comparison
 from designer.comparison.criterion import HEADROOM, Criterion, figure_text
-from designer.comparison.metrics import downtime_of, of_kind, slowest
+from designer.comparison.metrics import of_kind, slowest
 from designer.comparison.summary.key_rows import site_data_loss
 from designer.model.array import ReplicationMode
 from designer.model.design import Design

@@ -5,8 +5,8 @@ from functools import partial
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from designer.app.runtime.background import Outcome, TaskRunner
+from designer.assessment.downtime import SHIPPED
 from designer.base.texts import Message, msg
-from designer.comparison.metrics import SHIPPED
 from designer.comparison.sweep import Point, evaluate_shapes
 from designer.model.design import Design
 from designer.model.reliability import TypedReliability

@@ -1,0 +1,90 @@
+"""Why a failure harms a VM, and the remedy. Findings and the risks that remain share both."""
+
+from enum import Enum, auto
+
+from designer.base.texts import Message, msg
+from designer.model.design import Design
+from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
+from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.storage.failover_table import DataLoss
+
+
+class Cause(Enum):
+    """Why a VM stays down or loses writes."""
+
+    NOT_CLUSTERED = auto()
+    NO_NODE = auto()
+    QUORUM = auto()
+    MEMORY = auto()
+    NO_OWNER = auto()
+    NO_RESTART = auto()
+    TIMEOUT = auto()
+    DOMINO = auto()
+    SHARED_STORAGE = auto()
+    NO_STORAGE = auto()
+    STALE_COPY = auto()
+    SUSPENDED = auto()
+    MANUAL_FAILOVER = auto()
+    SPLIT_BRAIN = auto()
+
+
+def cause_of(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause:
+    """Return the first obstacle, in the evaluator's order."""
+    is_clustered = design.group_of(vm.vm) is not None
+    is_stale = vm.data_loss in {DataLoss.SECONDS, DataLoss.SINCE_SUSPEND}
+    obstacles = (
+        (not is_clustered, Cause.NOT_CLUSTERED),
+        (not verdict.quorum.standings, Cause.NO_NODE),
+        (not verdict.quorum.winners, Cause.QUORUM),
+        (vm.tied, Cause.NO_OWNER),
+        (vm.broken, Cause.TIMEOUT),
+        (vm.halted, Cause.DOMINO),
+        (vm.bound, Cause.SHARED_STORAGE),
+        (vm.outcome is Outcome.O, Cause.NO_STORAGE),
+        (vm.outcome in AUTOMATIC and vm.has_no_room, Cause.MEMORY),
+        (vm.outcome is Outcome.T_SPLIT, Cause.SPLIT_BRAIN),
+        (vm.over_limit or vm.by_settings, Cause.NO_RESTART),
+        (vm.row == "D16", Cause.SUSPENDED),
+        (vm.row in {"D7", "D12"} or (is_stale and vm.outcome in AUTOMATIC), Cause.STALE_COPY),
+    )
+    return next((cause for applies, cause in obstacles if applies), Cause.MANUAL_FAILOVER)
+
+
+def remedy_for(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one return per cause
+    match cause:
+        case Cause.NOT_CLUSTERED:
+            return msg("Make these VMs clustered roles.")
+        case Cause.NO_NODE:
+            return msg("Add a node at another site.")
+        case Cause.QUORUM:
+            return msg(
+                "Give every site a path to a voting witness at a third site, and assign the votes so that the "
+                "remaining nodes keep a majority."
+            )
+        case Cause.MEMORY:
+            return msg("Add memory to the nodes that take over, or lower the VMs' startup memory.")
+        case Cause.NO_OWNER:
+            return msg("Add possible owners that survive this failure.")
+        case Cause.NO_RESTART:
+            return msg("Let these roles start automatically, and allow failover in their threshold and restart action.")
+        case Cause.TIMEOUT:
+            return msg("Raise the resource's pending timeout above the time that it needs to come online.")
+        case Cause.DOMINO:
+            return msg("Disable domino mode, unless an outage is preferred to unmirrored writes.")
+        case Cause.SHARED_STORAGE:
+            return msg("Give VMs that share storage the same possible owners, or give each its own LUN.")
+        case Cause.NO_STORAGE:
+            return msg(
+                "Provide a second node, with a path to a current copy of the storage, that survives this failure."
+            )
+        case Cause.STALE_COPY:
+            return msg("Replicate synchronously and keep the pairs synchronized.")
+        case Cause.SUSPENDED:
+            return msg(
+                "Give both arrays their own path to a mediator at a third site, and keep a node with a path to the "
+                "preferred array."
+            )
+        case Cause.MANUAL_FAILOVER:
+            return msg("Make failover between sites automatic, or provide a node with enough memory at the same site.")
+        case Cause.SPLIT_BRAIN:
+            return msg("Add an inter-site LAN link over a diverse route, so that one failure cannot split the cluster.")

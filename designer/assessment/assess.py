@@ -1,0 +1,61 @@
+"""All conclusions about one design, computed once (docs/model/assessment.md)."""
+
+from collections.abc import Sequence
+
+from designer.analysis.availability.outages import Minutes
+from designer.analysis.headroom import Headroom, worst_headroom
+from designer.assessment.blackout import Blackout, worst_blackout
+from designer.assessment.downtime import annual_minutes, downtime_of
+from designer.assessment.effects import Effect, SingleEffects, single_effects, site_then_node
+from designer.assessment.likelihood import Likelihood
+from designer.assessment.risks import Risk, remaining_risks
+from designer.assessment.targets import TargetCheck, check_targets
+from designer.base.record import record
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.resilience.evaluation.matrix import Row, matrix
+
+
+@record
+class Assessment:
+    """``downtime`` is the mean per VM and year. It and ``headroom`` are None where no VM runs."""
+
+    design: Design
+    singles: SingleEffects
+    site_then_node: Effect | None
+    targets: tuple[TargetCheck, ...]
+    risks: tuple[Risk, ...]
+    downtime: Minutes | None
+    blackout: Blackout
+    headroom: Headroom | None
+
+    @property
+    def missed_targets(self) -> tuple[TargetCheck, ...]:
+        return tuple(check for check in self.targets if check.is_met is False)
+
+    def target(self, target_id: str) -> TargetCheck | None:
+        """Return the check with this id; None if it does not apply to the design."""
+        return next((check for check in self.targets if check.id == target_id), None)
+
+
+def assess(design: Design, project: Project, rows: Sequence[Row] | None = None) -> Assessment:
+    """Assess a design with the project's figures. ``rows`` is its failure matrix, if the caller has it already."""
+    singles, second_failure = single_effects(design), site_then_node(design)
+    downtime, blackout = annual_minutes(design, project.reliability), worst_blackout(design)
+    headroom = worst_headroom(design)
+    risks: tuple[Risk, ...] = ()
+    if downtime is not None:
+        likelihood = Likelihood(downtime_of(design, project.reliability).study.wiring)
+        risks = remaining_risks(
+            design, singles, matrix(design) if rows is None else rows, second_failure, likelihood=likelihood
+        )
+    return Assessment(
+        design=design,
+        singles=singles,
+        site_then_node=second_failure,
+        targets=check_targets(design, singles, blackout=blackout, headroom=headroom, downtime=downtime),
+        risks=risks,
+        downtime=downtime,
+        blackout=blackout,
+        headroom=headroom,
+    )

@@ -1,0 +1,79 @@
+"""The longest pause of a VM in a live migration to the other site."""
+
+from functools import lru_cache
+
+from designer.analysis.figures.migration_estimate import moves_of
+from designer.analysis.lookups import swaps_roles
+from designer.analysis.rules.products import figures_note
+from designer.base.errors import SimulationRefused
+from designer.base.record import record
+from designer.base.texts import Decimal, Message, msg, sentences
+from designer.base.units import seconds
+from designer.engine.kernel.timeline import Outcome as RunOutcome
+from designer.engine.run import run
+from designer.model.design import Design
+from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.workload import VirtualMachine
+
+
+@record
+class Blackout:
+    """``time_s`` is None where no live migration completes, and ``reason`` then says why."""
+
+    time_s: float | None
+    reason: Message
+
+
+@lru_cache(maxsize=16)
+def worst_blackout(design: Design) -> Blackout:
+    """Simulate the worst cross-site live migration."""
+    vm, node_id = _worst_migration(design)
+    if vm is None or node_id is None:
+        return Blackout(None, msg("No VM can be moved to the other site."))
+    movement = Movement(kind=MovementKind.LIVE, vm=vm.id, to=node_id)
+    try:
+        timeline = run(design, Scenario(id="blackout", name="blackout", movement=movement))
+    except SimulationRefused as refused:
+        return Blackout(None, refused.message)
+    if timeline.outcome is not RunOutcome.COMPLETED or timeline.is_lasting:
+        last = timeline.steps[-1].text if timeline.steps else msg("nothing happened")
+        return Blackout(None, msg("The live migration of {vm} does not complete: {why}", vm=vm.name, why=last))
+    value = seconds(timeline.blackout_us)
+    pause = msg(
+        "{vm}, the VM with the longest blackout, pauses for {value} s when migrating to {node}; the R1/R2 swap time "
+        "included in this is an assumption.",
+        vm=vm.name,
+        value=Decimal(value, 1),
+        node=design.name_of(node_id),
+    )
+    if not swaps_roles(design):
+        pause = msg(
+            "{vm}, the VM with the longest blackout, pauses for {value} s when migrating to {node}.",
+            vm=vm.name,
+            value=Decimal(value, 1),
+            node=design.name_of(node_id),
+        )
+    return Blackout(value, sentences(pause, figures_note(design)))
+
+
+def _worst_migration(design: Design) -> tuple[VirtualMachine | None, str | None]:
+    """The clustered VM with the longest blackout by the closed form, and its first owner at another site."""
+    moves = moves_of(design)
+
+    def hardness(vm: VirtualMachine) -> tuple[float, float, int]:
+        move = moves.across(vm)
+        return 0.0 if move is None else move.copied.downtime_s, vm.dirty_mib_s, vm.memory.startup_mib
+
+    movable = sorted((vm for vm in design.vms if vm.is_vm and _peer(design, vm) is not None), key=lambda vm: vm.id)
+    hardest = max(movable, key=hardness, default=None)
+    return hardest, None if hardest is None else _peer(design, hardest)
+
+
+def _peer(design: Design, vm: VirtualMachine) -> str | None:
+    group = design.group_of(vm.id)
+    if group is None:
+        return None
+    home = design.node(vm.node).site
+    listed = (*group.preferred_owners, *(group.possible_owners or sorted(design.node_ids)))
+    owners = group.hosts_among(dict.fromkeys(listed))
+    return next((node_id for node_id in owners if design.node(node_id).site != home), None)

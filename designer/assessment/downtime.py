@@ -1,0 +1,38 @@
+"""The annual downtime of a design with the project's MTTF and MTTR figures."""
+
+from functools import lru_cache
+
+from designer.analysis.availability.assess import Availability, Study, assess_downtime, completed
+from designer.analysis.availability.outages import Minutes
+from designer.assets.reliability import reliability
+from designer.model.design import Design
+from designer.model.reliability import TypedReliability
+
+SHIPPED = TypedReliability()
+"""No overrides: the catalogue's MTTF and MTTR values apply."""
+
+
+def annual_minutes(design: Design, typed: TypedReliability = SHIPPED) -> Minutes | None:
+    """Return the mean annual downtime per VM; None if no VM runs."""
+    if not design.vms:
+        return None
+    found = downtime_of(design, typed)
+    return found.solution.minutes if found.study.structure.judge.vms else None
+
+
+@lru_cache(maxsize=16)
+def downtime_of(design: Design, typed: TypedReliability = SHIPPED) -> Availability:
+    """Assess the annual downtime with the user's overrides; cached, as several criteria use it."""
+    return assess_downtime(design, reliability(typed))
+
+
+@lru_cache(maxsize=16)
+def availability_of(design: Design, typed: TypedReliability = SHIPPED) -> Availability:
+    """Return :func:`downtime_of` with the exact unavailability, the importance measures and the double failures."""
+    return completed(downtime_of(design, typed))
+
+
+@lru_cache(maxsize=8)
+def trial_study(design: Design, typed: TypedReliability = SHIPPED) -> Study:
+    """Return a cached study prepared for what-if runs."""
+    return Study(design, reliability(typed), tries=True)
