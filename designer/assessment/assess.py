@@ -3,10 +3,12 @@
 from collections.abc import Sequence
 
 from designer.analysis.availability.outages import Minutes
+from designer.analysis.bom.costs import CostFigure, costs
 from designer.analysis.headroom import Headroom, worst_headroom
 from designer.assessment.blackout import Blackout, worst_blackout
 from designer.assessment.downtime import annual_minutes, downtime_of
 from designer.assessment.effects import Effect, SingleEffects, single_effects, site_then_node
+from designer.assessment.hardware import Hardware, hardware_of
 from designer.assessment.likelihood import Likelihood
 from designer.assessment.risks import Risk, remaining_risks
 from designer.assessment.targets import TargetCheck, check_targets
@@ -18,7 +20,10 @@ from designer.resilience.evaluation.matrix import Row, matrix
 
 @record
 class Assessment:
-    """``downtime`` is the mean per VM and year. It and ``headroom`` are None where no VM runs."""
+    """``downtime`` is the mean per VM and year. It and ``headroom`` are None where no VM runs.
+
+    ``cost`` is None until a price is entered.
+    """
 
     design: Design
     singles: SingleEffects
@@ -28,6 +33,8 @@ class Assessment:
     downtime: Minutes | None
     blackout: Blackout
     headroom: Headroom | None
+    hardware: Hardware
+    cost: CostFigure | None
 
     @property
     def missed_targets(self) -> tuple[TargetCheck, ...]:
@@ -58,4 +65,6 @@ def assess(design: Design, project: Project, rows: Sequence[Row] | None = None) 
         downtime=downtime,
         blackout=blackout,
         headroom=headroom,
+        hardware=hardware_of(design),
+        cost=costs(design, project.prices),
     )

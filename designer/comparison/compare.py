@@ -13,6 +13,7 @@ from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.criterion import HEADROOM, Better, Cell, Criterion
 from designer.comparison.recommend import Recommendation, recommend
 from designer.model.design import Design
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.priorities import Priorities
 from designer.model.project import Project
 from designer.model.reliability import TypedReliability
@@ -29,11 +30,14 @@ class Column:
     rows: tuple[Row, ...]
     typed: TypedReliability = SHIPPED
     assessed: Assessment | None = None
+    prices: PriceList = NO_PRICES
 
     @property
     def assessment(self) -> Assessment:
-        """The design's assessment. A column that :func:`compare` did not make is assessed on demand, without prices."""
-        return self.assessed or assess(self.design, Project(designs=(self.design,), reliability=self.typed), self.rows)
+        """The design's assessment. A column that :func:`compare` did not make is assessed on demand."""
+        return self.assessed or assess(
+            self.design, Project(designs=(self.design,), reliability=self.typed, prices=self.prices), self.rows
+        )
 
 
 @record
@@ -75,7 +79,9 @@ def compare(
     of designs that are assessed (0 to 1). Raises ``UnknownElement`` for an unknown id.
     """
     designs = project.designs if design_ids is None else tuple(project.design(design_id) for design_id in design_ids)
-    columns = _assessed(_columns(designs, project.reliability, progress), project, counting or (lambda _share: None))
+    columns = _assessed(
+        _columns(designs, project.reliability, project.prices, progress), project, counting or (lambda _share: None)
+    )
     criteria = tuple(_with_advice(_criterion(measure, columns), columns) for measure in _MEASURES)
     return with_priorities(Comparison(columns, criteria, _failures(columns), None), project.priorities)
 
@@ -92,21 +98,23 @@ def criterion_title(criterion_id: str) -> Message:
     return titles.get(criterion_id, msg("{id}", id=criterion_id))
 
 
-def figures(design: Design, measures: Sequence[str], typed: TypedReliability = SHIPPED) -> tuple[Criterion, ...]:
+def figures(
+    design: Design, measures: Sequence[str], typed: TypedReliability = SHIPPED, prices: PriceList = NO_PRICES
+) -> tuple[Criterion, ...]:
     """Evaluate the given criteria for one design, in order; raises ``KeyError`` for an unknown one."""
     known = {measure[0]: measure for measure in _MEASURES}
-    columns = _columns((design,), typed, None)
+    columns = _columns((design,), typed, prices, None)
     return tuple(_criterion(known[name], columns) for name in measures)
 
 
 def _columns(
-    designs: Sequence[Design], typed: TypedReliability, progress: Callable[[float], None] | None
+    designs: Sequence[Design], typed: TypedReliability, prices: PriceList, progress: Callable[[float], None] | None
 ) -> tuple[Column, ...]:
     sizes = [0 if progress is None else len(events_of(design)) for design in designs]
     columns = []
     for place, design in enumerate(designs):
         part = None if progress is None else _ProgressSlice(progress, sum(sizes[:place]), sizes[place], sum(sizes)).tell
-        columns.append(Column(design, matrix(design, part), typed))
+        columns.append(Column(design, matrix(design, part), typed, prices=prices))
     return tuple(columns)
 
 
@@ -295,6 +303,8 @@ _MEASURES: tuple[_Measure, ...] = (
         lambda column: metrics.single_points(column.design, column.typed),
     ),
     ("nodes", msg("Servers"), "", "lower", lambda column: metrics.node_count(column.design)),
-    ("licences", msg("Server licences"), "", "lower", lambda column: metrics.licences(column.design)),
-    ("cost", msg("Cost"), "", "lower", lambda column: metrics.cost(column.design)),
+    ("cores", msg("Cores"), "", "lower", lambda column: metrics.cores(column.design)),
+    ("memory-gib", msg("Installed memory"), "GiB", "lower", lambda column: metrics.memory_gib(column.design)),
+    ("licences", msg("Windows Server licences"), "", "lower", lambda column: metrics.licences(column.design)),
+    ("cost", msg("Cost"), "", "lower", lambda column: metrics.cost(column.design, column.prices)),
 )

@@ -21,7 +21,8 @@ class Cell:
 
     ``target`` is the design's limit, None if unset. ``told`` is displayed where the bare value would mislead, and
     ``brief`` is its short form. ``counted`` replaces the value in rankings where not every difference matters. ``met``
-    overrides the target check where the target is not a simple upper limit.
+    overrides the target check where the target is not a simple upper limit. A value that ``is_partial``, such as a
+    total with missing prices, is shown but not ranked.
     """
 
     value: Value
@@ -32,6 +33,7 @@ class Cell:
     counted: float | None = None
     judged: Judgement | None = None
     met: bool | None = None
+    is_partial: bool = False
 
     @property
     def is_met(self) -> bool | None:
@@ -51,8 +53,8 @@ class Cell:
 
     @property
     def weight(self) -> float | None:
-        """The value used for ranking, outcomes by severity; None without a value."""
-        if self.value is None:
+        """The value used for ranking, outcomes by severity; None without a complete value."""
+        if self.value is None or self.is_partial:
             return None
         if isinstance(self.value, str):
             return float(RANK[Outcome(self.value)])

@@ -12,6 +12,7 @@ from designer.analysis.headroom import verdict_text, worst_headroom
 from designer.assessment.blackout import worst_blackout
 from designer.assessment.downtime import SHIPPED, downtime_of
 from designer.assessment.effects import Effect
+from designer.assessment.hardware import hardware_of
 from designer.assessment.outcome_words import Judgement, impact_of
 from designer.base.texts import msg, msg_in, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds, percent_text, seconds
@@ -19,7 +20,7 @@ from designer.comparison.criterion import Cell
 from designer.comparison.memory_left import Fit, fullest, memory_left, shortage, squeezed
 from designer.model.design import Design
 from designer.model.help.role_texts import has_only_vms
-from designer.model.node import Edition, edition_in
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.model.reliability import TypedReliability
 from designer.model.site import SiteRole
@@ -369,21 +370,33 @@ def node_count(design: Design) -> Cell:
     return Cell(len(design.nodes), msg("Servers: {sites}.", sites=by_site or ("–",)))
 
 
+def cores(design: Design) -> Cell:
+    """Count the physical cores of all nodes."""
+    hardware = hardware_of(design)
+    return Cell(hardware.cores, msg("{what}.", what=hardware.size_text))
+
+
+def memory_gib(design: Design) -> Cell:
+    """Return the installed memory of all nodes."""
+    hardware = hardware_of(design)
+    return Cell(round(hardware.memory_mib / MIB_PER_GIB), msg("{what}.", what=hardware.size_text))
+
+
 def licences(design: Design) -> Cell:
-    """Windows Server licences: one for every node, of an edition that can cluster. Hyper-V Server needs none."""
-    sold = (edition_in(node.os, node.edition) for node in design.nodes)
-    paid = [edition for edition in sold if edition is not Edition.HYPERV]
-    editions = tuple(dict.fromkeys(edition.value.capitalize() for edition in paid))
+    """Count the Windows Server licences in the units that they are sold in. Hyper-V Server needs none."""
+    hardware = hardware_of(design)
+    products = (msg("{product}. {why}", product=item.product, why=item.reason) for item in hardware.windows)
     return Cell(
-        len(paid),
-        sentences(
-            msg_n("{n} server licence.", "{n} server licences.", len(paid)),
-            msg("Editions: {editions}. Guest OS licences are not included.", editions=editions) if editions else None,
-        ),
+        hardware.licences,
+        sentences(*products, msg("Guest OS licences are not included.")),
+        told=hardware.quantity_text,
     )
 
 
-def cost(design: Design) -> Cell:
-    """Return the sum of the entered prices; None if there are none."""
-    figure = costs(design)
-    return Cell(None if figure is None else figure.total, cost_reason(design, figure))
+def cost(design: Design, prices: PriceList = NO_PRICES) -> Cell:
+    """Return the sum of the entered prices; None if there are none. An incomplete sum does not rank."""
+    figure = costs(design, prices)
+    reason = cost_reason(design, figure)
+    if figure is None:
+        return Cell(None, reason)
+    return Cell(figure.total, reason, told=figure.text, is_partial=not figure.is_complete)

@@ -14,6 +14,7 @@ from designer.comparison.compare import figures
 from designer.comparison.criterion import Criterion, Value
 from designer.comparison.trade_off import COST, DOWNTIME, PRICE_REASONS, SERVERS
 from designer.model.design import Design
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reliability import TypedReliability
 from designer.model.reshape import Shape, reshape
 
@@ -72,22 +73,26 @@ class Sweep:
         return PRICE_REASONS[self.price]
 
 
-def evaluate_shape(design: Design, shape: Shape, typed: TypedReliability = SHIPPED) -> Point:
-    """Evaluate the design in this configuration, with the user's MTTF and MTTR overrides."""
+def evaluate_shape(
+    design: Design, shape: Shape, typed: TypedReliability = SHIPPED, prices: PriceList = NO_PRICES
+) -> Point:
+    """Evaluate the design in this configuration, with the user's MTTF and MTTR overrides and prices."""
     reshaped = reshape(design, shape)
     errors = sum(finding.severity is Severity.ERROR for finding in analyse(reshaped))
     silent = tuple(node.id for node in reshaped.nodes if node.votes == 0)
-    return Point(shape, reshaped.id, silent, figures(reshaped, MEASURES, typed), errors)
+    return Point(shape, reshaped.id, silent, figures(reshaped, MEASURES, typed, prices), errors)
 
 
-def evaluate_shapes(design: Design, wanted: Sequence[Shape], typed: TypedReliability = SHIPPED) -> tuple[Point, ...]:
+def evaluate_shapes(
+    design: Design, wanted: Sequence[Shape], typed: TypedReliability = SHIPPED, prices: PriceList = NO_PRICES
+) -> tuple[Point, ...]:
     """Evaluate a batch of configurations, large enough to be worth sending to a worker process."""
-    return tuple(evaluate_shape(design, shape, typed) for shape in wanted)
+    return tuple(evaluate_shape(design, shape, typed, prices) for shape in wanted)
 
 
 def sweep_of(points: Sequence[Point]) -> Sweep:
     """Compute the Pareto front of cost and downtime; points without a downtime are never on it."""
-    known = bool(points) and all(isinstance(point.value(COST), int | float) for point in points)
+    known = bool(points) and all(point.figure(COST).cells[0].weight is not None for point in points)
     price = COST if known else SERVERS
     return Sweep(tuple(points), price, _front(points, price))
 

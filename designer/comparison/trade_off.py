@@ -7,6 +7,7 @@ from designer.base.texts import msg
 from designer.comparison.compare import Comparison, figures
 from designer.comparison.criterion import Criterion
 from designer.model.design import Design
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reliability import TypedReliability
 
 DOWNTIME, COST, SERVERS = "minutes-per-year", "cost", "nodes"
@@ -55,11 +56,13 @@ class VariantPoint:
         return self.cost if measure == COST else self.servers
 
 
-def variant_points(designs: Sequence[Design], typed: TypedReliability) -> tuple[VariantPoint, ...]:
+def variant_points(
+    designs: Sequence[Design], typed: TypedReliability, prices: PriceList = NO_PRICES
+) -> tuple[VariantPoint, ...]:
     found = []
     for design in designs:
         minutes, cost, servers = (
-            _numbers(criterion)[0] for criterion in figures(design, (DOWNTIME, COST, SERVERS), typed)
+            _numbers(criterion)[0] for criterion in figures(design, (DOWNTIME, COST, SERVERS), typed, prices)
         )
         found.append(VariantPoint(design.id, design.label, minutes, cost, servers))
     return tuple(found)
@@ -92,4 +95,4 @@ def dominates(one: tuple[float, float], other: tuple[float, float]) -> bool:
 
 
 def _numbers(criterion: Criterion) -> Sequence[float | None]:
-    return [float(cell.value) if isinstance(cell.value, int | float) else None for cell in criterion.cells]
+    return [cell.weight for cell in criterion.cells]

@@ -27,6 +27,14 @@ class ArrayFamily(StrEnum):
 
 MIRRORVIEW_FAMILIES = frozenset({ArrayFamily.CLARIION, ArrayFamily.VNX})
 SRDF_FAMILIES = frozenset({ArrayFamily.DMX, ArrayFamily.VMAX, ArrayFamily.POWERMAX})
+_FAMILY_NAMES = {
+    ArrayFamily.CLARIION: "CLARiiON",
+    ArrayFamily.VNX: "VNX",
+    ArrayFamily.DMX: "Symmetrix DMX",
+    ArrayFamily.VMAX: "VMAX",
+    ArrayFamily.POWERMAX: "PowerMax",
+}
+"""The families whose model numbers say nothing without the family's name."""
 
 
 class ReplicationLicence(StrEnum):
@@ -173,3 +181,9 @@ class ConsistencyGroup(Frozen):
 
     id: IdText
     name: str = Field(min_length=1, max_length=120)
+
+
+def model_name(array: Array) -> str:
+    """Return family and model, e.g. ``CLARiiON CX4-240``; empty if neither is known."""
+    family = _FAMILY_NAMES.get(array.family, "")
+    return array.model if not family or array.model.startswith(family) else f"{family} {array.model}".strip()

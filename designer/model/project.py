@@ -12,6 +12,7 @@ from designer.base.texts import msg
 from designer.model.baseline import Baseline
 from designer.model.design import Design
 from designer.model.estate import EstateSummary
+from designer.model.prices import PriceList
 from designer.model.priorities import Priorities
 from designer.model.register import DocumentDetails, RegisterEntry
 from designer.model.reliability import TypedReliability
@@ -22,7 +23,7 @@ class Project(Frozen):
     """A project file: designs (variants) of one cluster, scenarios, registers and document details.
 
     ``shows`` describes what a bundled sample demonstrates. ``reliability`` holds the user's MTTF and MTTR values,
-    shared by all designs to keep them comparable. ``estate`` summarises the latest imported inventory.
+    shared by all designs to keep them comparable, as are ``prices``. ``estate`` summarises the latest import.
     ``recommendation_reason`` is why the architect recommends a design that the figures do not favour. Raises
     :class:`IntegrityBroken` for duplicate ids or a reference to an unknown design.
     """
@@ -37,6 +38,7 @@ class Project(Frozen):
     document: DocumentDetails = DocumentDetails()
     priorities: Priorities = Priorities()
     reliability: TypedReliability = TypedReliability()
+    prices: PriceList = PriceList()
     kept_baselines: tuple[Baseline, ...] = Field(default=(), fail_fast=True)
     estate: EstateSummary | None = None
 

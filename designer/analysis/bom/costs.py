@@ -1,12 +1,20 @@
 """The cost of a design, from entered prices only."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
+from designer.analysis.bom.parts import Part, PartGroup, parts_of
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, sentences
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.model.design import Design
-from designer.model.link import NetworkLink, ReplicationLink
-from designer.resilience.evaluation.name_lists import named
+from designer.model.prices import NO_PRICES, Price, PriceList
+
+_GROUP_NAMES = {
+    PartGroup.SERVERS: msg("servers"),
+    PartGroup.ARRAYS: msg("arrays"),
+    PartGroup.LINKS: msg("links"),
+    PartGroup.LICENCES: msg("licences"),
+    PartGroup.OTHER: msg("other costs"),
+}
 
 
 @record
@@ -19,64 +27,89 @@ class CostLine:
 
 
 @record
+class PricedPart:
+    """A part with its unit price and its ``amount`` over the cost period."""
+
+    part: Part
+    price: Price
+    amount: float
+
+
+@record
 class CostFigure:
-    """The total over the cost period, in the entered currency; ``unpriced`` lists elements without a price."""
+    """The total over the cost period, in the entered currency.
+
+    ``unpriced`` lists the elements and licensed products without a price. A total that lacks any must not rank designs.
+    """
 
     currency: str
     years: int
     lines: tuple[CostLine, ...]
     unpriced: tuple[str, ...]
+    parts: tuple[PricedPart, ...] = ()
 
     @property
     def total(self) -> float:
         return sum(line.amount for line in self.lines)
 
+    @property
+    def is_complete(self) -> bool:
+        return not self.unpriced
 
-def costs(design: Design) -> CostFigure | None:
-    """Return the design's costs, or None if no price is entered."""
-    entered = design.cluster.costs
-    lines = tuple(_lines(design))
-    if not lines:
-        return None
-    unpriced = [node.id for node in design.nodes if node.cost is None]
-    unpriced += [array.id for array in design.arrays if array.cost is None]
-    unpriced += [link.id for link in _links(design) if link.cost is None and link.cost_per_year is None]
-    return CostFigure(entered.currency, entered.years, lines, tuple(unpriced))
+    @property
+    def text(self) -> Message:
+        """The total with its currency, marked if prices are missing."""
+        total = money_text(self.total, self.currency)
+        return total if self.is_complete else msg("{total} (prices missing)", total=total)
+
+
+def costs(design: Design, prices: PriceList = NO_PRICES) -> CostFigure | None:
+    """Return the design's costs, or None if no price is entered. A price stored in the design overrides the list."""
+    currency, years = cost_terms(design, prices)
+    priced, unpriced = [], list[str]()
+    for part in parts_of(design):
+        price = unit_price(part, prices)
+        if price.is_entered:
+            priced.append(PricedPart(part, price, part.count * price.over(years)))
+        elif part.needs_price:
+            unpriced += part.subjects
+    return CostFigure(currency, years, tuple(_lines(priced)), tuple(unpriced), tuple(priced)) if priced else None
+
+
+def cost_terms(design: Design, prices: PriceList) -> tuple[str, int]:
+    """Return the currency, and the years for which annual costs are counted."""
+    own = design.cluster.costs
+    return own.currency if prices.currency is None else prices.currency, prices.years or own.years
+
+
+def unit_price(part: Part, prices: PriceList) -> Price:
+    return part.own_price if part.own_price.is_entered else prices.price_of(part.kind)
+
+
+def money_text(amount: float, currency: str, digits: int = 0) -> Message:
+    number = Decimal(amount, digits)
+    return msg("{total}\u00a0{currency}", total=number, currency=currency) if currency else msg("{value}", value=number)
 
 
 def cost_reason(design: Design, figure: CostFigure | None) -> Message:
-    """Describe the cost breakdown and the elements that it omits."""
+    """Describe the cost breakdown and the parts that it omits."""
     if figure is None:
         return msg("No prices have been entered.")
-    return sentences(
-        msg(
-            "{lines}; annual costs are counted for {years} years.",
-            lines=tuple(
-                msg("{what} {amount}", what=item.what, amount=Decimal(item.amount, 0)) for item in figure.lines
-            ),
-            years=figure.years,
-        ),
-        msg("No price has been entered for {elements}.", elements=named(design, figure.unpriced))
-        if figure.unpriced
-        else None,
-    )
+    lines = tuple(msg("{what} {amount}", what=item.what, amount=Decimal(item.amount, 0)) for item in figure.lines)
+    breakdown = msg_n("Costs over {n} year: {lines}.", "Costs over {n} years: {lines}.", figure.years, lines=lines)
+    return sentences(breakdown, missing_prices(design, figure))
 
 
-def _lines(design: Design) -> Iterator[CostLine]:
-    entered = design.cluster.costs
-    servers = [node.cost for node in design.nodes if node.cost is not None]
-    arrays = [array.cost for array in design.arrays if array.cost is not None]
-    for what, prices in ((msg("servers"), servers), (msg("arrays"), arrays)):
-        if prices:
-            yield CostLine(what, sum(prices))
-    once = [link.cost for link in _links(design) if link.cost is not None]
-    yearly = [link.cost_per_year for link in _links(design) if link.cost_per_year is not None]
-    if once or yearly:
-        yield CostLine(msg("links"), sum(once) + sum(yearly) * entered.years, sum(yearly))
-    for what, amount in ((msg("licences"), entered.licences), (msg("other costs"), entered.other)):
-        if amount is not None:
-            yield CostLine(what, amount)
+def missing_prices(design: Design, figure: CostFigure) -> Message | None:
+    """Name the parts that the total omits; None if it is complete."""
+    if figure.is_complete:
+        return None
+    names = tuple(design.name_of(subject) if subject in design.by_id else subject for subject in figure.unpriced)
+    return msg("The total is incomplete: there is no price for {elements}.", elements=names)
 
 
-def _links(design: Design) -> tuple[ReplicationLink | NetworkLink, ...]:
-    return (*design.replication_links, *design.network_links)
+def _lines(priced: Sequence[PricedPart]) -> Iterator[CostLine]:
+    for group, name in _GROUP_NAMES.items():
+        if members := [item for item in priced if item.part.group is group]:
+            yearly = sum(item.part.count * (item.price.yearly or 0.0) for item in members)
+            yield CostLine(name, sum(item.amount for item in members), yearly)

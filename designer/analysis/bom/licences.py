@@ -95,6 +95,37 @@ def licence_counts(design: Design) -> tuple[LicenceCount, ...]:
     return (*_windows(design), *_enabler(design), *_replication(design))
 
 
+def windows_licences(design: Design) -> tuple[LicenceCount, ...]:
+    """Count the nodes' Windows Server licences by version and edition. Hyper-V Server needs none."""
+    return tuple(_windows(design))
+
+
+def quantity_text(metric: Metric, count: int) -> Message:
+    """Name a number of licences in the unit that they are sold in."""
+    match metric:
+        case Metric.CORE_PACK:
+            return msg_n("{n} two-core pack", "{n} two-core packs", count)
+        case Metric.PROCESSOR:
+            return msg_n("{n} CPU licence", "{n} CPU licences", count)
+        case Metric.PROCESSOR_PAIR:
+            return msg_n("{n} two-CPU licence", "{n} two-CPU licences", count)
+        case Metric.SERVER:
+            return msg_n("{n} server licence", "{n} server licences", count)
+        case Metric.ARRAY:
+            return msg_n("{n} array licence", "{n} array licences", count)
+
+
+def unit_name(metric: Metric) -> Message:
+    """Say what one licence covers."""
+    return {
+        Metric.CORE_PACK: msg("per two-core pack"),
+        Metric.PROCESSOR: msg("per CPU"),
+        Metric.PROCESSOR_PAIR: msg("per two CPUs"),
+        Metric.SERVER: msg("per server"),
+        Metric.ARRAY: msg("per array"),
+    }[metric]
+
+
 def _windows(design: Design) -> Iterator[LicenceCount]:
     sold = {node.id: (node.os, edition_in(node.os, node.edition)) for node in design.nodes}
     for era, edition in dict.fromkeys(kind for kind in sold.values() if kind[1] is not Edition.HYPERV):

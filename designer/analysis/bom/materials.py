@@ -9,6 +9,7 @@ from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
+from designer.model.site import Site
 
 _Part = TypeVar("_Part", Node, Array, ReplicationLink | NetworkLink)
 
@@ -24,8 +25,12 @@ class Lot(Generic[_Part]):
         """The first component; the others differ only in name and location."""
         return self.parts[0]
 
+    @property
+    def ids(self) -> tuple[str, ...]:
+        return tuple(part.id for part in self.parts)
+
     def amount(self, years: int) -> float | None:
-        """Return the lot's total, including annual costs for ``years``; None if no price is entered."""
+        """Return the total of the prices stored on the parts, with annual costs for ``years``; None without any."""
         once, yearly = self.example.cost, getattr(self.example, "cost_per_year", None)
         if once is None and yearly is None:
             return None
@@ -86,6 +91,11 @@ def drives(design: Design) -> tuple[DriveLot, ...]:
         DriveLot(lot.example.drive_gib, sum(node.drives for node in lot.parts), tuple(node.id for node in lot.parts))
         for lot in _lots(holders, lambda node: node.drive_gib)
     )
+
+
+def fabric_sites(design: Design) -> tuple[Site, ...]:
+    """Return the sites whose storage fabrics serve an array."""
+    return tuple(site for site in design.sites if site.fabrics and design.arrays_in(site.id))
 
 
 def mediator_host(design: Design) -> Message | None:

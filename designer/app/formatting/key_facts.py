@@ -2,8 +2,7 @@
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, milliseconds_text, rate_text
-from designer.drawing.symbols.array import model_name
-from designer.model.array import Array, LunPair
+from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design, Element
 from designer.model.help.choice_labels import name_of_choice
 from designer.model.help.role_texts import role_counts

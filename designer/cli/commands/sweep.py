@@ -48,7 +48,12 @@ def run(arguments: Namespace, console: Console) -> int:
     wanted = shapes(design, primary, secondary, arguments.storage)
     points: list[Point] = []
     for number, point in enumerate(
-        parallel_map(partial(evaluate_shape, design, typed=project.reliability), wanted, arguments.executor), start=1
+        parallel_map(
+            partial(evaluate_shape, design, typed=project.reliability, prices=project.prices),
+            wanted,
+            arguments.executor,
+        ),
+        start=1,
     ):
         points.append(point)
         console.progress(msg("Evaluating {n} variants:", n=len(wanted)), number / len(wanted))

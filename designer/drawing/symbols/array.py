@@ -13,7 +13,7 @@ from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.hatch import crossed_out
 from designer.drawing.symbols.icons import array_icon
 from designer.drawing.symbols.pill import pill
-from designer.model.array import Array, ArrayFamily
+from designer.model.array import Array, model_name
 from designer.model.auto_layout import ARRAY_HEIGHT, ARRAY_WIDTH
 
 RADIUS = 9.0
@@ -23,14 +23,6 @@ _STRIP = Rect(_PADDING, 51, ARRAY_WIDTH - 2 * _PADDING, 9)
 _MOST_SEGMENTS = 48
 _NAME = Style(13, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
-_FAMILY_NAMES = {
-    ArrayFamily.CLARIION: "CLARiiON",
-    ArrayFamily.VNX: "VNX",
-    ArrayFamily.DMX: "Symmetrix DMX",
-    ArrayFamily.VMAX: "VMAX",
-    ArrayFamily.POWERMAX: "PowerMax",
-}
-"""The families whose model numbers say nothing without the family's name."""
 _GAUGE_HEIGHT = 3.5
 _GAUGE_GAP = 2.5
 GAUGED_HEIGHT = _STRIP.height + _GAUGE_GAP + _GAUGE_HEIGHT
@@ -153,12 +145,6 @@ def log_volume(box: Rect) -> tuple[Mark, ...]:
     levels = (box.y + box.height * share for share in (0.36, 0.64))
     rules = joined(polyline((Point(box.x + inset, y), Point(box.right - inset, y))) for y in levels)
     return card(box.grown(-min(0.5, inset)), min(1.5, inset), Role.PANEL, stroke), Path(rules, None, stroke)
-
-
-def model_name(array: Array) -> str:
-    """Return family and model, e.g. ``CLARiiON CX4-240``; empty if neither is known."""
-    family = _FAMILY_NAMES.get(array.family, "")
-    return array.model if not family or array.model.startswith(family) else f"{family} {array.model}".strip()
 
 
 def array_facts(array: Array, luns: int) -> Message:

@@ -10,8 +10,7 @@ from designer.analysis.rules.products import PRODUCT_LABELS, fitting_product
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import memory_text, rate_text
-from designer.drawing.symbols.array import model_name
-from designer.model.array import Array
+from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node

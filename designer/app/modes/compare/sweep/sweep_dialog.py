@@ -94,9 +94,11 @@ class SweepDialog(Dialog):
             return
         self._chosen = None
         project = self._controller.project
-        self.job.start(design, wanted, project.reliability)
+        self.job.start(design, wanted, project.reliability, project.prices)
         self._context.tasks.submit(
-            CHANNEL, partial(variant_points, project.designs, project.reliability), self._on_variants_placed
+            CHANNEL,
+            partial(variant_points, project.designs, project.reliability, project.prices),
+            self._on_variants_placed,
         )
 
     def open_point(self) -> None:
@@ -314,9 +316,9 @@ class SweepDialog(Dialog):
             )
 
     def _is_current(self) -> bool:
-        """Whether the design and the reliability inputs are unchanged since the sweep."""
+        """Whether the design, the reliability inputs and the prices are unchanged since the sweep."""
         design, project = self._design, self._controller.project
-        is_judged_so = not self.job.points or self.job.typed == project.reliability
+        is_judged_so = not self.job.points or (self.job.typed, self.job.prices) == (project.reliability, project.prices)
         return design is not None and is_judged_so and any(other == design for other in project.designs)
 
     def _show_status(self, text: Message) -> None:

@@ -9,6 +9,7 @@ from designer.assessment.downtime import SHIPPED
 from designer.base.texts import Message, msg
 from designer.comparison.sweep import Point, evaluate_shapes
 from designer.model.design import Design
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reliability import TypedReliability
 from designer.model.reshape import Shape
 
@@ -28,16 +29,23 @@ class SweepJob(QObject):
         self._design: Design | None = None
         self._remaining: tuple[Shape, ...] = ()
         self.typed = SHIPPED
+        self.prices = NO_PRICES
         self.total = 0
         self.points: tuple[Point, ...] = ()
         self.is_running = False
         self.fault: Message | None = None
 
-    def start(self, design: Design, wanted: tuple[Shape, ...], typed: TypedReliability = SHIPPED) -> None:
+    def start(
+        self,
+        design: Design,
+        wanted: tuple[Shape, ...],
+        typed: TypedReliability = SHIPPED,
+        prices: PriceList = NO_PRICES,
+    ) -> None:
         """Evaluate these configurations of the design, discarding earlier results."""
         self.stop()
         self._design, self._remaining, self.total = design, wanted, len(wanted)
-        self.typed = typed
+        self.typed, self.prices = typed, prices
         self.points, self.fault = (), None
         self.is_running = bool(wanted)
         self._submit_batch()
@@ -54,7 +62,7 @@ class SweepJob(QObject):
         if not self.is_running or self._design is None:
             return
         name = msg("Evaluating variants: {done} of {total}", done=len(self.points), total=self.total)
-        job = partial(evaluate_shapes, self._design, self._remaining[:_BATCH_SIZE], self.typed)
+        job = partial(evaluate_shapes, self._design, self._remaining[:_BATCH_SIZE], self.typed, self.prices)
         self._tasks.submit(CHANNEL, job, self._on_result, name=name, heavy=True)
 
     def _on_result(self, outcome: Outcome[tuple[Point, ...]]) -> None:

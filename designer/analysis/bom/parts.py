@@ -1,0 +1,160 @@
+"""The parts of a design that have a price, each with the kind under which the price list knows it."""
+
+from collections import Counter
+from collections.abc import Iterator
+from enum import StrEnum
+
+from designer.analysis.bom.licences import licence_counts, unit_name
+from designer.analysis.bom.materials import arrays, fabric_sites, lines, servers
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import MIB_PER_GIB, memory_text, rate_text
+from designer.model.array import Array, model_name
+from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.node import Node
+from designer.model.prices import NO_PRICE, Price
+from designer.model.site import SiteRole
+from designer.model.witness import WitnessKind
+
+FABRIC, MEDIATOR, OTHER = "fabric", "mediator", "other"
+
+
+class PartGroup(StrEnum):
+    """The headings of a cost breakdown, in order."""
+
+    SERVERS = "servers"
+    ARRAYS = "arrays"
+    LINKS = "links"
+    LICENCES = "licences"
+    OTHER = "other"
+
+
+@record
+class Part:
+    """Equal units of one ``kind``. ``subjects`` are the ids of their elements, or the name of a licensed product.
+
+    ``own_price`` is stored in the design, on the elements or in the cost setting named by ``setting``, as files before
+    format 8 have it. It takes precedence over the price list.
+    """
+
+    kind: str
+    group: PartGroup
+    title: Message
+    count: int
+    subjects: tuple[str, ...] = ()
+    own_price: Price = NO_PRICE
+    setting: str | None = None
+
+    @property
+    def needs_price(self) -> bool:
+        """Whether a total is incomplete without it. Fabrics, a witness and a mediator often exist already."""
+        return self.group is not PartGroup.OTHER
+
+
+def parts_of(design: Design) -> tuple[Part, ...]:
+    """Return the design's parts in the order of their groups."""
+    return (*_servers(design), *_arrays(design), *_links(design), *_licences(design), *_others(design))
+
+
+def server_text(node: Node) -> Message:
+    """Describe a server by its CPUs, memory and adapters."""
+    adapters = [msg("{n} × HBA {rate}", n=node.hbas, rate=rate_text(node.hba_rate_mbit))] if node.hbas else []
+    rates = Counter(nic.rate_mbit for nic in node.nics)
+    adapters += [msg("{n} × NIC {rate}", n=rates[rate], rate=rate_text(rate)) for rate in sorted(rates, reverse=True)]
+    return msg(
+        "Server with {sockets} × {cores} cores ({family}), {memory}, {adapters}",
+        sockets=node.sockets,
+        cores=node.cores_per_socket,
+        family=node.cpu_family or "–",
+        memory=memory_text(node.memory_mib),
+        adapters=tuple(adapters) or msg("no adapters"),
+    )
+
+
+def _listed(whole: Message, *details: Message | None) -> Message:
+    for detail in details:
+        if detail is not None:
+            whole = msg("{first}, {second}", first=whole, second=detail)
+    return whole
+
+
+def _kind(*specification: object) -> str:
+    """Spell out a specification. Projects store the result, so its form must not change."""
+    return "/".join("" if value is None else str(value) for value in specification)
+
+
+def _servers(design: Design) -> Iterator[Part]:
+    for lot in servers(design):
+        node = lot.example
+        processors = node.cpu_family, f"{node.sockets}x{node.cores_per_socket}"
+        hbas = f"{node.hbas}x{node.hba_rate_mbit}" if node.hbas else None
+        nics = "+".join(map(str, sorted(nic.rate_mbit for nic in node.nics)))
+        title, drives = server_text(node), None
+        if node.drives and design.pool is not None:
+            drives = f"{node.drives}x{node.drive_gib}"
+            title = _listed(title, msg("{n} × drive {size}\u00a0GiB", n=node.drives, size=node.drive_gib))
+        kind = _kind("server", *processors, node.memory_mib, hbas, nics, drives)
+        yield Part(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, Price(once=node.cost))
+
+
+def _arrays(design: Design) -> Iterator[Part]:
+    for lot in arrays(design):
+        array = lot.example
+        kind = _kind("array", model_name(array), array.storage_processors, array.usable_gib)
+        yield Part(kind, PartGroup.ARRAYS, _array_text(array), len(lot.parts), lot.ids, Price(once=array.cost))
+
+
+def _array_text(array: Array) -> Message:
+    return _listed(
+        msg("Array {model}", model=model_name(array) or "–"),
+        msg_n("{n} storage processor", "{n} storage processors", array.storage_processors),
+        None if array.usable_gib is None else msg("{size} usable", size=memory_text(array.usable_gib * MIB_PER_GIB)),
+    )
+
+
+def _links(design: Design) -> Iterator[Part]:
+    for lot in lines(design):
+        link = lot.example
+        kind, title = _link_kind(design, link)
+        distance = msg("{n}\u00a0km", n=link.distance_km) if link.distance_km else None
+        yield Part(
+            _kind(kind, link.rate_mbit, link.distance_km),
+            PartGroup.LINKS,
+            _listed(title, rate_text(link.rate_mbit), distance),
+            1,
+            lot.ids,
+            Price(once=link.cost, yearly=link.cost_per_year),
+        )
+
+
+def _link_kind(design: Design, link: ReplicationLink | NetworkLink) -> tuple[str, Message]:
+    if isinstance(link, ReplicationLink):
+        title = msg_n("Replication link with {n} path", "Replication link with {n} paths", link.paths)
+        return _kind("replication-link", link.paths), title
+    if any(design.site(end).role is SiteRole.THIRD for end in (link.a, link.b)):
+        return "third-site-link", msg("Network link to the third site")
+    return "network-link", msg("Inter-site network link")
+
+
+def _licences(design: Design) -> Iterator[Part]:
+    """Yield each product by the unit that it is sold in, unless the design has one sum for all its licences."""
+    if (lump_sum := design.cluster.costs.licences) is not None:
+        title = msg("All licences of {variant}", variant=design.label)
+        yield Part(_kind("all-licences", design.id), PartGroup.LICENCES, title, 1, (), Price(once=lump_sum), "licences")
+        return
+    for licence in licence_counts(design):
+        title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
+        kind = _kind("licence", licence.product, licence.metric.value)
+        yield Part(kind, PartGroup.LICENCES, title, licence.count, (licence.product,))
+
+
+def _others(design: Design) -> Iterator[Part]:
+    if fabrics := sum(site.fabrics for site in fabric_sites(design)):
+        yield Part(FABRIC, PartGroup.OTHER, msg("Storage fabric"), fabrics)
+    if design.mediator is not None:
+        yield Part(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1, (design.mediator.id,))
+    if (witness := design.witness) is not None and witness.kind is not WitnessKind.DISK:
+        title = msg("Cloud witness") if witness.kind is WitnessKind.CLOUD else msg("File share witness")
+        yield Part(_kind("witness", witness.kind.value), PartGroup.OTHER, title, 1, (witness.id,))
+    yield Part(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")

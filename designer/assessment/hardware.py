@@ -1,0 +1,86 @@
+"""The servers of a design, and the Windows Server licences that they need."""
+
+from collections import Counter
+
+from designer.analysis.bom.licences import LicenceCount, Metric, quantity_text, windows_licences
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import MIB_PER_GIB
+from designer.model.design import Design
+from designer.model.reference import limits
+
+
+@record
+class ServerLot:
+    """``count`` nodes, each with these cores and this memory."""
+
+    count: int
+    cores: int
+    memory_mib: int
+
+
+@record
+class Hardware:
+    """The nodes by size, largest lot first, and their Windows Server licences by product."""
+
+    lots: tuple[ServerLot, ...]
+    windows: tuple[LicenceCount, ...]
+
+    @property
+    def nodes(self) -> int:
+        return sum(lot.count for lot in self.lots)
+
+    @property
+    def cores(self) -> int:
+        return sum(lot.count * lot.cores for lot in self.lots)
+
+    @property
+    def memory_mib(self) -> int:
+        return sum(lot.count * lot.memory_mib for lot in self.lots)
+
+    @property
+    def licences(self) -> int:
+        """The units that are bought: two-core packs from 2016 on, otherwise licences per server, CPU or CPU pair."""
+        return sum(licence.count for licence in self.windows)
+
+    @property
+    def licensed_cores(self) -> int:
+        """The cores that are paid for, minimums included; 0 for versions that are not licensed by core."""
+        packs = sum(licence.count for licence in self.windows if licence.metric is Metric.CORE_PACK)
+        return packs * limits.CORES_PER_PACK.value
+
+    @property
+    def size_text(self) -> Message:
+        """``4 nodes × 48 cores, 768 GiB``; the totals if the nodes differ."""
+        nodes = msg_n("{n} node", "{n} nodes", self.nodes)
+        if not self.lots:
+            return nodes
+        if len(self.lots) > 1:
+            return msg("{nodes} with {size} in total", nodes=nodes, size=_size_text(self.cores, self.memory_mib))
+        return msg("{nodes} × {size}", nodes=nodes, size=_size_text(self.lots[0].cores, self.lots[0].memory_mib))
+
+    @property
+    def licence_text(self) -> Message:
+        """``192 cores to license``, or the licences of a version that is not licensed by core."""
+        if all(licence.metric is Metric.CORE_PACK for licence in self.windows) and self.windows:
+            return msg_n("{n} core to license", "{n} cores to license", self.licensed_cores)
+        return self.quantity_text
+
+    @property
+    def quantity_text(self) -> Message:
+        """``96 two-core packs``: the licences in the units that they are sold in."""
+        units = Counter[Metric]()
+        for licence in self.windows:
+            units[licence.metric] += licence.count
+        texts = tuple(quantity_text(metric, count) for metric, count in units.items())
+        return msg("{items}", items=texts) if texts else msg("no Windows Server licences")
+
+
+def hardware_of(design: Design) -> Hardware:
+    sizes = Counter((node.sockets * node.cores_per_socket, node.memory_mib) for node in design.nodes)
+    return Hardware(tuple(ServerLot(count, *size) for size, count in sizes.most_common()), windows_licences(design))
+
+
+def _size_text(cores: int, memory_mib: int) -> Message:
+    gib = round(memory_mib / MIB_PER_GIB)
+    return msg_n("{n} core, {memory}\u00a0GiB", "{n} cores, {memory}\u00a0GiB", cores, memory=gib)

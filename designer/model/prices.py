@@ -1,0 +1,52 @@
+"""The project's price list: one price for each kind of part, shared by all variants."""
+
+from pydantic import Field
+
+from designer.base.frozen import Frozen
+
+
+class Price(Frozen):
+    """The price of one unit: ``once`` at purchase, and ``yearly``. None means not entered."""
+
+    once: float | None = Field(default=None, ge=0, le=1e12)
+    yearly: float | None = Field(default=None, ge=0, le=1e12)
+
+    @property
+    def is_entered(self) -> bool:
+        return self.once is not None or self.yearly is not None
+
+    def over(self, years: int) -> float:
+        """Return the cost of one unit over the period."""
+        return (self.once or 0.0) + (self.yearly or 0.0) * years
+
+
+class ListedPrice(Frozen):
+    """The price of a kind of part. ``kind`` spells out its specification, such as ``licence/SRDF/S/array``."""
+
+    kind: str = Field(min_length=1, max_length=2000)
+    price: Price
+
+
+class PriceList(Frozen):
+    """Entered prices, all in one ``currency``, with annual costs counted for ``years``.
+
+    Where either is None, a design's own cost settings apply.
+    """
+
+    currency: str | None = Field(default=None, max_length=12)
+    years: int | None = Field(default=None, ge=1, le=50)
+    items: tuple[ListedPrice, ...] = ()
+
+    def price_of(self, kind: str) -> Price:
+        return next((item.price for item in self.items if item.kind == kind), NO_PRICE)
+
+    def with_price(self, kind: str, price: Price) -> "PriceList":
+        """Return a copy with this price; an empty price is not stored."""
+        items = [item for item in self.items if item.kind != kind]
+        if price.is_entered:
+            items.append(ListedPrice(kind=kind, price=price))
+        return self.evolve(items=tuple(sorted(items, key=lambda item: item.kind)))
+
+
+NO_PRICE = Price()
+NO_PRICES = PriceList()
