@@ -14,6 +14,30 @@ class Source:
     title: str
     where: str
 
+    @property
+    def vendor_addresses(self) -> tuple[str, ...]:
+        """The full addresses at which the product's own vendor publishes it; none for a blog, forum or copy."""
+        return tuple(f"https://{place}" for place in self.where.split("; ") if place.startswith(_VENDOR_SITES))
+
+
+_VENDOR_SITES = (
+    "learn.microsoft.com/azure/",
+    "learn.microsoft.com/previous-versions/",
+    "learn.microsoft.com/windows",
+    "docs.microsoft.com/",
+    "support.microsoft.com/",
+    "technet.microsoft.com/library/",
+    "techcommunity.microsoft.com/t5/failover-clustering/",
+    "github.com/microsoft/",
+    "github.com/MicrosoftDocs/",
+    "dell.com/support/",
+    "www.dell.com/support/",
+    "infohub.delltechnologies.com/",
+    "github.com/dell/",
+    "techhub.hpe.com/",
+    "github.com/NetAppDocs/",
+    "support.purestorage.com/",
+)
 
 SOURCES: dict[str, Source] = {
     "S1": Source("O. Výšek: Hyper-V, geograficky oddělený cluster a Live Migration", "optimalizovane-it.cz"),
@@ -306,15 +330,9 @@ def titled(reference: str) -> str:
     return f"{reference} {source.title}" if source else reference
 
 
-def citation(reference: str) -> str:
-    """Cite a source in a document, where ``S1`` would read as the name of a node: ``[1]``."""
-    return f"[{reference.removeprefix('S')}]"
-
-
-def bibliography(references: Iterable[str]) -> tuple[str, ...]:
-    """List the sources once each, in order of number, with their citation, title and address."""
-    ordered = sorted(set(references), key=lambda reference: int(reference[1:]))
-    return tuple(f"{citation(it)} {SOURCES[it].title} ({SOURCES[it].where})" for it in ordered)
+def vendor_documents(references: Iterable[str]) -> tuple[str, ...]:
+    """Return the references that a vendor publishes at a known address, once each. Any other is an assumption."""
+    return tuple(reference for reference in dict.fromkeys(references) if SOURCES[reference].vendor_addresses)
 
 
 def cited(source: str) -> Message:

@@ -50,6 +50,7 @@ class Template(Frozen):
     """A company's branding. ``logo`` is a PNG or JPEG file in Base64; colours are ``#rrggbb`` or empty.
 
     ``heading_colour`` is for the title and headings, ``accent_colour`` for rules, the cover's mark and links.
+    ``names_program`` prints the program's name and the project's fingerprint.
     """
 
     company: str = Field(default="", max_length=MAX_COMPANY)
@@ -58,3 +59,4 @@ class Template(Frozen):
     heading_colour: _Colour = ""
     accent_colour: _Colour = ""
     paper: Paper = Paper.A4
+    names_program: bool = True

@@ -13,6 +13,7 @@ from designer.persistence.codec import encode
 from designer.report.appendices import LONG_ROWS, with_appendices
 from designer.report.authored import authored_chapter
 from designer.report.chapter import Chapter
+from designer.report.citations import with_sources
 from designer.report.content import Block, Document, Landscape, PageMarks, Text, numbered, pruned, texts_in
 from designer.report.evidence import Evidence
 from designer.report.outline import generated_chapter, omitted_chapters, ordered_chapters
@@ -61,10 +62,12 @@ def assemble(
     """
     project = evidence.project
     details = project.document
-    body = _body(evidence, profile, without, progress)
+    body = with_sources(_body(evidence, profile, without, progress), evidence.translator)
     if for_print and profile is not Profile.HLD:
         body = with_appendices(body, evidence.translator.render)
-    front: tuple[Block, ...] = (control.control_section(evidence, profile, date), control.contents_section())
+    is_named = details.template.names_program
+    shown = fingerprint(project)[:_SHOWN_DIGITS] if is_named else ""
+    front: tuple[Block, ...] = (control.control_section(evidence, profile, date, shown), control.contents_section())
     return Document(
         cover=control.cover(evidence, profile, date),
         blocks=numbered(pruned((*front, *body))),
@@ -73,8 +76,8 @@ def assemble(
             classification=details.classification,
             document_id=number_for(profile, details.document_id),
             version=msg("version {version}", version=details.version) if details.version else "",
-            fingerprint=fingerprint(project)[:_SHOWN_DIGITS],
-            program=PROGRAM,
+            fingerprint=shown,
+            program=PROGRAM if is_named else "",
             watermark=control.watermark(details),
         ),
         subject=profile.heading,

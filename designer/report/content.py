@@ -348,6 +348,11 @@ class PageMarks:
     program: str
     watermark: Text = ""
 
+    @property
+    def origin(self) -> str:
+        """The program and the fingerprint; empty if the template omits them."""
+        return " · ".join(filter(None, (self.program, self.fingerprint)))
+
 
 @record
 class Document:

@@ -47,15 +47,15 @@ def replication_too_far(design: Design) -> Iterator[Observation]:
             yield Observation(
                 (link.id,),
                 msg(
-                    "{link} has a latency (RTT) of {rtt}; {product} allows {most}. The mirrors would fracture.",
+                    "{link} has a latency (RTT) of {rtt}; {product} allows {most}.",
                     link=link.name,
                     rtt=rtt,
                     product=name,
                     most=limit,
                 )
-                if product.switching is Switching.ENABLER
+                if most.standing is Standing.PUBLISHED
                 else msg(
-                    "{link} has a latency (RTT) of {rtt}; {product} allows {most}.",
+                    "{link} has a latency (RTT) of {rtt}; the limit assumed for {product} is {most}.",
                     link=link.name,
                     rtt=rtt,
                     product=name,

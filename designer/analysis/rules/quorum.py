@@ -467,15 +467,15 @@ def _reaches(design: Design, site: Site, witness: Witness) -> bool:
 
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 RULES: tuple[Rule, ...] = (
-    Rule("QU01", _E, msg("Equal votes and no witness"), equal_sites_without_witness, ("S42", "S43"), heeds=VOTES),
+    Rule("QU01", _E, msg("Equal votes and no witness"), equal_sites_without_witness, ("S42",), heeds=VOTES),
     Rule("QU02", _E, msg("Witness at one of the two sites"), witness_at_a_site, ("S42", "S44"), heeds=VOTES),
-    Rule("QU03", _E, msg("Witness makes the vote count even"), witness_makes_even, ("S42", "S43"), heeds=VOTES),
+    Rule("QU03", _E, msg("Witness makes the vote count even"), witness_makes_even, ("S42",), heeds=VOTES),
     Rule(
         "QU04",
         _W,
         msg("No quorum after a site failure"),
         no_majority_after_site_loss,
-        ("S42", "S43"),
+        ("S42",),
         heeds=VOTES,
     ),
     Rule(
@@ -486,7 +486,7 @@ RULES: tuple[Rule, ...] = (
     Rule("QU08", _E, msg("Witness share hosted on this cluster"), share_served_by_the_cluster, ("S42",)),
     Rule("QU09", _W, msg("Poor witness connectivity"), poor_witness_connectivity, ("S48",)),
     Rule("QU10", _E, msg("Cloud witness before 2016"), cloud_witness_too_early, ("S42",), eras=eras_before(Era.W2016)),
-    Rule("QU11", _W, msg("Even number of votes"), even_votes, ("S43",), heeds=VOTES),
+    Rule("QU11", _W, msg("Even number of votes"), even_votes, ("S42",), heeds=VOTES),
     Rule("QU12", _W, msg("Dynamic quorum before 2012"), dynamic_votes_too_early, ("S42",), eras=eras_before(Era.W2012)),
     *tie_break.RULES,
 )

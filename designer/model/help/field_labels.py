@@ -123,6 +123,7 @@ _LABELS: dict[str, Message] = {
     "final_state_ms": msg("Final state"),
     "firewalled": msg("Firewall on the link"),
     "footer": msg("Footer"),
+    "names_program": msg("Show the program name and project fingerprint"),
     "format": msg("Format"),
     "further_resources": msg("Additional resources"),
     "gateway": msg("Gateway"),

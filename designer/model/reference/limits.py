@@ -27,7 +27,7 @@ _ASSUMED, _VERIFY = Standing.JUDGEMENT, Standing.TO_VERIFY
 
 @record
 class Limit(Generic[_Value]):
-    """A limit, in the unit that its name gives, with its sources and standing."""
+    """A limit, in the unit that its name gives. It is published only if a source is the vendor's own document."""
 
     value: _Value
     references: tuple[str, ...] = ()
@@ -36,8 +36,8 @@ class Limit(Generic[_Value]):
 
 # --- Links ------------------------------------------------------------------------------------------------------------
 
-MIRRORVIEW_SYNC_RTT_US = Limit(10_000, ("S37",))
-MIRRORVIEW_ASYNC_RTT_US = Limit(200_000, ("S37",))
+MIRRORVIEW_SYNC_RTT_US = Limit(10_000, ("S37",), _VERIFY)
+MIRRORVIEW_ASYNC_RTT_US = Limit(200_000, ("S37",), _VERIFY)
 STORAGE_REPLICA_SYNC_RTT_US = Limit(5000, ("S56",))
 VPLEX_RTT_US = Limit(5000, ("S41",), _VERIFY)
 SRDF_METRO_RTT_US = Limit(10_000, (), _VERIFY)
@@ -54,10 +54,10 @@ WRITE_ERROR_MS = Limit(10.0, (), _ASSUMED)
 LOCAL_WRITE_MS = Limit(0.5, ("S57",), _ASSUMED)
 REMOTE_CACHE_MS = Limit(0.1, ("S57",), _ASSUMED)
 WRITE_KIB = Limit(8, (), _ASSUMED)
-LINE_BITS_PER_BYTE = Limit(10, ("S57",))
+LINE_BITS_PER_BYTE = Limit(10, ("S57",), _ASSUMED)
 """Latency of a local write and of the remote cache; the assumed write size; bits per byte with 8b/10b encoding."""
 
-WAY_MS_PER_KM = Limit(0.01, ("S57",))
+WAY_MS_PER_KM = Limit(0.01, ("S57",), _ASSUMED)
 ROUTE_FACTOR = Limit(1.3, (), _ASSUMED)
 EQUIPMENT_MS = Limit(0.1, (), _ASSUMED)
 """RTT per km of fibre; ratio of route length to map distance; equipment latency per round trip."""
@@ -79,10 +79,10 @@ RESYNC_S = Limit(24 * 3600, (), _ASSUMED)
 ASYNC_CYCLES = Limit(2, ("S32",), _VERIFY)
 """Maximum lag of an asynchronous copy: the capture cycle and the transmit cycle."""
 
-MIN_REPLICATION_PATHS = Limit(2, ("S62",))
+MIN_REPLICATION_PATHS = Limit(2, ("S62",), _ASSUMED)
 MIN_HOST_PATHS = Limit(2, (), _ASSUMED)
 MIN_FABRICS = Limit(2, (), _ASSUMED)
-GROUP_NAME_LENGTH = Limit(32, ("S33",))
+GROUP_NAME_LENGTH = Limit(32, ("S33",), _VERIFY)
 """Characters in the name of a MirrorView consistency group."""
 
 PORTS: dict[PortUse, tuple[str, Limit[str]]] = {
@@ -106,7 +106,7 @@ SAME_SUBNET_THRESHOLD_2008R2 = Limit((3, 10), ("S74",))
 CROSS_SUBNET_THRESHOLD_2008R2 = Limit((3, 20), ("S74",))
 """Ranges of the heartbeat settings; thresholds up to 120 came with 2012."""
 
-STARTS_WITHOUT_DIRECTORY = Limit(Era.W2012, ("S75",))
+STARTS_WITHOUT_DIRECTORY = Limit(Era.W2012, ("S75",), _VERIFY)
 """The first version whose cluster and Cluster Shared Volumes start without a domain controller."""
 
 # --- Migration and names ----------------------------------------------------------------------------------------------

@@ -1,7 +1,7 @@
 """Cover, document control and contents."""
 
 from designer.analysis.finding import Severity
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.model.project import Project
 from designer.model.register import DocumentDetails, DocumentStatus
 from designer.report.content import (
@@ -45,7 +45,7 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
     )
 
 
-def control_section(evidence: Evidence, profile: Profile, date: Text) -> Section:
+def control_section(evidence: Evidence, profile: Profile, date: Text, fingerprint: str = "") -> Section:
     """Document identity, revision history and approvals."""
     details = evidence.project.document
     identity = tuple((name, value) for name, value in _identity(details, profile, date) if value)
@@ -74,14 +74,7 @@ def control_section(evidence: Evidence, profile: Profile, date: Text) -> Section
                 ),
                 ((f"{details.author}", msg("Author"), "", ""), *((_ROOM_TO_SIGN, "", "", ""),) * _BLANK_ROWS),
             ),
-            Paragraph(
-                msg(
-                    "Figures in this document are entered in the project, calculated from it, or assumed; assumed "
-                    "figures are marked. The footer shows the project fingerprint: documents with the same "
-                    "fingerprint were generated from the same project."
-                ),
-                Look.NOTE,
-            ),
+            Paragraph(_reading_note(fingerprint), Look.NOTE),
             PageBreak(),
         ),
         plain=True,
@@ -106,6 +99,14 @@ def watermark(details: DocumentDetails) -> Message | str:
             return msg("FOR REVIEW")
         case DocumentStatus.FINAL:
             return ""
+
+
+def _reading_note(fingerprint: str) -> Message:
+    origin = msg("Documents with the fingerprint {fingerprint} describe the same design data.", fingerprint=fingerprint)
+    return sentences(
+        msg("Figures in this document are given, calculated or assumed; assumed figures are marked."),
+        origin if fingerprint else None,
+    )
 
 
 def _sign_off_warning(evidence: Evidence) -> tuple[Callout, ...]:

@@ -1,11 +1,11 @@
 """The findings chapter: open and waived results of the design rules."""
 
 from designer.analysis.finding import Finding, Severity
-from designer.analysis.sources import bibliography, citation
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
-from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Tone
+from designer.report.citations import citations
+from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Tone
 from designer.report.evidence import AnalysedDesign
 from designer.report.terms import SEVERITY, date_text
 from designer.resilience.evaluation.name_lists import named
@@ -22,7 +22,7 @@ def findings_section(studied: AnalysedDesign, date: str) -> Section:
         blocks.append(
             Paragraph(msg("The design check reports the following findings for variant {label}.", label=design.label))
         )
-        blocks += [_table(design, open_findings), *_publications(open_findings)]
+        blocks.append(_table(design, open_findings))
     else:
         blocks.append(
             Paragraph(msg("The design check reports no open findings for variant {label}.", label=design.label))
@@ -47,7 +47,7 @@ def _table(design: Design, findings: list[Finding]) -> Table:
         Column(msg("Remedy"), share=3),
         Column(msg("Source")),
     )
-    note = msg("Sources are listed below. “Judgement” marks findings based on experience rather than a publication.")
+    note = msg("“Assumption” marks a finding, or its threshold, for which no vendor document is cited.")
     return Table(msg("Design check findings"), columns, tuple(rows), note)
 
 
@@ -67,19 +67,13 @@ def _names(design: Design, subjects: tuple[str, ...]) -> Message | None:
 
 
 def _evidence_text(finding: Finding) -> Message:
-    """The source numbers, and whether the finding also relies on engineering judgement."""
-    standing: tuple[Message, ...] = {
-        Standing.PUBLISHED: (),
-        Standing.JUDGEMENT: (msg("judgement"),),
-        Standing.TO_VERIFY: (msg("judgement, confirm with the vendor"),),
-    }[finding.standing]
-    return msg("{sources}", sources=(*map(citation, finding.references), *standing))
-
-
-def _publications(findings: list[Finding]) -> tuple[Block, ...]:
-    """The title and location of every source that the findings cite."""
-    known = bibliography(number for finding in findings for number in finding.references)
-    return (Paragraph(msg("Sources of the design rules:")), Bullets(known)) if known else ()
+    """The vendors' documents, and whether the finding rests on an assumption instead or as well."""
+    cited = citations(finding.references)
+    if finding.standing is Standing.TO_VERIFY:
+        cited += (msg("assumption, confirm with the vendor"),)
+    elif finding.standing is Standing.JUDGEMENT or not cited:
+        cited += (msg("assumption"),)
+    return msg("{sources}", sources=cited)
 
 
 def _accepted(design: Design, findings: list[Finding], date: str) -> Table:

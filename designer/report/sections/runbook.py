@@ -3,15 +3,14 @@
 from collections.abc import Iterator
 from itertools import groupby
 
-from designer.analysis.sources import bibliography
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import duration_text
 from designer.model.design import Design
+from designer.report.citations import citations
 from designer.report.content import (
     Align,
     Block,
-    Bullets,
     Callout,
     Cell,
     Checklist,
@@ -67,7 +66,7 @@ def runbook_section(evidence: Evidence, *, briefly: bool = False) -> Section | N
     return Section(
         msg("Runbook"),
         (
-            Paragraph(_intro()),
+            Paragraph(sentences(_intro(), _documentation(runbook))),
             *((Paragraph(PREAMBLE), Commands(runbook.dialect.preamble)) if runbook.dialect.preamble else ()),
             *((Checklist(runbook.errors, label=msg("Prerequisites:")),) if runbook.errors else ()),
             _overview(runbook, assumed=is_assumed),
@@ -75,7 +74,6 @@ def runbook_section(evidence: Evidence, *, briefly: bool = False) -> Section | N
             *_name_lists(lists),
             *(_procedure(runbook, procedure, assumed=is_assumed) for procedure in runbook.procedures),
             _drills(),
-            _publications(runbook),
         ),
     )
 
@@ -241,7 +239,7 @@ def _drills() -> Section:
     return Section(msg("Drills"), (Table(msg("Drill log"), columns, rows),))
 
 
-def _publications(runbook: Runbook) -> Section:
+def _documentation(runbook: Runbook) -> Message | None:
     steps = (step for procedure in runbook.procedures for step in procedure.steps)
-    cited = bibliography(reference for step in steps for reference in step.every_reference)
-    return Section(msg_in("publications", "Sources"), (Bullets(cited),))
+    cited = citations(reference for step in steps for reference in step.every_reference)
+    return msg("Vendor documentation: {sources}.", sources=cited) if cited else None

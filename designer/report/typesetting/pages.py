@@ -84,8 +84,7 @@ class PageDecor:
         if line := " · ".join(self.setter.translator.render(part) for part in own if part):
             self._left_text(canvas, (sheet.side, y - 11), line, sheet.room_width)
         canvas.setFont(Face.MONO.value, _SMALL - 0.9)
-        origin = f"{self.marks.program} · {self.marks.fingerprint}"
-        canvas.drawCentredString(sheet.width / 2, y, self.setter.plain(origin, Face.MONO))
+        canvas.drawCentredString(sheet.width / 2, y, self.setter.plain(self.marks.origin, Face.MONO))
 
     def _right_text(self, canvas: Canvas, at: tuple[float, float], text: Text, face: Face) -> float:
         shown = self.setter.plain(text, face)

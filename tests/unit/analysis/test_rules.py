@@ -771,7 +771,7 @@ def test_wrong_product_names_both_arrays_and_the_publication():
 @pytest.mark.parametrize(
     ("technology", "source", "standing"),
     [
-        (ReplicationTechnology.ARRAY, ("S37",), "published"),
+        (ReplicationTechnology.ARRAY, ("S37",), "to-verify"),
         (ReplicationTechnology.STORAGE_REPLICA, ("S56",), "published"),
         (ReplicationTechnology.VPLEX_METRO, ("S41",), "to-verify"),
         (ReplicationTechnology.SRDF_METRO, (), "to-verify"),

@@ -31,9 +31,9 @@ def facts(subject: Design) -> dict[str, str]:
 
 
 def test_a_figure_has_its_source_or_is_marked() -> None:
-    assert facts(design("snapmirror-active-sync"))["I/O pause during arbitration"] == "15 s [85]"
-    assert facts(design("activecluster"))["I/O pause during arbitration"] == "30 s (unverified)"
-    assert facts(design("storage-replica"))["Latency limit (RTT)"] == "5 ms [56]"
+    assert facts(design("snapmirror-active-sync"))["I/O pause during arbitration"] == "15 s [S85]"
+    assert facts(design("activecluster"))["I/O pause during arbitration"] == "30 s (assumed)"
+    assert facts(design("storage-replica"))["Latency limit (RTT)"] == "5 ms [S56]"
 
 
 def test_an_entered_pause_is_not_the_vendors() -> None:

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QRegularExpression, Qt
 from PySide6.QtGui import QColor, QIcon, QPixmap, QRegularExpressionValidator
-from PySide6.QtWidgets import QColorDialog, QComboBox, QFormLayout, QLabel, QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QColorDialog, QComboBox, QFormLayout, QLabel, QLineEdit, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document.file_choice import FileChoice, ask_file
@@ -106,6 +106,8 @@ class TemplateDialog(Dialog):
             field.setAccessibleName(label)
             form.addRow(label, field)
         form.addRow("", self._picture)
+        self.names_program = QCheckBox(context.text(field_label("names_program")))
+        form.insertRow(2, "", self.names_program)
         return holder
 
     def _template(self) -> Template | None:
@@ -122,11 +124,13 @@ class TemplateDialog(Dialog):
             heading_colour=self.heading_colour.value(),
             accent_colour=self.accent_colour.value(),
             paper=Paper(self.paper.currentData()),
+            names_program=self.names_program.isChecked(),
         )
 
     def _show(self, template: Template) -> None:
         for name in ("company", "footer", "heading_colour", "accent_colour"):
             getattr(self, name).setText(getattr(template, name))
+        self.names_program.setChecked(template.names_program)
         self.paper.setCurrentIndex(self.paper.findData(template.paper.value))
         try:
             logo = logo_of(template)

@@ -70,7 +70,7 @@ def _describe(file: WordFile, document: Document, translator: Translator, *, rep
         "author": document.author,
         "last_modified_by": document.author,
         "keywords": ", ".join(map(translator.render, document.keywords)),
-        "comments": f"{document.marks.program} · {document.marks.fingerprint}",
+        "comments": document.marks.origin,
         "identifier": document.marks.document_id,
         "version": document.marks.version,
         "language": _LOCALES[translator.language],

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from designer.analysis.sources import bibliography, citation
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import (
     MIB_PER_GIB,
@@ -18,6 +17,7 @@ from designer.model.products import mediator_of, product_of, products_of
 from designer.model.reference.limits import Limit, Standing
 from designer.model.storage.pool_capacity import pool_capacity
 from designer.model.storage.product import Arbitration, StorageProduct, Switching
+from designer.report.citations import citations
 from designer.report.content import Block, Facts, Look, Paragraph, Text
 from designer.resilience.evaluation.name_lists import named
 from designer.topology.mediation import lacks_preference
@@ -74,7 +74,8 @@ def product_blocks(design: Design) -> Iterator[Block]:
         luns = [lun for lun in design.luns if _is_protected(design, lun) and product_of(design, lun) is product]
         yield Paragraph(principle(product))
         yield Facts(((msg("Product"), product.label), *_facts(design, product, luns), *_latency(product, luns)))
-        yield Paragraph(_sources(product), Look.NOTE)
+        if cited := citations(product.sources):
+            yield Paragraph(msg("Vendor documentation: {sources}.", sources=cited), Look.NOTE)
 
 
 def arbitration_paragraphs(design: Design) -> Iterator[Paragraph]:
@@ -214,12 +215,7 @@ def _latency(product: StorageProduct, luns: list[LunPair]) -> Iterator[_Fact]:
 
 
 def _graded(value: Text, limit: Limit[int] | Limit[bool]) -> Message:
-    """Add the figure's sources, and say if it is not the vendor's."""
-    grade = {Standing.JUDGEMENT: msg("assumed"), Standing.TO_VERIFY: msg("unverified")}.get(limit.standing)
-    cited = " ".join(map(citation, limit.references))
-    shown = msg("{value}", value=value) if grade is None else msg("{value} ({origin})", value=value, origin=grade)
-    return sentences(shown, msg("{value}", value=cited) if cited else None)
-
-
-def _sources(product: StorageProduct) -> Message:
-    return sentences(*(msg("{value}", value=f"{line}.") for line in bibliography(product.sources)))
+    """Add the vendor's documents for the figure, or say that it is assumed."""
+    if limit.standing is Standing.PUBLISHED:
+        return sentences(msg("{value}", value=value), *citations(limit.references))
+    return msg("{value} ({origin})", value=value, origin=msg("assumed"))

@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.analysis.sources import SOURCES
+from designer.analysis.sources import SOURCES, vendor_documents
 from designer.model.array import ArrayFamily, ReplicationLicence, ReplicationMode
 from designer.model.era import Era
 from designer.model.products import native_product
@@ -63,6 +63,6 @@ def every_limit() -> list[tuple[str, Limit]]:
 
 
 @pytest.mark.parametrize(("name", "limit"), every_limit())
-def test_every_limit_names_a_publication_or_admits_that_it_has_none(name, limit):
+def test_every_limit_names_a_vendor_document_or_admits_that_it_has_none(name, limit):
     assert set(limit.references) <= set(SOURCES)
-    assert limit.references or limit.standing is not Standing.PUBLISHED
+    assert vendor_documents(limit.references) or limit.standing is not Standing.PUBLISHED
