@@ -4,39 +4,32 @@ from collections.abc import Collection
 from functools import partial
 
 from PySide6.QtCore import Qt, QTimer, Signal
-from PySide6.QtWidgets import (
-    QApplication,
-    QHBoxLayout,
-    QProgressBar,
-    QStackedWidget,
-    QTabBar,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QApplication, QHBoxLayout, QProgressBar, QStackedWidget, QVBoxLayout, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import Change, DocumentController, Mode
 from designer.app.modes.compare.compare_job import compare_with_progress
 from designer.app.modes.compare.joint_player import JointPlayer, JointScenarioDialog
 from designer.app.modes.compare.parts.compare_parts import splitter
+from designer.app.modes.compare.parts.panel_tabs import PanelTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.app.modes.compare.tabs.criteria_panel import CriteriaPanel
 from designer.app.modes.compare.tabs.difference_panel import DifferencePanel
 from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
-from designer.app.modes.compare.tabs.outcomes_panel import OutcomesPanel
-from designer.app.modes.compare.tabs.overview_panel import TITLE_WIDTH, OverviewPanel
+from designer.app.modes.compare.tabs.overview_panel import OverviewPanel
+from designer.app.modes.compare.tabs.reasons_panel import ReasonsPanel
 from designer.app.modes.compare.tabs.trade_off_panel import TradeOffPanel
 from designer.app.modes.compare.tabs.weights_panel import WeightsPanel
-from designer.app.modes.compare.variant_chips import VariantChips
+from designer.app.modes.compare.variant_menu import MAX_VARIANTS, VariantMenu
 from designer.app.modes.compare.variant_pictures import VariantPictures
 from designer.app.modes.simulate.scenarios.scenario_picker import failure
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import FactTable
-from designer.app.widgets.parts import PADDING, EmptyState, Panel, page_style, push_button
+from designer.app.widgets.parts import PADDING, EmptyState, page_style, plain_area, push_button, separator
 from designer.base.texts import msg, msg_in
 from designer.comparison.compare import Comparison, with_priorities
 from designer.comparison.overview import Overview
@@ -46,16 +39,15 @@ from designer.model.design import Design
 from designer.model.scenario import Scenario
 
 CHANNEL = "comparison"
-MAX_VARIANTS = 4
 _DEBOUNCE_MS = 250
 _IRRELEVANT_FIELDS = frozenset(
     {"designs", "title", "shows", "recommended", "scenarios", "registers", "document", "priorities", "kept_baselines"}
 )
 """Project fields that do not affect the comparison; the designs are checked separately."""
 _WAITING = msg("Comparing the variants…"), msg("Every failure is evaluated for each variant.")
-_CARD_WIDTH = 364
+_CARD_WIDTH = 336
 _GAP = 8
-_OVERVIEW_SHARE, _DETAILS_SHARE, _PLAYBACK_SHARE = 0.37, 0.24, 0.68
+_DIFFERENCES_SHARE, _PLAYBACK_SHARE = 0.4, 0.68
 """The fraction of the height that the diagrams take."""
 _CRITERION_OF = {Topic.RECOVERY: "rto-site-s", Topic.COST: "cost"}
 _MANY_VMS = 150
@@ -70,6 +62,7 @@ class ComparePage(QWidget):
     """Requests a configuration sweep of the current variant."""
 
     baseline_asked = Signal()
+    prices_asked = Signal()
 
     new_asked = Signal()
     """Requests a new variant from the wizard."""
@@ -159,30 +152,27 @@ class ComparePage(QWidget):
         self._stack = QStackedWidget()
         column.addWidget(self._stack)
         self._build_empty()
-        self._body = QWidget()
-        inner = QHBoxLayout(self._body)
-        inner.setContentsMargins(PADDING, _GAP, PADDING, _GAP)
-        down = self._down = splitter(Qt.Orientation.Vertical)
-        down.addWidget(self._build_pictures())
+        self._build_pictures()
+        self._build_tabs()
         self._results = QStackedWidget()
         self.waiting = EmptyState(self._context, "hourglass", *_WAITING)
         self._results.addWidget(self.waiting)
-        self._results.addWidget(self._build_tabs())
-        down.addWidget(self._results)
-        left = QWidget()
-        stacked = QVBoxLayout(left)
-        stacked.setContentsMargins(0, 0, 0, 0)
-        stacked.setSpacing(_GAP)
-        stacked.addWidget(self.tab_bar)
-        stacked.addWidget(down, 1)
-        stacked.addLayout(self._build_bar())
+        self._results.addWidget(self.tabs)
+        self._down = splitter(Qt.Orientation.Vertical)
+        self._down.addWidget(self._diagrams)
+        self._down.addWidget(self._results)
+        left = QVBoxLayout()
+        left.setContentsMargins(PADDING, _GAP // 2, PADDING, _GAP // 2)
+        left.setSpacing(_GAP)
+        left.addLayout(self._build_bar())
+        left.addWidget(self.tabs.detail_bar)
+        left.addWidget(self._down, 1)
         self.card = RecommendationCard(self._controller, self._context)
-        across = splitter(Qt.Orientation.Horizontal)
-        across.addWidget(left)
+        self.card.setFixedWidth(_CARD_WIDTH)
+        self._body, across = plain_area(vertical=False)
+        across.addLayout(left, 1)
+        across.addWidget(separator(self._context, vertical=True))
         across.addWidget(self.card)
-        across.setStretchFactor(0, 1)
-        across.setSizes([2 * _CARD_WIDTH, _CARD_WIDTH])
-        inner.addWidget(across)
         self._share_height()
         self._stack.addWidget(self._body)
         self._stack.addWidget(self._empty)
@@ -194,31 +184,23 @@ class ComparePage(QWidget):
         new.clicked.connect(self.new_asked)
         self._empty.buttons.addWidget(new)
 
-    def _build_pictures(self) -> QWidget:
-        """Build the list of variants, their diagrams, and the player, which is hidden until a scenario is played."""
-        upper = QWidget()
-        column = QVBoxLayout(upper)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(_GAP)
-        self._chips = VariantChips(self._context, TITLE_WIDTH - _GAP // 2)
-        self._chips.toggled.connect(self._toggle_variant)
+    def _build_pictures(self) -> None:
+        """Build the full diagrams and the player, which are shown only for differences and playback."""
         self.pictures = VariantPictures(self._context)
         self.pictures.picture_chosen.connect(self._open_variant)
         self.player = JointPlayer(self._context, self.pictures)
         self.player.playing_changed.connect(self._resize_for_playback)
-        row = QHBoxLayout()
-        row.setSpacing(_GAP)
-        row.addWidget(self._chips)
-        row.addWidget(self.pictures, 1)
-        column.addLayout(row, 1)
+        self._diagrams, column = plain_area()
+        column.setSpacing(_GAP)
+        column.addWidget(self.pictures, 1)
         column.addWidget(self.player)
-        return upper
 
     def _build_bar(self) -> QHBoxLayout:
         context = self._context
         self._state = ElidedLabel()
         self._state.setFont(interface_font(9.0))
         self._state.setStyleSheet(f"color: #{context.ink[Role.DIM]};")
+        self._state.setAlignment(Qt.AlignmentFlag.AlignRight)
         self._progress = QProgressBar()
         self._progress.setRange(0, 0)
         self._progress.setFixedWidth(96)
@@ -233,25 +215,29 @@ class ComparePage(QWidget):
         self._together.setObjectName("playTogether")
         self._together.setToolTip(context.text(msg("Plays the same migration or failure in every diagram, in sync")))
         self._together.clicked.connect(self._ask_scenario)
-        fit = push_button(context, msg("Fit diagrams"), icon="zoom-scan")
-        fit.clicked.connect(self.pictures.fit)
-        sweep = push_button(context, msg("Explore configurations…"), icon="chart-bar")
-        sweep.setToolTip(context.text(msg("Evaluates every combination of node count, witness and vote assignment")))
-        sweep.setObjectName("sweepButton")
-        sweep.clicked.connect(self.sweep_requested)
+        self._fit = push_button(context, msg("Fit diagrams"), icon="zoom-scan")
+        self._fit.clicked.connect(self.pictures.fit)
+        self.variants = VariantMenu(context)
+        self.variants.variant_toggled.connect(self._toggle_variant)
+        for title, asked in (
+            (msg("New variant…"), self.new_asked),
+            (msg("Explore configurations…"), self.sweep_requested),
+        ):
+            self.variants.menu().addAction(context.text(title)).triggered.connect(asked)
         bar = QHBoxLayout()
         bar.setSpacing(6)
+        bar.addWidget(self.tabs.bar)
         bar.addWidget(self._state, 1)
-        for widget in (self._progress, self.again, new, copy, self._together, fit, sweep):
+        for widget in (self._progress, self.again, new, copy, self._fit, self._together, self.variants):
             bar.addWidget(widget)
         self.again.hide()
         return bar
 
-    def _build_tabs(self) -> Panel:
-        """Build the panels, and the tab bar that stands above the diagrams."""
+    def _build_tabs(self) -> None:
         controller, context = self._controller, self._context
         self.overview = OverviewPanel(context)
         self.overview.details_requested.connect(self._open_details)
+        self.overview.variant_opened.connect(self._open_variant)
         self.failures = FailurePanel(context)
         self.failures.play_requested.connect(self.play_requested)
         self.failures.joint_play_requested.connect(lambda event: self._play_scenario(failure(event)))
@@ -263,30 +249,20 @@ class ComparePage(QWidget):
         self.differences = DifferencePanel(controller, context)
         self.differences.signs_changed.connect(self.pictures.show_signs)
         self.differences.keep_asked.connect(self.baseline_asked)
-        self.outcomes = OutcomesPanel(context)
-        self.tabs, self.tab_bar = QStackedWidget(), QTabBar()
-        self.tab_bar.setExpanding(False)
-        self.tab_bar.setDrawBase(False)
-        self.tab_bar.setAccessibleName(context.text(msg("Overview and details")))
-        for widget, title in (
-            (self.overview, msg("Overview")),
-            (self.failures, msg("Failures")),
-            (self.criteria, msg("Criteria")),
-            (self.memory, msg("Memory")),
-            (self.year, msg("Availability")),
-            (self.trade, msg("Cost")),
-            (self.weights, msg("Weights")),
-            (self.differences, msg("Differences")),
-            (self.outcomes, msg("Outcomes")),
-        ):
-            self.tabs.addWidget(widget)
-            self.tab_bar.addTab(context.text(title))
-        self.tab_bar.currentChanged.connect(self.tabs.setCurrentIndex)
-        self.tabs.currentChanged.connect(self.tab_bar.setCurrentIndex)
+        self.reasons = ReasonsPanel(controller, context)
+        self.tabs = PanelTabs(
+            context,
+            {self.overview: msg("Overview"), self.failures: msg("Failures"), self.trade: msg("Cost")},
+            {
+                self.criteria: msg("Criteria"),
+                self.memory: msg("Memory"),
+                self.year: msg("Availability"),
+                self.reasons: msg("Reasons"),
+                self.weights: msg("Weights"),
+                self.differences: msg("Differences"),
+            },
+        )
         self.tabs.currentChanged.connect(self._share_height)
-        panel = Panel(padding=1, spacing=0)
-        panel.column.addWidget(self.tabs)
-        return panel
 
     # Details
 
@@ -301,7 +277,7 @@ class ComparePage(QWidget):
                 {Topic.DOWNTIME: self.year, Topic.HEADROOM: self.memory}.get(topic, self.failures)
             )
             self.failures.choose(event, design_id)
-        (self._shown_table() or self.tab_bar).setFocus()
+        (self._shown_table() or self.tabs.bar).setFocus()
 
     def _shown_table(self) -> FactTable | None:
         panels = (self.overview, self.failures, self.criteria)
@@ -309,8 +285,10 @@ class ComparePage(QWidget):
 
     def _share_height(self) -> None:
         """Divide the height between the diagrams and the tab below them."""
-        has_large_diagrams = self.tabs.currentWidget() in {self.overview, self.differences}
-        share = _PLAYBACK_SHARE if self.player.is_shown else _OVERVIEW_SHARE if has_large_diagrams else _DETAILS_SHARE
+        has_diagrams = self.player.is_shown or self.tabs.currentWidget() is self.differences
+        self._diagrams.setVisible(has_diagrams)
+        self._fit.setVisible(has_diagrams)
+        share = _PLAYBACK_SHARE if self.player.is_shown else _DIFFERENCES_SHARE
         self._down.setSizes([round(10_000 * share), round(10_000 * (1 - share))])
 
     # Results
@@ -333,14 +311,18 @@ class ComparePage(QWidget):
         self.overview.show_comparison(comparison)
         self.failures.show_comparison(comparison)
         self.criteria.show_comparison(comparison)
-        self.outcomes.show_comparison(comparison)
         self.year.show_years(outcome.value.years)
         self.weights.show_comparison(comparison)
         self.trade.show_comparison(comparison)
         designs = [column.design for column in comparison.columns]
         self.differences.show_designs(designs)
         self.memory.show_memory(designs, outcome.value.memory)
+        self._show_ranking(comparison)
+
+    def _show_ranking(self, comparison: Comparison) -> None:
         self.card.show_comparison(comparison)
+        self.reasons.show_comparison(comparison)
+        self.overview.mark(comparison, self._controller.project.recommended)
 
     # Runs in all variants
 
@@ -356,8 +338,7 @@ class ComparePage(QWidget):
 
     def _resize_for_playback(self, playing: bool) -> None:
         """Enlarge the diagrams during playback, and restore the tables and the recommendation afterwards."""
-        for widget in (self.card, self._chips):
-            widget.setVisible(not playing)
+        self.card.setVisible(not playing)
         if playing and self.tabs.currentWidget() is self.overview:
             self.tabs.setCurrentWidget(self.failures)
         for panel in (self.failures, self.criteria):
@@ -407,16 +388,12 @@ class ComparePage(QWidget):
         self._set_chosen(ids[:MAX_VARIANTS])
 
     def _list_variants(self) -> None:
-        self._chips.show_designs(self._controller.project.designs, self._chosen)
+        self.variants.show_designs(self._controller.project.designs, self._chosen)
 
     def _toggle_variant(self, design_id: str, checked: bool) -> None:
-        wanted = {*self._chosen, design_id} if checked else set(self._chosen) - {design_id}
-        if 1 <= len(wanted) <= MAX_VARIANTS:
-            self._set_chosen(wanted)
-            self._invalidate()
-        else:
-            self._chips.show_chosen(self._chosen)
-            self._state.setText(self._context.text(msg("Select one to four variants.")))
+        self._set_chosen({*self._chosen, design_id} if checked else set(self._chosen) - {design_id})
+        self._list_variants()
+        self._invalidate()
 
     def _on_document_changed(self, change: Change) -> None:
         if not self._is_stale and not _affects_results(change):
@@ -439,8 +416,7 @@ class ComparePage(QWidget):
         self.pictures.show_recommended(project.recommended)
         if self._comparison is not None:
             self._comparison = with_priorities(self._comparison, project.priorities)
-            self.card.show_comparison(self._comparison)
-            self.overview.mark_recommended(self._comparison)
+            self._show_ranking(self._comparison)
 
     def _on_mode_changed(self, mode: str) -> None:
         if mode == Mode.COMPARE:
@@ -465,8 +441,7 @@ class ComparePage(QWidget):
                 self._focus_later.setFocus()
             self._focus_later = None
         self._progress.setVisible(stale)
-        text = msg_in("comparison", "computing…") if stale else msg_in("comparison", "up to date")
-        self._state.setText(self._context.text(text))
+        self._state.setText(self._context.text(msg_in("comparison", "computing…")) if stale else "")
 
     def _open_variant(self, design_id: str) -> None:
         self._controller.show_design(design_id)

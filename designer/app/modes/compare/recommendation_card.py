@@ -1,9 +1,7 @@
 """The recommendation card: the recommended variant, its reasons and its trade-offs."""
 
-from functools import partial
-
-from PySide6.QtCore import Qt, QTimer
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLabel, QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QHBoxLayout, QLabel, QScrollArea, QVBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.decision_dialog import DecisionDialog
@@ -15,10 +13,9 @@ from designer.base.texts import LANGUAGES, Message, msg, msg_in
 from designer.comparison.automatic_failover import FailoverAdvice
 from designer.comparison.compare import Comparison
 from designer.comparison.decision import options_of, takeover_label, translations_of
-from designer.comparison.recommend import Question, Reason, Recommendation, question_words
+from designer.comparison.recommend import Recommendation
 from designer.comparison.weights import weigh
 from designer.drawing.graphics.ink import Face, Role
-from designer.editing.commands.comparison import AcceptReason
 from designer.editing.commands.reshape import AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
 
@@ -37,7 +34,6 @@ class RecommendationCard(Panel):
         self._comparison: Comparison | None = None
         self._recommendation: Recommendation | None = None
         self._label = ""
-        self.answers: dict[Question, QCheckBox] = {}
         self.setMinimumWidth(220)
         self.column.addWidget(plain_label(context, msg("Recommendation"), points=11, face=Face.SEMIBOLD))
         self.name = plain_label(context, "", points=10.5, face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
@@ -68,9 +64,7 @@ class RecommendationCard(Panel):
     def show_comparison(self, comparison: Comparison) -> None:
         self._comparison = comparison
         found = self._recommendation = comparison.recommendation
-        answered = next((question for question, tick in self.answers.items() if tick.hasFocus()), None)
         clear(self._texts)
-        self.answers = {}
         if found is None:
             self.name.setText(self._context.text(msg("No recommendation")))
             self._add(msg("No variant has nodes at both sites yet."), Role.DIM)
@@ -82,14 +76,10 @@ class RecommendationCard(Panel):
             self._show_weights(comparison, found)
         self._texts.addStretch(1)
         self._show_state()
-        if answered in self.answers:
-            # Keep focus on the toggled check box; the new widget can take it only once it is shown.
-            QTimer.singleShot(0, self.answers[answered], self.answers[answered].setFocus)
 
     def clear(self) -> None:
         """Show no recommendation until the next comparison arrives."""
         self._comparison = self._recommendation = None
-        self.answers = {}
         self.name.clear()
         clear(self._texts)
         self._show_state()
@@ -104,22 +94,8 @@ class RecommendationCard(Panel):
     # Display
 
     def _show_reasons(self, found: Recommendation) -> None:
-        """List each reason with a check box; clearing it recomputes the recommendation without that reason.
-
-        A dismissed reason keeps its place, so that a second click restores it.
-        """
-        reasons = {reason.question: reason for reason in found.grounds}
-        for question in Question:
-            if question in found.dismissed:
-                text = msg("Dismissed: {what}", what=question_words(question))
-                self._add_answer(question, text, accepted=False)
-            elif question in reasons:
-                self._add_reason(reasons[question])
-
-    def _add_reason(self, reason: Reason) -> None:
-        self._add_answer(reason.question, reason.text, accepted=True)
-        if reason.instead is not None:
-            self._add_note(msg("Without this reason, {label} ranks first.", label=self._label_of(reason.instead)))
+        for reason in found.reasons:
+            self._add(reason, Role.TEXT)
 
     def _show_trade_offs(self, found: Recommendation) -> None:
         if found.price:
@@ -155,23 +131,6 @@ class RecommendationCard(Panel):
     def _add(self, text: Message, role: Role) -> None:
         self._texts.addWidget(plain_label(self._context, text, points=_POINTS, role=role, wrap=True))
 
-    def _add_answer(self, question: Question, text: Message, *, accepted: bool) -> None:
-        tick = QCheckBox()
-        tick.setChecked(accepted)
-        tick.setObjectName(f"reason:{question.value}")
-        tick.setAccessibleName(self._context.text(text))
-        tick.setToolTip(self._context.text(msg("Clear to see the recommendation without this reason")))
-        tick.setFixedWidth(_MARK)
-        tick.toggled.connect(partial(self._answer, question))
-        self.answers[question] = tick
-        label = plain_label(self._context, text, points=_POINTS, role=Role.TEXT if accepted else Role.FAINT, wrap=True)
-        self._add_row(tick, label)
-
-    def _add_note(self, text: Message) -> None:
-        gap = QWidget()
-        gap.setFixedWidth(_MARK)
-        self._add_row(gap, plain_label(self._context, text, points=9.0, role=Role.PENDING, wrap=True))
-
     def _add_bullet(self, label: QLabel) -> None:
         dot = plain_label(self._context, "•", role=Role.DIM)
         dot.setFixedWidth(_MARK)
@@ -204,9 +163,6 @@ class RecommendationCard(Panel):
             self._status.setText(self._context.text(msg("The project currently recommends {label}.", label=present)))
 
     # User actions
-
-    def _answer(self, question: Question, accepted: bool) -> None:
-        self._controller.run(AcceptReason(question.value, accepted))
 
     def _adopt(self) -> None:
         if self._recommendation is not None:

@@ -62,7 +62,7 @@ def test_every_event_of_every_variant_has_its_outcome_in_words(page, controller)
 
 
 @pytest.mark.quick
-def test_the_page_opens_on_seven_rows_below_their_diagrams_without_scrolling(page):
+def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling(page):
     table = page.overview.table
 
     assert table.isVisible()
@@ -73,9 +73,48 @@ def test_the_page_opens_on_seven_rows_below_their_diagrams_without_scrolling(pag
     ]
     assert len(table.facts.rows) == 7
     assert table.verticalScrollBar().maximum() == 0
-    for column, view in enumerate(page.pictures.views, start=1):
-        cell = table.viewport().mapTo(page, table.visualRect(table.facts.index(0, column)).center())
-        assert abs(cell.x() - view.mapTo(page, view.rect().center()).x()) <= 8
+    assert [design.label for design in table.heads.designs] == ["1+1", "2+2", "2+1"]
+    assert table.heads.designs[table.heads.marked_column - 1].id == page.comparison.recommendation.design
+
+
+@pytest.mark.quick
+def test_four_tabs_reach_every_panel_by_keyboard(qtbot, page):
+    bar = page.tabs.bar
+    assert [bar.tabText(tab) for tab in range(bar.count())] == ["Overview", "Failures", "Cost", "Details"]
+    seen = [page.tabs.currentIndex()]
+    for _ in range(3):
+        assert not page.tabs.detail_bar.isVisible()
+        qtbot.keyClick(bar, Qt.Key.Key_Right)
+        seen.append(page.tabs.currentIndex())
+    first, *others = page.tabs.detail_bar.findChildren(QPushButton)
+    first.setFocus()
+    for _ in others:
+        qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Right)
+        seen.append(page.tabs.currentIndex())
+
+    assert seen == list(range(page.tabs.count()))
+
+
+def test_details_returns_to_the_panel_that_it_showed_last(page):
+    page.tabs.setCurrentWidget(page.memory)
+    assert page.tabs.bar.currentIndex() == 3
+    page.tabs.bar.setCurrentIndex(0)
+    page.tabs.bar.setCurrentIndex(3)
+
+    assert page.memory.isVisible()
+
+
+def test_the_full_diagrams_appear_only_beside_the_differences(page):
+    for index in range(page.tabs.count()):
+        page.tabs.setCurrentIndex(index)
+        assert page.pictures.isVisible() is page.differences.isVisible()
+
+
+def test_a_double_click_on_a_thumbnail_opens_its_variant(qtbot, page, controller):
+    heads = page.overview.table.heads
+    qtbot.mouseDClick(heads.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(heads.sectionPosition(2) + 60, 60))
+
+    assert (controller.mode, controller.design_id) == (Mode.DESIGN, "two-plus-two")
 
 
 def test_a_row_of_the_overview_leads_to_its_details(qtbot, page):
@@ -84,7 +123,7 @@ def test_a_row_of_the_overview_leads_to_its_details(qtbot, page):
     assert page.failures.table.chosen == ("site:site-p", "two-plus-one")
 
     for row, panel in ((4, page.year), (5, page.memory), (3, page.criteria)):
-        page.tab_bar.setCurrentIndex(0)
+        page.tabs.bar.setCurrentIndex(0)
         page.overview.table.setCurrentIndex(page.overview.table.facts.index(row, 2))
         qtbot.keyClick(page.overview.table, Qt.Key.Key_Return)
         assert panel.isVisible()
@@ -96,6 +135,7 @@ def test_of_five_variants_the_recommended_one_is_among_the_four_shown(page, cont
     controller.adopt(Project(designs=designs, recommended=designs[4].id), None)
 
     assert page.chosen == tuple(designs[place].id for place in (0, 1, 2, 4))
+    assert not page.variants.choices[designs[3].id].isEnabled()
 
 
 def test_while_nothing_is_computed_yet_the_page_says_what_it_is_waiting_for(page, controller, monkeypatch):
@@ -205,16 +245,18 @@ def test_a_recorded_decision_is_printed_in_the_language_of_the_document(qtbot, p
 
 
 def test_a_reason_can_be_contested_and_accepted_again(qtbot, page, controller):
+    page.tabs.setCurrentWidget(page.reasons)
+
     def answer(question):
-        tick = page.card.answers[question]
+        tick = page.reasons.answers[question]
         qtbot.mouseClick(tick, Qt.MouseButton.LeftButton, pos=QPoint(8, tick.height() // 2))
 
     answer("node-loss")
     answer("lan-cut")
 
     assert page.card.name.text() == "1+1"
-    assert not page.card.answers["lan-cut"].isChecked()
-    assert next(iter(page.card.answers)) == "node-loss", "it keeps its place, so that a second click brings it back"
+    assert not page.reasons.answers["lan-cut"].isChecked()
+    assert next(iter(page.reasons.answers)) == "node-loss", "it keeps its place, so that a second click brings it back"
     answer("lan-cut")
     assert page.card.name.text() == "2+1"
 
@@ -268,10 +310,12 @@ def test_a_promise_is_typed_once_and_each_variant_says_whether_it_keeps_it(qtbot
 
 
 def test_a_variant_can_be_left_out_but_not_all(qtbot, page):
-    for name in ("variant:one-plus-one", "variant:two-plus-two", "variant:two-plus-one"):
-        qtbot.mouseClick(page.findChild(QPushButton, name), Qt.MouseButton.LeftButton)
+    for design_id in ("one-plus-one", "two-plus-two"):
+        page.variants.choices[design_id].trigger()
     page.refresh()
 
+    assert not page.variants.choices["two-plus-one"].isEnabled()
+    assert page.variants.text() == "Variants (1 of 3)"
     assert [column.design.id for column in page.comparison.columns] == ["two-plus-one"]
 
 
@@ -287,6 +331,9 @@ def test_an_edit_makes_the_comparison_new(qtbot, page, controller):
 
 
 def test_pictures_share_one_scale_also_when_one_is_zoomed(qtbot, page):
+    page.tabs.setCurrentWidget(page.differences)
+    QApplication.processEvents()
+    page.pictures.fit()
     qtbot.waitUntil(lambda: len({round(view.current_scale, 6) for view in page.pictures.views}) == 1)
     view = page.pictures.views[1]
     fitted = view.current_scale
@@ -355,7 +402,7 @@ def test_the_chosen_cell_stays_with_its_variant_when_another_is_left_out(qtbot, 
     row = next(place for place, row in enumerate(page.failures.table.facts.rows) if row.key == "site:site-p")
     page.failures.table.setCurrentIndex(page.failures.table.facts.index(row, 3))
 
-    qtbot.mouseClick(page.findChild(QPushButton, "variant:one-plus-one"), Qt.MouseButton.LeftButton)
+    page.variants.choices["one-plus-one"].trigger()
     page.refresh()
 
     with qtbot.waitSignal(page.play_requested) as asked:
@@ -398,11 +445,12 @@ def test_the_variants_stand_between_cost_and_downtime(qtbot, page):
 
 
 def test_the_keyboard_stays_on_the_reason_it_contested(qtbot, page):
-    page.card.answers["lan-cut"].setFocus()
-    qtbot.keyClick(page.card.answers["lan-cut"], Qt.Key.Key_Space)
+    page.tabs.setCurrentWidget(page.reasons)
+    page.reasons.answers["lan-cut"].setFocus()
+    qtbot.keyClick(page.reasons.answers["lan-cut"], Qt.Key.Key_Space)
 
-    assert not page.card.answers["lan-cut"].isChecked()
-    qtbot.waitUntil(page.card.answers["lan-cut"].hasFocus)
+    assert not page.reasons.answers["lan-cut"].isChecked()
+    qtbot.waitUntil(page.reasons.answers["lan-cut"].hasFocus)
 
 
 def test_the_ways_to_play_stay_readable_beside_a_long_title(qtbot, context):
@@ -423,7 +471,8 @@ def test_beside_a_single_variant_the_page_offers_ways_to_another(qtbot, open_win
     window = open_window(Project(designs=(build(Blueprint(2, 1)),)))
     workspace.controller.set_mode(Mode.COMPARE)
     offered = {widget.text(): widget for widget in window.compare.findChildren(QPushButton) if widget.isVisible()}
-    assert {"New variant…", "Duplicate variant", "Explore configurations…"} <= offered.keys()
+    assert {"New variant…", "Duplicate variant"} <= offered.keys()
+    assert "Explore configurations…" in [action.text() for action in window.compare.variants.menu().actions()]
 
     qtbot.mouseClick(offered["Duplicate variant"], Qt.MouseButton.LeftButton)
 

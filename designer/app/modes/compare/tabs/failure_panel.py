@@ -48,7 +48,9 @@ class FailurePanel(QWidget):
         )
         self.play.clicked.connect(self._play_here)
         self.play_all = push_button(context, msg("Play in all"), icon="player-play")
-        self.play_all.setToolTip(context.text(msg("Plays the failure in the diagrams above, side by side and in sync")))
+        self.play_all.setToolTip(
+            context.text(msg("Plays the failure in every variant's diagram, side by side and in sync"))
+        )
         self.play_all.clicked.connect(self._play_everywhere)
         for button in (self.play_all, self.play):
             self.why.buttons.addWidget(button)

@@ -1,25 +1,26 @@
-"""The Overview tab: the key rows in words, each variant's column directly below its diagram."""
+"""The Overview tab: the key rows in words, each variant's column directly below its thumbnail."""
 
-from PySide6.QtCore import QRectF, Qt, Signal
+from PySide6.QtCore import QPointF, QRectF, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QPainter, QPen
 from PySide6.QtWidgets import QSizePolicy, QStyle, QStyleOptionViewItem, QVBoxLayout, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.compare.parts.compare_parts import RATING_STYLES
 from designer.app.modes.compare.parts.compared_table import ComparedTable
+from designer.app.modes.compare.parts.variant_heads import VariantHeads
 from designer.app.services.context import AppContext
-from designer.app.widgets.fact_table import CELL_ROLE, Cell, FactDelegate, Index, Row, blended
+from designer.app.widgets.fact_table import CELL_ROLE, Cell, FactDelegate, Index, Row
 from designer.app.widgets.parts import PADDING, plain_label
 from designer.app.widgets.wrapped_text import wrap_text
 from designer.base.texts import msg, sentences
 from designer.comparison.compare import Comparison
-from designer.comparison.summary.key_rows import Answer, KeyRow, Topic, key_caveats, key_rows
+from designer.comparison.summary.key_rows import Answer, KeyRow, key_caveats, key_rows
 from designer.drawing.graphics.ink import Face, Role
 
-TITLE_WIDTH = 172
+_TITLE_WIDTH = 188
 _LOWEST_ROW, _ROOMY_ROW = 38, 60
 _ROOMY_COLUMN = 300
-_SIGN = 18
+_SIGN, _SIGN_RADIUS = 26, 8.5
 
 
 class OverviewPanel(QWidget):
@@ -28,17 +29,20 @@ class OverviewPanel(QWidget):
     details_requested = Signal(str, str, str)
     """The row's topic, the variant's id, and the failure that the cell describes (empty if none)."""
 
+    variant_opened = Signal(str)
+    """The id of the variant whose thumbnail was double-clicked."""
+
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
         self._events: dict[tuple[str, str], str] = {}
-        self._first_design = ""
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(0)
         self.table = _KeyTable(context)
         self.table.clicked.connect(self._ask_details)
         self.table.cell_entered.connect(self._ask_details)
+        self.table.heads.sectionDoubleClicked.connect(self._open_variant)
         column.addWidget(self.table, 1)
         self.footnote = plain_label(context, "", points=8.75, role=Role.DIM, wrap=True)
         self.footnote.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
@@ -47,7 +51,7 @@ class OverviewPanel(QWidget):
 
     def show_comparison(self, comparison: Comparison) -> None:
         designs, rows = [column.design for column in comparison.columns], key_rows(comparison)
-        self._first_design = designs[0].id
+        self.table.heads.designs = designs
         self._events = {
             (row.topic.value, design.id): answer.event
             for row in rows
@@ -55,16 +59,23 @@ class OverviewPanel(QWidget):
         }
         self.table.show_columns(self._context.text(msg("Criterion")), designs, [self._row(row) for row in rows])
         self.footnote.setText(self._context.text(sentences(msg("Click a row for details."), *key_caveats(comparison))))
-        self.mark_recommended(comparison)
 
-    def mark_recommended(self, comparison: Comparison) -> None:
-        """Tint the column of the variant that ranks first, if it has competitors."""
+    def mark(self, comparison: Comparison, recommended: str | None) -> None:
+        """Tint the column that ranks first, if it has competitors, and star the one that the project recommends."""
         ids, found = [column.design.id for column in comparison.columns], comparison.recommendation
-        self.table.cells.marked_column = -1 if found is None or len(ids) == 1 else 1 + ids.index(found.design)
+        heads = self.table.heads
+        heads.marked_column = -1 if found is None or len(ids) == 1 else 1 + ids.index(found.design)
+        heads.starred = recommended
+        heads.viewport().update()
         self.table.viewport().update()
 
+    def _open_variant(self, section: int) -> None:
+        if section > 0:
+            self.variant_opened.emit(self.table.heads.designs[section - 1].id)
+
     def _row(self, row: KeyRow) -> Row:
-        title = Cell(self._context.text(row.title), bold=True, note=self._context.text(row.scope))
+        name, scope = self._context.text(row.title), self._context.text(row.scope)
+        title = Cell(name, bold=True, hint=f"{name}\n{scope}".strip(), note=scope)
         return Row((title, *map(self._cell, row.answers)), row.topic.value)
 
     def _cell(self, answer: Answer) -> Cell:
@@ -76,19 +87,20 @@ class OverviewPanel(QWidget):
     def _ask_details(self) -> None:
         topic, design_id = self.table.chosen
         if topic:
-            design_id = design_id or self._first_design
+            design_id = design_id or self.table.heads.designs[0].id
             self.details_requested.emit(topic, design_id, self._events[topic, design_id])
 
 
 class _KeyTable(ComparedTable):
-    """Rows and columns fill the available space; the diagrams above serve as headings."""
+    """Rows and columns fill the available space."""
 
     def __init__(self, context: AppContext) -> None:
-        super().__init__(context, "overviewTable", least=TITLE_WIDTH)
-        self.cells = _TwoLineDelegate(context, self)
+        super().__init__(context, "overviewTable", least=_TITLE_WIDTH)
+        self.heads = VariantHeads(context)
+        self.setHorizontalHeader(self.heads)
+        self.cells = _TwoLineDelegate(context, self.heads)
         self.setItemDelegate(self.cells)
         self.setAccessibleName(context.text(msg("Overview of the variants")))
-        self.horizontalHeader().hide()
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setSelectionMode(self.SelectionMode.NoSelection)
         self.setMouseTracking(True)
@@ -97,9 +109,9 @@ class _KeyTable(ComparedTable):
     def fit(self) -> None:
         variants = self.facts.columnCount() - 1
         if variants > 0:
-            wide = (self.viewport().width() - TITLE_WIDTH) // variants
-            high = max(_LOWEST_ROW, self.viewport().height() // len(Topic))
-            self.set_widths([TITLE_WIDTH, *[wide] * variants], stretch=variants)
+            wide = (self.viewport().width() - _TITLE_WIDTH) // variants
+            high = max(_LOWEST_ROW, self.viewport().height() // max(1, self.facts.rowCount()))
+            self.set_widths([_TITLE_WIDTH, *[wide] * variants], stretch=variants)
             self.verticalHeader().setDefaultSectionSize(high)
             self.cells.is_large = high >= _ROOMY_ROW and wide >= _ROOMY_COLUMN
 
@@ -113,18 +125,18 @@ class _KeyTable(ComparedTable):
 class _TwoLineDelegate(FactDelegate):
     """Paints a rating sign, the text, and the note below it in smaller type."""
 
-    def __init__(self, context: AppContext, parent: QWidget) -> None:
-        super().__init__(context, parent)
-        self.marked_column = -1
+    def __init__(self, context: AppContext, heads: VariantHeads) -> None:
+        super().__init__(context, heads)
+        self._heads = heads
         self.is_large = False
 
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
         cell, area, colour = index.data(CELL_ROLE), QRectF(option.rect), self._context.colour
         painter.save()
-        if option.state & QStyle.StateFlag.State_MouseOver:
+        if index.column() == self._heads.marked_column:
             painter.fillRect(area, colour(Role.PRIMARY_TINT))
-        elif index.column() == self.marked_column:
-            painter.fillRect(area, blended(colour(Role.PRIMARY_TINT), colour(Role.PANEL), 0.55))
+        elif option.state & QStyle.StateFlag.State_MouseOver:
+            painter.fillRect(area, colour(Role.BACKGROUND))
         painter.setPen(colour(Role.LINE))
         painter.drawLine(option.rect.bottomLeft(), option.rect.bottomRight())
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -144,9 +156,11 @@ class _TwoLineDelegate(FactDelegate):
         most = max(1, min(2, int((area.height() - high - 2) // low)))
         notes = wrap_text(cell.note, small, room=room, most=most) if cell.note else ()
         top = area.center().y() - (high + low * len(notes)) / 2
+        if cell.letter:
+            centre = QPointF(area.x() + _SIGN_RADIUS, area.center().y())
+            self._paint_sign(painter, centre, cell.letter, cell.role if is_current else Role.FAINT)
         painter.setFont(font)
-        painter.setPen(self._context.colour(cell.role if is_current else Role.FAINT))
-        painter.drawText(QRectF(area.x(), top, _SIGN - 6, high), Qt.AlignmentFlag.AlignCenter, cell.letter)
+        painter.setPen(self._context.colour(Role.TEXT if is_current else Role.FAINT))
         text = painter.fontMetrics().elidedText(cell.text, Qt.TextElideMode.ElideRight, int(room))
         painter.drawText(QRectF(area.x() + indent, top, room, high), Qt.AlignmentFlag.AlignVCenter, text)
         painter.setFont(small)
@@ -154,3 +168,13 @@ class _TwoLineDelegate(FactDelegate):
         for number, line in enumerate(notes):
             box = QRectF(area.x() + indent, top + high + number * low, room, low + 1)
             painter.drawText(box, Qt.AlignmentFlag.AlignVCenter, line)
+
+    def _paint_sign(self, painter: QPainter, centre: QPointF, sign: str, role: Role) -> None:
+        disc = QRectF(0, 0, 2 * _SIGN_RADIUS, 2 * _SIGN_RADIUS)
+        disc.moveCenter(centre)
+        painter.setPen(Qt.PenStyle.NoPen)
+        painter.setBrush(self._context.colour(role))
+        painter.drawEllipse(disc)
+        painter.setFont(interface_font(9.0, Face.BOLD))
+        painter.setPen(self._context.colour(Role.ON_SOLID))
+        painter.drawText(disc, Qt.AlignmentFlag.AlignCenter, sign)
