@@ -8,6 +8,7 @@ from enum import Enum, auto
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
+from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.products import mediator_of
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
@@ -60,6 +61,17 @@ CAVEATS: tuple[Caveat, ...] = (
         msg(
             "Storage Replica is assumed to fail over as fast as replicated arrays. The I/O pause of a volume move is "
             "an assumption too."
+        ),
+    ),
+    Caveat(
+        "replica-partition",
+        (Result.RECOVERY,),
+        lambda design: any(is_replica(lun) and lun.mode is ReplicationMode.SYNC for lun in design.luns),
+        msg(
+            "When the sites lose contact, a Storage Replica source is assumed to acknowledge writes alone until its "
+            "site loses quorum. This is the cautious result: Microsoft states that synchronous replication loses no "
+            "data, but also that a source continues without its destination, and does not describe this interval. "
+            "Test it before production."
         ),
     ),
     Caveat(

@@ -6,11 +6,13 @@ from designer.analysis.availability.outages import Minutes
 from designer.analysis.bom.costs import CostFigure, costs
 from designer.analysis.headroom import Headroom, worst_headroom
 from designer.assessment.blackout import Blackout, worst_blackout
+from designer.assessment.demand import Demand, demand_of
 from designer.assessment.downtime import annual_minutes, downtime_of
 from designer.assessment.effects import Effect, SingleEffects, single_effects, site_then_node
 from designer.assessment.hardware import Hardware, hardware_of
 from designer.assessment.likelihood import Likelihood
 from designer.assessment.risks import Risk, remaining_risks
+from designer.assessment.settings import ChangedSetting, changed_settings
 from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.record import record
 from designer.model.design import Design
@@ -33,6 +35,8 @@ class Assessment:
     downtime: Minutes | None
     blackout: Blackout
     headroom: Headroom | None
+    demand: Demand
+    settings: tuple[ChangedSetting, ...]
     hardware: Hardware
     cost: CostFigure | None
 
@@ -65,6 +69,8 @@ def assess(design: Design, project: Project, rows: Sequence[Row] | None = None) 
         downtime=downtime,
         blackout=blackout,
         headroom=headroom,
+        demand=demand_of(design),
+        settings=changed_settings(design),
         hardware=hardware_of(design),
         cost=costs(design, project.prices),
     )

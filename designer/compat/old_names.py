@@ -345,9 +345,11 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     },
     "analysis.figures.replication_link": {
         "LineLoad": "analysis.figures.replication_link:LinkLoad",
+        "average_mib_s": "resilience.failover.resync:entered_mib_s",
         "line_loads": "analysis.figures.replication_link:link_loads",
         "line_ms": "analysis.figures.replication_link:serialization_ms",
         "round_trip_ms": "compat.retired:round_trip_ms",
+        "sizing_mib_s": "compat.retired:sizing_mib_s",
     },
     "analysis.figures.survivors": {
         "DESCRIPTIVE": "analysis.figures.survivors:PLACEMENT_NEUTRAL_FIELDS",

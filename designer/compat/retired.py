@@ -8,6 +8,7 @@ from pydantic import BaseModel, ConfigDict
 from designer.base.texts import msg
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.memory_copy import migration_way
+from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.reference import limits
@@ -15,6 +16,7 @@ from designer.report.content import Align, Cell, Column, Table
 from designer.report.terms import OUTCOME, tone_of
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row
+from designer.resilience.failover.resync import entered_mib_s
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 from designer.resilience.network.migration_path import MigrationPath, stream_limit_bps
 from designer.topology.down import Down
@@ -33,6 +35,13 @@ __all__ = [
 
 def replace(part: Any, **changes: Any) -> Any:  # noqa: ANN401 - any dataclass
     return dataclasses.replace(part, **changes)
+
+
+def sizing_mib_s(lun: LunPair) -> float | None:
+    """Return the entered write rate to size a link for: the peak if synchronous, the average if asynchronous."""
+    if lun.mode is ReplicationMode.ASYNC or lun.peak_write_mib_s is None:
+        return entered_mib_s(lun)
+    return lun.peak_write_mib_s
 
 
 def round_trip_ms(km: float, *, route_factor: float, equipment_ms: float) -> float:

@@ -161,6 +161,7 @@ def _installed_state(evidence: Evidence) -> Block:
 
 _ABRIDGED_WRITERS: dict[Chapter, Callable[[Evidence, bool], Block | None]] = {
     Chapter.STORAGE: lambda evidence, briefly: storage_section(evidence.chosen, briefly=briefly),
+    Chapter.SETTINGS: lambda evidence, briefly: infrastructure.settings_section(evidence.chosen, briefly=briefly),
     Chapter.MIGRATION: lambda evidence, briefly: _migration(evidence, briefly=briefly),
     Chapter.AVAILABILITY: lambda evidence, briefly: availability_section(evidence, with_figures=not briefly),
     Chapter.TESTS: lambda evidence, briefly: (brief_plan_section if briefly else plan_section)(evidence.chosen),
@@ -183,7 +184,6 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.NODES: lambda evidence: infrastructure.node_records_section(evidence.chosen),
     Chapter.GROUPS: lambda evidence: with_dependencies(infrastructure.groups_section(evidence.chosen), evidence),
     Chapter.QUORUM: lambda evidence: quorum_section(evidence.chosen),
-    Chapter.SETTINGS: lambda evidence: infrastructure.settings_section(evidence.chosen),
     Chapter.FINDINGS: lambda evidence: findings_section(evidence.chosen, evidence.date),
     Chapter.CAPACITY: lambda evidence: capacity_section(
         evidence.chosen, Lettering(evidence.ruler, evidence.translator)

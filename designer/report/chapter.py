@@ -99,6 +99,7 @@ _CHAPTERS = {
         Chapter.SITES,
         Chapter.STORAGE,
         Chapter.QUORUM,
+        Chapter.SETTINGS,
         Chapter.NETWORKS,
         Chapter.DIRECTORY,
         Chapter.SECURITY,

@@ -17,6 +17,11 @@ def with_share(primary: int = 2, secondary: int = 2, **numbers: object) -> Desig
     return design(primary, secondary, witness=WitnessPlace.THIRD, **numbers)
 
 
+def writing(of: Design, mib_s: float = 10.0) -> Design:
+    """The design with this write rate entered for every LUN."""
+    return of.evolve(luns=tuple(lun.evolve(write_mib_s=mib_s) for lun in of.luns))
+
+
 def fails(target: str, at_s: float = 0) -> Action:
     """A loss at a time in seconds."""
     return Action(kind=ActionKind.FAIL, target=target, at_ms=round(at_s * 1000))

@@ -5,15 +5,20 @@ from collections.abc import Iterator
 from designer.analysis.bom.costs import cost_reason, costs
 from designer.analysis.bom.licences import licence_counts, processor_count
 from designer.analysis.bom.materials import drives, mediator_host
-from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_links, rack_loads, write_budget
+from designer.analysis.figures.replication_link import (
+    LinkLoad,
+    link_loads,
+    needed_rate_text,
+    rack_links,
+    rack_loads,
+    write_budget,
+)
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import duration_text, microseconds, percent_text
+from designer.base.texts import Decimal, Message, msg, msg_n
+from designer.base.units import duration_text, microseconds
 from designer.model.design import Design
 from designer.model.reference import limits
 from designer.resilience.evaluation.name_lists import named
-
-_FULL = 100
 
 
 @record
@@ -31,7 +36,7 @@ class SizingRow:
 
 
 def line_sizes(design: Design) -> tuple[SizingRow, ...]:
-    """Return the rows for write latency, link utilisation and resync time."""
+    """Return the rows for write latency, needed bandwidth and resync time."""
     loads = (*link_loads(design), *rack_loads(design))
     return (*_writes(design), *(row for load in loads for row in _load(design, load)))
 
@@ -54,19 +59,13 @@ def _writes(design: Design) -> Iterator[SizingRow]:
 
 
 def _load(design: Design, load: LinkLoad) -> Iterator[SizingRow]:
-    share = load.load_percent
-    lacking = None
-    if load.unmeasured and share is not None:
-        lacking = msg("No write throughput has been entered for {luns}.", luns=named(design, load.unmeasured))
     yield SizingRow(
-        msg("Peak writes over {links}", links=named(design, load.links)),
-        None if share is None else msg("{share} of bandwidth", share=percent_text(share)),
-        sentences(load.reason, lacking),
+        msg("Bandwidth needed on {links}", links=named(design, load.links)),
+        needed_rate_text(load.required_mbit),
+        load.reason,
         load.links,
-        is_short=load.is_saturated_when_a_path_is_lost or (share is not None and share > _FULL),
+        is_short=load.is_saturated_when_a_path_is_lost or load.required_mbit > load.capacity_mbit,
     )
-    if load.changed_gb is None:
-        return
     hours = limits.OUTAGE_S.value // 3600
     yield SizingRow(
         msg("Resync after a {hours}\u00a0h outage", hours=hours),

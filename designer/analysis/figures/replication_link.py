@@ -9,13 +9,14 @@ from math import ceil
 from designer.analysis.design_cache import cached_per_design
 from designer.analysis.lookups import links_between, pairs_by_arrays
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, sentences
-from designer.base.units import BITS_PER_MIB, KIB_PER_MIB, US_PER_S, duration_text, milliseconds_text
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.units import BITS_PER_MIB, US_PER_S, duration_text, milliseconds_text
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.reference import limits
-from designer.resilience.failover.resync import entered_mib_s, write_rates
+from designer.model.sizing.packing import PEAK_WRITE_MIB_S
+from designer.model.sizing.writes import WriteRate, write_rates_by_lun
 
 _MIB_PER_GIB = 1024
 _BITS_PER_MEGABIT = 1_000_000
@@ -113,25 +114,26 @@ def write_budget(design: Design, link: ReplicationLink) -> WriteBudget:
 
 @record
 class LinkLoad:
-    """Write load and bandwidth between two arrays, in Mbit/s; loads are None if no write rate is entered.
+    """Write load and bandwidth between two arrays, in Mbit/s.
 
-    ``surviving_mbit`` is the bandwidth after the worst single path failure. ``unmeasured`` lists the LUNs without a
-    write rate, which the sums omit. ``full_copy_s`` is the time for a full copy of all LUNs under the same load as
-    ``resync_s``, and ``idle_copy_s`` without load.
+    ``surviving_mbit`` is the bandwidth after the worst single path failure. ``unmeasured`` lists the LUNs whose
+    write rate is assumed, and ``assumed_mbit`` is their part of the average. ``full_copy_s`` is the time for a full
+    copy of all LUNs under the same load as ``resync_s``, and ``idle_copy_s`` without load.
     """
 
     arrays: tuple[str, str]
     links: tuple[str, ...]
     unmeasured: tuple[str, ...]
-    average_mbit: float | None
-    peak_mbit: float | None
-    required_mbit: float | None
+    average_mbit: float
+    peak_mbit: float
+    required_mbit: float
     capacity_mbit: int
     surviving_mbit: float
-    changed_gb: float | None
+    changed_gb: float
     resync_s: float | None
     full_copy_s: float | None = None
     idle_copy_s: float | None = None
+    assumed_mbit: float = 0.0
 
     @property
     def is_pooled(self) -> bool:
@@ -139,28 +141,39 @@ class LinkLoad:
         return self.arrays[0] == self.arrays[1]
 
     @property
-    def load_percent(self) -> float | None:
+    def load_percent(self) -> float:
         """Peak load as a percentage of the nominal bandwidth."""
-        return None if self.peak_mbit is None else 100 * self.peak_mbit / self.capacity_mbit
+        return 100 * self.peak_mbit / self.capacity_mbit
 
     @property
     def is_saturated_when_a_path_is_lost(self) -> bool:
         """Whether the peak, with growth and safety margin, exceeds the bandwidth after a path failure."""
         if self.is_pooled and not self.surviving_mbit:
             return False
-        return self.required_mbit is not None and self.surviving_mbit < self.required_mbit
+        return self.surviving_mbit < self.required_mbit
 
     @property
     def reason(self) -> Message:
-        if self.required_mbit is None or self.peak_mbit is None:
-            return msg("No write throughput has been entered for these LUNs.")
-        return msg(
+        need = msg(
             "Peak writes of {peak} require {required}, allowing for growth, a safety margin and the utilisation "
             "limit; {capacity} is available, and {surviving} after a path failure.",
             peak=needed_rate_text(self.peak_mbit),
             required=needed_rate_text(self.required_mbit),
             capacity=needed_rate_text(self.capacity_mbit),
             surviving=needed_rate_text(int(self.surviving_mbit)),
+        )
+        return sentences(need, self.assumption)
+
+    @property
+    def assumption(self) -> Message | None:
+        """State the assumed write rate; None if the load does not depend on it."""
+        if not self.assumed_mbit:
+            return None
+        return msg_n(
+            "The write rate of {n} LUN is an assumption: {rate}\u00a0MiB/s per VM.",
+            "The write rate of {n} LUNs is an assumption: {rate}\u00a0MiB/s per VM.",
+            len(self.unmeasured),
+            rate=PEAK_WRITE_MIB_S,
         )
 
 
@@ -201,13 +214,15 @@ def _load(
     *,
     copies: int = 1,
 ) -> LinkLoad:
-    written = [lun for lun in luns if average_mib_s(lun) is not None]
-    average = copies * sum(_megabits(average_mib_s(lun) or 0.0) for lun in written)
-    peak = copies * sum(_megabits(sizing_mib_s(lun) or 0.0) for lun in written)
+    rates = write_rates_by_lun(design)
+    unmeasured = tuple(lun.id for lun in luns if rates[lun.id].is_assumed)
+    average = copies * sum(_megabits(rates[lun.id].average_mib_s) for lun in luns)
+    assumed = copies * sum(_megabits(rates[lun_id].average_mib_s) for lun_id in unmeasured)
+    peak = copies * sum(_megabits(_sizing_mib_s(lun, rates[lun.id])) for lun in luns)
     compression = min(link.compression for link in links)
     capacity = sum(_carried_mbit(design, link) for link in links)
     outage_s = limits.OUTAGE_S.value
-    changed_gb = copies * sum(_changed_gb(lun, outage_s) for lun in written)
+    changed_gb = copies * sum(_changed_gb(lun, rates[lun.id], outage_s) for lun in luns)
     whole_gb = copies * _megabits(sum(lun.r1.size_gib for lun in luns) * _MIB_PER_GIB) / 8000
 
     def copy_s(gigabytes: float, writes_mbit: float) -> float | None:
@@ -216,30 +231,22 @@ def _load(
     return LinkLoad(
         arrays=arrays,
         links=tuple(link.id for link in links),
-        unmeasured=tuple(lun.id for lun in luns if lun not in written),
-        average_mbit=average / compression if written else None,
-        peak_mbit=peak / compression if written else None,
-        required_mbit=max(_required(link, peak) for link in links) if written else None,
+        unmeasured=unmeasured,
+        average_mbit=average / compression,
+        peak_mbit=peak / compression,
+        required_mbit=max(_required(link, peak) for link in links),
         capacity_mbit=capacity,
         surviving_mbit=capacity - _largest_path_mbit(design, links),
-        changed_gb=changed_gb if written else None,
-        resync_s=copy_s(changed_gb, average) if written else None,
-        full_copy_s=copy_s(whole_gb, average) if written else None,
+        changed_gb=changed_gb,
+        resync_s=copy_s(changed_gb, average),
+        full_copy_s=copy_s(whole_gb, average),
         idle_copy_s=copy_s(whole_gb, 0.0),
+        assumed_mbit=assumed / compression,
     )
 
 
-def assumed_mbit(design: Design, load: LinkLoad) -> float:
-    """The bandwidth taken by the writes that simulations assume for the LUNs without an entered rate."""
-    if not load.unmeasured:
-        return 0.0
-    rates = write_rates(design, {vm.id for vm in design.vms})
-    compression = min(link.compression for link in links_between(design, load.arrays))
-    return _megabits(sum(rates[lun_id] for lun_id in load.unmeasured) / KIB_PER_MIB) / compression
-
-
 def full_copy_text(design: Design, load: LinkLoad) -> Message:
-    """The time of a full copy on an idle link and, where it ends, beside the entered writes."""
+    """The time of a full copy on an idle link and, where it ends, under the write load."""
     idle = msg(
         "A full copy over {links} takes {time} without other traffic.",
         links=tuple(design.name_of(link) for link in load.links),
@@ -248,22 +255,15 @@ def full_copy_text(design: Design, load: LinkLoad) -> Message:
     if load.full_copy_s is None:
         return idle
     loaded = msg(
-        "Under the entered write load it takes {time}, and no resync takes longer.",
+        "Under the average write load it takes {time}, and no resync takes longer.",
         time=duration_text(round(load.full_copy_s * US_PER_S)),
     )
     return sentences(idle, loaded)
 
 
-def average_mib_s(lun: LunPair) -> float | None:
-    """Return the LUN's entered average write rate, or else its peak as an upper bound."""
-    return entered_mib_s(lun)
-
-
-def sizing_mib_s(lun: LunPair) -> float | None:
+def _sizing_mib_s(lun: LunPair, rate: WriteRate) -> float:
     """Return the write rate to size a link for: the peak if synchronous, the average if asynchronous."""
-    if lun.mode is ReplicationMode.ASYNC or lun.peak_write_mib_s is None:
-        return average_mib_s(lun)
-    return lun.peak_write_mib_s
+    return rate.average_mib_s if lun.mode is ReplicationMode.ASYNC else rate.peak_mib_s
 
 
 def _required(link: ReplicationLink, peak_mbit: float) -> float:
@@ -280,9 +280,9 @@ def _megabits(mib_s: float) -> float:
     return mib_s * BITS_PER_MIB / _BITS_PER_MEGABIT
 
 
-def _changed_gb(lun: LunPair, outage_s: int) -> float:
+def _changed_gb(lun: LunPair, rate: WriteRate, outage_s: int) -> float:
     """Return the data to resync after an outage: everything written, capped at the LUN's size."""
-    mib = min((average_mib_s(lun) or 0.0) * outage_s, lun.r1.size_gib * _MIB_PER_GIB)
+    mib = min(rate.average_mib_s * outage_s, lun.r1.size_gib * _MIB_PER_GIB)
     return _megabits(mib) / 8000
 
 
@@ -311,6 +311,13 @@ def independent_paths(links: Sequence[ReplicationLink]) -> int:
         key = link.route or f"id:{link.carrier or link.id}"
         by_route[key] = max(by_route.get(key, 0), 1 if link.route or link.carrier else link.paths)
     return sum(by_route.values())
+
+
+def paths_text(link: ReplicationLink) -> Message:
+    """Count the link's paths, and say whether they fail independently."""
+    if independent_paths((link,)) < link.paths:
+        return msg_n("{n} path on one route", "{n} paths on one route", link.paths)
+    return msg_n("{n} independent path", "{n} independent paths", link.paths)
 
 
 def needed_rate_text(mbit: float) -> Message:

@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from designer.analysis.bom.licences import replication_label
 from designer.analysis.figures.replication_link import (
     LinkLoad,
-    assumed_mbit,
     independent_paths,
     link_loads,
     needed_rate_text,
@@ -19,8 +18,8 @@ from designer.analysis.figures.replication_link import (
 )
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, links_between, pairs_by_arrays
-from designer.analysis.rule import WRITES, Observation, Rule
-from designer.base.texts import Decimal, Message, msg, msg_n
+from designer.analysis.rule import Observation, Rule
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text
 from designer.model.array import SRDF_FAMILIES, LunPair, ReplicationMode
 from designer.model.design import Design
@@ -144,15 +143,13 @@ def slow_writes(design: Design) -> Iterator[Observation]:
 def insufficient_bandwidth(design: Design) -> Iterator[Observation]:
     """ST16: bandwidth must cover peak writes plus growth and safety margin; below the average it is an error.
 
-    Assumed write rates count without margins and never cause an error.
+    Assumed write rates never cause an error.
     """
     for load in (*link_loads(design), *rack_loads(design)):
-        if load.required_mbit is None or load.average_mbit is None or load.required_mbit <= load.capacity_mbit:
-            yield from _assumed_overload(design, load)
+        if load.required_mbit <= load.capacity_mbit:
             continue
-        saturated = load.average_mbit > load.capacity_mbit
-        yield Observation(
-            load.links,
+        saturated = load.average_mbit - load.assumed_mbit > load.capacity_mbit
+        shortfall = (
             msg(
                 "The bandwidth of {links} is {capacity}, but average writes alone require {average}. Replication "
                 "never catches up: it is suspended, or host I/O is delayed.",
@@ -167,30 +164,9 @@ def insufficient_bandwidth(design: Design) -> Iterator[Observation]:
                 links=named(design, load.links),
                 capacity=needed_rate_text(load.capacity_mbit),
                 required=needed_rate_text(load.required_mbit),
-            ),
-            _bandwidth_remedy(load),
-            severity=Severity.ERROR if saturated else None,
+            )
         )
-
-
-def _assumed_overload(design: Design, load: LinkLoad) -> Iterator[Observation]:
-    if load.is_pooled:
-        return
-    writes_mbit = (load.average_mbit or 0.0) + assumed_mbit(design, load)
-    if writes_mbit > load.capacity_mbit:
-        yield Observation(
-            load.links,
-            msg(
-                "The bandwidth of {links} is {capacity}, but writes need an assumed {writes}. No write rate is entered "
-                "for {luns}, so each VM is assumed to write to disk as fast as to memory. At that rate replication "
-                "cannot keep up.",
-                links=named(design, load.links),
-                capacity=needed_rate_text(load.capacity_mbit),
-                writes=needed_rate_text(writes_mbit),
-                luns=named(design, load.unmeasured),
-            ),
-            msg("Measure the write rate of each LUN and enter it. If it is this high, add replication bandwidth."),
-        )
+        yield _about_load(load, shortfall, Severity.ERROR if saturated else None)
 
 
 def single_replication_path(design: Design) -> Iterator[Observation]:
@@ -206,12 +182,14 @@ def single_replication_path(design: Design) -> Iterator[Observation]:
         between = msg("{first} and {second}", first=design.name_of(arrays[0]), second=design.name_of(arrays[1]))
         yield Observation(
             tuple(link.id for link in links) or arrays,
-            msg_n(
-                "{arrays} are connected by {n} independent replication path. A single failure stops replication of "
-                "{luns}.",
-                "{arrays} are connected by {n} independent replication paths. A single failure stops replication of "
-                "{luns}.",
-                count,
+            msg(
+                "All replication paths between {arrays} share one route. A single failure stops replication of {luns}.",
+                arrays=between,
+                luns=named(design, ids(luns)),
+            )
+            if sum(link.paths for link in links) > count
+            else msg(
+                "{arrays} are connected by one replication path. A single failure stops replication of {luns}.",
                 arrays=between,
                 luns=named(design, ids(luns)),
             )
@@ -232,10 +210,10 @@ def insufficient_bandwidth_after_path_loss(design: Design) -> Iterator[Observati
     """ST18: the bandwidth left after a path failure must cover the peak. A shortfall with all paths up is ST16."""
     for load in link_loads(design):
         needed = load.required_mbit
-        if needed is None or not 0 < load.surviving_mbit < needed <= load.capacity_mbit:
+        if not 0 < load.surviving_mbit < needed <= load.capacity_mbit:
             continue
-        yield Observation(
-            load.links,
+        yield _about_load(
+            load,
             msg(
                 "If a path of {links} fails, {surviving} of {capacity} remains; peak writes with growth and safety "
                 "margin require {required}. Replication continues on the second path, but host I/O is delayed.",
@@ -244,7 +222,6 @@ def insufficient_bandwidth_after_path_loss(design: Design) -> Iterator[Observati
                 capacity=needed_rate_text(load.capacity_mbit),
                 required=needed_rate_text(needed),
             ),
-            _bandwidth_remedy(load),
         )
 
 
@@ -292,10 +269,10 @@ def slow_resync(design: Design) -> Iterator[Observation]:
     bound, outage = limits.RESYNC_S.value, limits.OUTAGE_S.value
     for load in link_loads(design):
         # A link saturated by writes alone never resyncs; ST16 reports it.
-        if load.resync_s is None or load.changed_gb is None or load.resync_s <= bound:
+        if load.resync_s is None or load.resync_s <= bound:
             continue
-        yield Observation(
-            load.links,
+        yield _about_load(
+            load,
             msg(
                 "An outage of {outage}\u00a0h leaves {changed}\u00a0GB to resync over {links}, which takes "
                 "{time}\u00a0h under production load; the assumed limit is {bound}\u00a0h. Until then the other site "
@@ -306,7 +283,6 @@ def slow_resync(design: Design) -> Iterator[Observation]:
                 time=Decimal(load.resync_s / 3600),
                 bound=bound // 3600,
             ),
-            _bandwidth_remedy(load),
         )
 
 
@@ -329,9 +305,13 @@ def _strictest_rtt_limit(
     return min(known, key=lambda entry: entry[2].value, default=None)
 
 
+def _about_load(load: LinkLoad, text: Message, severity: Severity | None = None) -> Observation:
+    return Observation(load.links, sentences(text, load.assumption), _bandwidth_remedy(load), severity=severity)
+
+
 def _bandwidth_remedy(load: LinkLoad) -> Message:
-    if load.unmeasured:
-        return msg("Add bandwidth. Also enter the write rates of the other LUNs, which add to the load.")
+    if load.assumed_mbit:
+        return msg("Measure the write rate of each LUN and enter it. If it is this high, add replication bandwidth.")
     if load.is_pooled:
         return msg("Add bandwidth between the racks.")
     return msg("Add bandwidth, enable compression, or replicate fewer LUNs.")
@@ -343,7 +323,7 @@ RULES: tuple[Rule, ...] = (
     Rule("ST13", _E, msg("Latency above the product limit"), replication_too_far, ("S37", "S41", "S56")),
     Rule("ST14", _W, msg("Unusual distance for SRDF/S"), srdf_distance, ("S38",), _VERIFY),
     Rule("ST15", _W, msg("High write latency"), slow_writes, ("S57",), _ASSUMED),
-    Rule("ST16", _W, msg("Insufficient replication bandwidth"), insufficient_bandwidth, ("S58",), heeds=WRITES),
+    Rule("ST16", _W, msg("Insufficient replication bandwidth"), insufficient_bandwidth, ("S58",)),
     Rule("ST17", _W, msg("Single replication path"), single_replication_path, ("S62",)),
     Rule(
         "ST18",

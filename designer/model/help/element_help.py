@@ -212,7 +212,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         JUDGEMENT,
     ),
     "LunPair.write_mib_s": Meaning(
-        msg("Average write rate of this LUN. If empty, the peak is used, or else the memory write rate of its VMs.")
+        msg("Average write rate of this LUN. If empty, the peak is used, or else an assumed 2\u00a0MiB/s per VM.")
     ),
     "LunPair.peak_write_mib_s": Meaning(
         msg("The write throughput at the busiest time of day. The replication link is sized for it.")

@@ -67,7 +67,12 @@ def is_published_default(design: Design, threshold: str) -> bool:
 
 def tolerance_ms(heartbeat: HeartbeatSettings, threshold: str) -> int:
     """How long a node may be silent under the named threshold: delay × threshold."""
-    return int(getattr(heartbeat, threshold) * getattr(heartbeat, _DELAY_OF[threshold]))
+    return int(getattr(heartbeat, threshold)) * delay_ms(heartbeat, threshold)
+
+
+def delay_ms(heartbeat: HeartbeatSettings, threshold: str) -> int:
+    """The interval of the heartbeats that the named threshold counts."""
+    return int(getattr(heartbeat, _DELAY_OF[threshold]))
 
 
 _USUAL_SOURCE = (("S47",), Standing.PUBLISHED)

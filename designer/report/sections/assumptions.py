@@ -8,6 +8,7 @@ from designer.model.policy import MigrationSettings, MigrationTransport, Precopy
 from designer.model.products import products_of
 from designer.model.reference.heartbeat import is_published_default
 from designer.model.reference.limits import Standing
+from designer.model.sizing.packing import PEAK_WRITE_MIB_S
 from designer.model.storage.product import Switching
 from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
@@ -216,7 +217,7 @@ def _writes_rows(design: Design) -> list[Row]:
     what = msg_n(
         "Write throughput of {n} LUN (to be confirmed)", "Write throughput of {n} LUNs (to be confirmed)", len(names)
     )
-    return [(what, msg("equal to the VMs' memory write rate"), _ESTIMATED)]
+    return [(what, msg("{rate}\u00a0MiB/s per VM", rate=PEAK_WRITE_MIB_S), _ESTIMATED)]
 
 
 def _heartbeat_text(threshold: int, delay_ms: int) -> Message:

@@ -7,6 +7,7 @@ from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import duration_text
 from designer.model.design import Design
+from designer.model.sizing.packing import PEAK_WRITE_MIB_S
 from designer.report.citations import citations
 from designer.report.content import (
     Align,
@@ -164,8 +165,8 @@ def _procedure(runbook: Runbook, procedure: Procedure, *, assumed: bool) -> Sect
 
 def _writes_note() -> Message:
     return msg(
-        "{sign} The write throughput of the LUNs is to be confirmed. The resync time assumes that it equals the VMs' "
-        "memory write rate, which is higher than most VMs write to disk.",
+        "{sign} The write throughput of the LUNs is to be confirmed. The resync time assumes {rate}\u00a0MiB/s per VM.",
+        rate=PEAK_WRITE_MIB_S,
         sign=ASSUMED,
     )
 

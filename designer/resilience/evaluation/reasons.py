@@ -25,10 +25,12 @@ def reason(
     Without ``quorum`` the votes are left out.
     """
     touched = affected(vms)
-    carried = _redirected_text(design, vms)
+    stopped = {vm.vm for vm in touched}
+    carried = _redirected_text(design, [vm for vm in vms if vm.vm not in stopped])
     text = sentences(
         None if quorum is None else quorum_text(design, quorum),
         _move_text(design, touched, unharmed=len(vms) - len(touched)) if touched or carried is None else None,
+        _redirected_afterwards_text(design, touched),
         carried,
         _resiliency_wait_text(touched),
         _memory_text(design, touched),
@@ -68,7 +70,11 @@ def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...]) -> Message | 
     for vm in sorted(touched, key=lambda verdict: RANK[verdict.outcome], reverse=True):
         if not vm.has_no_room:
             groups.setdefault(vm.broken or _text_of(design, vm), []).append(vm)
-    texts = [_group_text(design, vms) for vms in groups.values()]
+    follows_forced_quorum = _force_there in groups or _force_and_check in groups
+    texts = [
+        _also_forced(len(vms)) if text is _force_here and follows_forced_quorum else _group_text(design, vms)
+        for text, vms in groups.items()
+    ]
     return sentences(*texts) if texts else None
 
 
@@ -77,7 +83,7 @@ def _group_text(design: Design, alike: list[VmVerdict]) -> Message:
     return _text_of(design, alike[0])(len(alike), hosts_text(design, hosts))
 
 
-def _redirected_text(design: Design, vms: tuple[VmVerdict, ...]) -> Message | None:
+def _redirected_text(design: Design, vms: list[VmVerdict]) -> Message | None:
     """Describe the VMs that keep running, more slowly, in CSV redirected access."""
     carried = [vm.through for vm in vms if vm.through]
     if not carried:
@@ -87,6 +93,19 @@ def _redirected_text(design: Design, vms: tuple[VmVerdict, ...]) -> Message | No
         "slower.",
         "{n} VMs keep running with redirected access: their I/O goes over the cluster network to {nodes}, which is "
         "slower.",
+        len(carried),
+        nodes=tuple(dict.fromkeys(map(design.name_of, carried))),
+    )
+
+
+def _redirected_afterwards_text(design: Design, touched: tuple[VmVerdict, ...]) -> Message | None:
+    """Describe the paused or restarted VMs that end in CSV redirected access."""
+    carried = [vm.through for vm in touched if vm.through]
+    if not carried:
+        return None
+    return msg_n(
+        "Afterwards {n} of them uses redirected access: I/O goes over the cluster network to {nodes}, which is slower.",
+        "Afterwards {n} of them use redirected access: I/O goes over the cluster network to {nodes}, which is slower.",
         len(carried),
         nodes=tuple(dict.fromkeys(map(design.name_of, carried))),
     )
@@ -295,6 +314,14 @@ def _force_here(count: int, where: Message) -> Message:
         "{n} VMs are down until an administrator forces quorum on {where}, where their storage is writable.",
         count,
         where=where,
+    )
+
+
+def _also_forced(count: int) -> Message:
+    return msg_n(
+        "Another {n} starts as soon as quorum is forced, because its storage is already writable there.",
+        "Another {n} start as soon as quorum is forced, because their storage is already writable there.",
+        count,
     )
 
 

@@ -11,6 +11,7 @@ from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_MS, US_PER_S, m
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
+from designer.model.sizing.writes import write_rate
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import COPYING
 from designer.topology.down import Down
@@ -27,14 +28,12 @@ def entered_mib_s(lun: LunPair) -> float | None:
 def write_rate_kib_s(lun: LunPair, vms: Collection[VirtualMachine], running: Collection[str]) -> int:
     """Return the KiB/s that the running VMs among ``vms`` write to the LUN.
 
-    The LUN's entered rate is split evenly among its VMs. If none is entered, each VM is assumed to write to disk at its
-    memory dirty rate, which overestimates most VMs.
+    An entered rate is split evenly among the LUN's VMs.
     """
     writers = [vm for vm in vms if vm.id in running]
-    entered = entered_mib_s(lun)
-    if entered is None:
-        return sum(round(vm.dirty_mib_s * KIB_PER_MIB) for vm in writers)
-    return round(entered * KIB_PER_MIB) * len(writers) // max(len(vms), 1)
+    rate = write_rate(lun, writers)
+    rate_kib_s = round(rate.average_mib_s * KIB_PER_MIB)
+    return rate_kib_s if rate.is_assumed else rate_kib_s * len(writers) // max(len(vms), 1)
 
 
 def backlog_kib(lun: LunPair, rate_kib_s: int) -> int:

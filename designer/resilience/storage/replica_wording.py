@@ -30,6 +30,11 @@ REPLICA_WORDING: Mapping[str, Message] = {
         "Storage Replica has stopped: it needs a node with storage at each site, and the links between them. The data "
         "is unprotected until it has caught up."
     ),
+    "Nodes that lost quorum keep writing to the old side for some seconds (split brain): those writes are lost and "
+    "the copies diverge.": msg(
+        "Nodes that lose quorum are assumed to write to the old source for some seconds without replication (split "
+        "brain); those writes are lost."
+    ),
     "{pair}: {source} and {target} have lost connectivity": msg(
         "{pair}: Storage Replica stops replicating from {source} to {target}"
     ),

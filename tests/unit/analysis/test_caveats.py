@@ -25,7 +25,7 @@ REPLICA_WORDS = "as fast as replicated arrays"
     ("design", "added"),
     [
         (with_share(), set()),
-        (REPLICA, {"storage-replica"}),
+        (REPLICA, {"storage-replica", "replica-partition"}),
         (changed_all(with_share(), "luns", technology=ReplicationTechnology.VPLEX_METRO), {"metro-arbitration"}),
         (changed_all(with_share(), "luns", csv=True), {"redirected-access"}),
         (changed_all(with_share(), "vms", luns=("lun-01",)), {"shared-storage"}),

@@ -20,7 +20,7 @@ ST16 = next(rule for rule in RULES if rule.id == "ST16")
 
 
 def cluster(vms: int, **lun: object) -> Design:
-    """A 100 GiB LUN for each VM, 10 MiB/s assumed for each, and a link of 4,000 Mbit/s: 476.84 MiB/s."""
+    """A 100 GiB LUN for each VM, 2 MiB/s assumed for each, and a link of 4,000 Mbit/s: 476.84 MiB/s."""
     design = with_share(3, 3, vms=vms)
     return design.evolve(luns=tuple(pair.evolve(**lun) for pair in design.luns))
 
@@ -81,22 +81,24 @@ def test_a_peak_alone_is_the_write_rate_of_simulations_as_of_the_analysis():
 
 
 def test_the_runbook_predicts_no_time_where_writes_saturate_the_link():
-    """12,000 GiB at 476.84 MiB/s take 7.16 h."""
-    design = cluster(120)
+    """24,000 GiB at 476.84 MiB/s take 14.3 h."""
+    design = cluster(240)
 
     expected = resync_time(design, lun_ids(design), 72 * HOUR)
 
     assert expected.time_us is None
-    assert "a full copy: 7.2\u00a0h. The write rate is assumed" in str(expected.notes[0])
+    assert "a full copy: 14\u00a0h. The write rate is assumed" in str(expected.notes[0])
 
 
 def test_assumed_writes_above_the_bandwidth_are_a_warning_that_says_so():
-    """48 × 10 MiB/s are 4,026.5 Mbit/s; 47 VMs fit."""
-    (finding,) = ST16.findings(cluster(48))
+    """123 × 2 MiB/s are 2,063.6 Mbit/s; × 1.3 × 1.2 ÷ 0.8 = 4,024.02. 122 VMs fit."""
+    (finding,) = ST16.findings(cluster(123))
 
     assert finding.severity is Severity.WARNING
-    assert "an assumed 4,027\u00a0Mbit/s" in str(finding.message)
-    assert not list(ST16.findings(cluster(47)))
+    assert "require 4,025\u00a0Mbit/s" in str(finding.message)
+    assert "is an assumption: 2\u00a0MiB/s per VM" in str(finding.message)
+    assert not list(ST16.findings(cluster(122)))
+    assert [finding.severity for finding in ST16.findings(cluster(240))] == [Severity.WARNING]
 
 
 def test_entered_writes_above_the_bandwidth_are_an_error():
@@ -104,8 +106,8 @@ def test_entered_writes_above_the_bandwidth_are_an_error():
 
 
 def test_entered_and_assumed_writes_add_up():
-    """100 MiB/s entered and 38 × 10 assumed: neither fills the link alone."""
-    design = cluster(39)
+    """100 MiB/s entered and 73 × 2 assumed: neither exceeds the 244.5 MiB/s that the link carries with margins."""
+    design = cluster(74)
     mixed = design.evolve(luns=(design.luns[0].evolve(write_mib_s=100.0), *design.luns[1:]))
 
     assert [finding.severity for finding in ST16.findings(mixed)] == [Severity.WARNING]

@@ -10,14 +10,14 @@ from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.scenario import MovementKind
 from tests.support.agreement import started
-from tests.support.scripts import design, fails, moves, ran, running_on
+from tests.support.scripts import design, fails, moves, ran, running_on, writing
 
 LINE_MIB_S = 4_000_000_000 / 8 / 1024**2
 """4000 Mbit/s."""
 
 
 def asynchronous(vms: int = 1, **numbers: object) -> Design:
-    of = design(2, 1, vms=vms)
+    of = writing(design(2, 1, vms=vms))
     return of.evolve(luns=tuple(lun.evolve(mode=ReplicationMode.ASYNC, **numbers) for lun in of.luns))
 
 
@@ -82,8 +82,8 @@ def test_a_slow_line_is_behind_by_all_that_it_could_not_take():
 
 def test_memory_that_is_saved_after_a_take_over_has_to_be_copied_back_whole():
     """R1 lacks all of it, and nothing else: nobody has written before, and the VM stops at once."""
-    of = design(2, 1, vms=1)
-    of = started(of.evolve(vms=(of.vms[0].evolve(node="s1", dirty_mib_s=0),)), state=PairState.FAILED_OVER)
+    of = writing(design(2, 1, vms=1), 0.0)
+    of = started(of.evolve(vms=(of.vms[0].evolve(node="s1"),)), state=PairState.FAILED_OVER)
     timeline = ran(of, moves(MovementKind.QUICK, to="p1"))
     copied = next(step for step in timeline.steps if step.subject == "lun-01" and step.duration_us)
 

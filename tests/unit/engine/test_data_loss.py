@@ -19,10 +19,10 @@ ASYNC = {"mode": ReplicationMode.ASYNC}
 
 
 def shared(*rates: float, nodes: int = 1, **lun: object) -> Design:
-    """VMs that write at these rates in MiB/s, all on one CSV."""
+    """One VM for each rate in MiB/s, all on one CSV, whose write rate is the sum."""
     base = with_share(nodes, nodes, vms=len(rates))
-    vms = tuple(vm.evolve(luns=("lun-01",), dirty_mib_s=float(rate)) for vm, rate in zip(base.vms, rates, strict=True))
-    return base.evolve(vms=vms, luns=(base.luns[0].evolve(csv=True, **lun),))
+    vms = tuple(vm.evolve(luns=("lun-01",)) for vm in base.vms)
+    return base.evolve(vms=vms, luns=(base.luns[0].evolve(csv=True, write_mib_s=float(sum(rates)), **lun),))
 
 
 def lost(timeline: Timeline, place: int = 0) -> tuple[float, float]:
@@ -76,10 +76,10 @@ def test_an_asynchronous_pair_loses_two_cycles_of_both_vms(at_s):
 
 
 def test_an_asynchronous_pair_loses_the_last_writes_of_a_vm_that_has_stopped():
-    """10 MiB/s for 58 of the last 60 s, and 1 MiB/s for all of them."""
-    timeline = ran(shared(10, 1, nodes=2, **ASYNC), None, fails("node:p1", 3598), *DISASTER)
+    """10 MiB/s for 58 of the last 60 s, and 10 MiB/s for all of them."""
+    timeline = ran(shared(10, 10, nodes=2, **ASYNC), None, fails("node:p1", 3598), *DISASTER)
 
-    assert lost(timeline) == (640, 60)
+    assert lost(timeline) == (1180, 60)
 
 
 def test_a_resync_copies_what_both_vms_wrote():

@@ -10,7 +10,7 @@ from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.model.array import ConsistencyGroup, PairState
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
-from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on, with_share
+from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on, with_share, writing
 
 LINK = "link:link-replication"
 
@@ -177,7 +177,7 @@ def test_a_cut_shorter_than_the_link_limbo_changes_no_pair():
 
 def test_writes_wait_while_the_link_limbo_lasts():
     """10 s before and 10 s of limbo: with nothing written in the limbo, 100 MiB are acknowledged, and none apart."""
-    of = with_luns(with_share(1, 1, vms=1), link_limbo_ms=10_000)
+    of = with_luns(writing(with_share(1, 1, vms=1)), link_limbo_ms=10_000)
 
     timeline = ran(of, None, fails(LINK, 10), fails("vm:vm-01", 20))
     at_cut = next(step.state.writes[0] for step in timeline.steps if step.after == "Partitioned")
@@ -260,7 +260,7 @@ def test_each_further_device_of_a_group_takes_its_time():
 
 def test_a_planned_move_back_waits_until_r1_is_updated():
     """Row D11: 3000 s of writes at 10 MiB/s, 30,000 MiB, over what 10 MiB/s leave of 476.8 MiB/s: 64.3 s."""
-    of = design(2, 1, vms=1)
+    of = writing(design(2, 1, vms=1))
     luns = tuple(lun.evolve(state=PairState.R1_UPDATING, writable="array-s", stale_s=3000) for lun in of.luns)
     away = of.evolve(luns=luns, vms=tuple(vm.evolve(node="s1") for vm in of.vms))
 
@@ -274,7 +274,7 @@ def test_a_planned_move_back_waits_until_r1_is_updated():
 
 def test_a_lost_newer_copy_is_told_in_figures_in_the_middle_of_copying():
     """3000 s at 10 MiB/s since S took over; at 190.7 MiB/s, less 10, 5.3 GiB are copied in 30 s: 24 GiB are left."""
-    of = design(2, 1, vms=1, link_mbit=1600)
+    of = writing(design(2, 1, vms=1, link_mbit=1600))
     luns = tuple(lun.evolve(state=PairState.R1_UPDATING, writable="array-s", stale_s=3000) for lun in of.luns)
     away = of.evolve(luns=luns, vms=tuple(vm.evolve(node="s1") for vm in of.vms))
 

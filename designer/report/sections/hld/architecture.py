@@ -11,6 +11,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.help.role_texts import role_counts
 from designer.model.site import Site, SiteRole
+from designer.model.storage.logs import log_volumes
 from designer.model.witness import WitnessKind
 from designer.report.content import Paragraph, Section
 from designer.report.evidence import AnalysedDesign
@@ -90,7 +91,8 @@ def _storage(design: Design) -> Message | None:
     if not design.luns:
         return None
     modes = {lun.mode for lun in design.luns if lun.r2 is not None}
-    single = sum(lun.r2 is None and not design.is_pooled(lun) for lun in design.luns)
+    logs = log_volumes(design)
+    single = sum(lun.r2 is None and not design.is_pooled(lun) and lun.id not in logs for lun in design.luns)
     products = product_names(design)
     return sentences(
         msg("The data is protected by {products}.", products=products) if products else None,
@@ -106,6 +108,7 @@ def _storage(design: Design) -> Message | None:
         msg("Asynchronous replication sends writes later, so a site failure loses the most recent ones.")
         if ReplicationMode.ASYNC in modes
         else None,
+        msg_n("{n} LUN holds a replication log.", "{n} LUNs hold the replication logs.", len(logs)) if logs else None,
         msg_n("{n} LUN is not replicated.", "{n} LUNs are not replicated.", single) if single else None,
     )
 

@@ -8,6 +8,7 @@ from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of, products_of
+from designer.model.storage.logs import log_volumes
 from designer.model.storage.product import Switching
 from designer.model.witness import WitnessKind
 from designer.report.content import Cell, Column, Paragraph, Section, Table
@@ -34,11 +35,13 @@ def backup_section(design: Design) -> Section | None:
         "RPO in this document does not cover such events. The VMs need backups that are independent of this storage "
         "and can be restored when either site is lost."
     )
+    logs = log_volumes(design)
     what = sentences(
         msg(
             "The volumes to protect have a capacity of {size}.",
-            size=memory_text(sum(lun.r1.size_gib for lun in design.luns) * MIB_PER_GIB),
+            size=memory_text(sum(lun.r1.size_gib for lun in design.luns if lun.id not in logs) * MIB_PER_GIB),
         ),
+        msg("The log volumes of Storage Replica must not be backed up.") if logs else None,
         msg("The backup software must follow a VM to whichever node runs it."),
         msg("It must support Cluster Shared Volumes.") if any(lun.csv for lun in design.luns) else None,
         msg("A system state backup of a node protects the cluster's configuration."),

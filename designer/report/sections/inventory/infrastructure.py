@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
+from designer.assessment.settings import ChangedSetting, changed_settings, is_site_aware
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import (
     US_PER_S,
@@ -125,24 +126,52 @@ def _owners(design: Design, group: ResourceGroup) -> Text:
     return msg_in("owners", "all") if len(found) == len(design.nodes) else ", ".join(map(design.name_of, found)) or "–"
 
 
-def settings_section(studied: AnalysedDesign) -> Section:
-    cluster = studied.design.cluster
-    heartbeat, migration = cluster.heartbeat, cluster.migration
-    items: tuple[tuple[Text, Cell | Text], ...] = (
-        (msg("Cluster name"), cluster.name),
-        (msg("Same-subnet heartbeat"), _heartbeat(heartbeat.same_subnet_delay_ms, heartbeat.same_subnet_threshold)),
-        (
-            msg("Cross-subnet heartbeat"),
-            _heartbeat(heartbeat.cross_subnet_delay_ms, heartbeat.cross_subnet_threshold),
-        ),
-        *_resiliency(studied.design),
-        (msg("Concurrent live migrations"), str(parallel_migrations(studied.design))),
-        (msg("Live migration transport"), name_of_choice(transport_of(studied.design))),
-        (msg("Maximum pre-copy rounds"), msg("Windows default") if migration.rounds is None else str(migration.rounds)),
-        (msg("Delay failback"), msg("yes") if cluster.enabler.delay_failback else msg("no")),
-        (msg("Automatic VM start"), msg("yes") if cluster.auto_start else msg("no")),
+def settings_section(studied: AnalysedDesign, *, briefly: bool = False) -> Section | None:
+    """The settings that differ from Windows' defaults and, unless ``briefly``, the others; None if that is nothing."""
+    changed = changed_settings(studied.design)
+    blocks: list[Block] = [] if briefly else [Facts(tuple(_settings(studied.design)))]
+    if changed:
+        intro = msg(
+            "These design decisions change Windows' defaults. The figures in this document hold only if they are "
+            "applied."
+        )
+        blocks += [Paragraph(intro), _changed_settings(changed)]
+    return Section(msg("Cluster settings"), tuple(blocks)) if blocks else None
+
+
+def _changed_settings(changed: tuple[ChangedSetting, ...]) -> Table:
+    columns = (
+        Column(msg("Setting"), share=3),
+        Column(msg("In this design"), share=2),
+        Column(msg("Windows default"), share=2),
+        Column(msg("With the default"), share=4),
     )
-    return Section(msg("Cluster settings"), (Facts(items),))
+    rows = tuple(
+        (Cell(setting.name, strong=True), setting.value, setting.default, setting.consequence) for setting in changed
+    )
+    return Table(msg("Settings that differ from Windows' defaults"), columns, rows)
+
+
+def _settings(design: Design) -> Iterator[tuple[Text, Cell | Text]]:
+    """The settings that the design's Windows version and storage product have."""
+    cluster = design.cluster
+    beat, rounds = cluster.heartbeat, cluster.migration.rounds
+    yield msg("Cluster name"), cluster.name
+    if (witness := design.witness) is not None:
+        yield msg("Witness"), msg("{value} ({origin})", value=witness.name, origin=name_of_choice(witness.kind))
+    yield msg("Same-subnet heartbeat"), _heartbeat(beat.same_subnet_delay_ms, beat.same_subnet_threshold)
+    yield msg("Cross-subnet heartbeat"), _heartbeat(beat.cross_subnet_delay_ms, beat.cross_subnet_threshold)
+    if is_site_aware(design):
+        preferred = cluster.quorum.preferred_site
+        yield msg("Cross-site heartbeat"), _heartbeat(beat.cross_site_delay_ms, beat.cross_site_threshold)
+        yield msg("Preferred site"), msg("not set") if preferred is None else design.name_of(preferred)
+    yield from _resiliency(design)
+    yield msg("Concurrent live migrations"), str(parallel_migrations(design))
+    yield msg("Live migration transport"), name_of_choice(transport_of(design))
+    yield msg("Maximum pre-copy rounds"), msg("Windows default") if rounds is None else str(rounds)
+    if cluster.enabler.product is not EnablerProduct.NONE:
+        yield msg("Delay failback"), msg("yes") if cluster.enabler.delay_failback else msg("no")
+    yield msg("Automatic VM start"), msg("yes") if cluster.auto_start else msg("no")
 
 
 def _resiliency(design: Design) -> tuple[tuple[Text, Cell | Text], ...]:

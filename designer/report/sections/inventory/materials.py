@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from designer.analysis.bom.costs import costs
 from designer.analysis.bom.licences import licence_counts
 from designer.analysis.bom.materials import arrays, drives, lines, mediator_host, needed_gib, servers
+from designer.analysis.figures.replication_link import paths_text
 from designer.analysis.rules.products import PRODUCT_LABELS, fitting_product
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
@@ -161,7 +162,7 @@ def _links(design: Design, years: int) -> Iterator[_Item]:
 
 def _link_text(link: ReplicationLink | NetworkLink) -> Message:
     if isinstance(link, ReplicationLink):
-        paths = msg_n("{n} independent path", "{n} independent paths", link.paths)
+        paths = paths_text(link)
         return msg(
             "Replication link {name}, {rate}, {paths}", name=link.name, rate=rate_text(link.rate_mbit), paths=paths
         )

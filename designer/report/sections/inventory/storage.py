@@ -3,15 +3,17 @@
 from collections import defaultdict
 
 from designer.analysis.bom.sizing import line_sizes
-from designer.analysis.figures.replication_link import full_copy_text, link_loads
+from designer.analysis.figures.replication_link import full_copy_text, paths_text
 from designer.analysis.rules.products import figures_note
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.assessment.demand import Demand, StorageDemand, demand_of
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.products import product_of, products_of
 from designer.model.sizing.usage import VolumeUsage, volume_usage
+from designer.model.storage.logs import log_volumes
 from designer.model.storage.product import Switching
 from designer.report.appendices import LONG_ROWS
 from designer.report.content import Align, Block, Cell, Column, Origin, Paragraph, Row, Section, Table, Text, Tone
@@ -28,18 +30,20 @@ _TYPED = Origin.TYPED
 
 def storage_section(studied: AnalysedDesign, *, briefly: bool = False) -> Section:
     """``briefly`` groups similar LUNs if there are many."""
-    design = studied.design
+    design, demand = studied.design, demand_of(studied.design)
     blocks: list[Block] = [*product_blocks(design)]
     intro = Paragraph(_intro(design))
     is_explained = bool(blocks)
     if not is_explained:
         blocks.append(intro)
     if design.arrays or design.pool is None:
-        blocks.append(_arrays(design))
+        blocks.append(_arrays(design, demand))
     if design.replication_links:
         blocks.append(_links(design))
-        blocks.append(sizing_table(msg("Replication latency and bandwidth"), line_sizes(design)))
-        blocks += [Paragraph(full_copy_text(design, load)) for load in link_loads(design)]
+    if sizes := line_sizes(design):
+        blocks += _writes(demand)
+        blocks.append(sizing_table(msg("Replication latency and bandwidth"), sizes))
+        blocks += [Paragraph(full_copy_text(design, load)) for load in demand.links if not load.is_pooled]
     if is_explained:
         blocks.append(intro)
     if design.luns:
@@ -139,15 +143,37 @@ def _intro(design: Design) -> Message:
     )
 
 
-def _arrays(design: Design) -> Table:
+def _writes(demand: Demand) -> tuple[Paragraph, ...]:
+    """State the write rate from which the bandwidth follows."""
+    average, peak = (
+        Decimal(rate, 0 if rate >= 1 else 2) for rate in (demand.writes.average_mib_s, demand.writes.peak_mib_s)
+    )
+    if not demand.writes.peak_mib_s:
+        return ()
+    if demand.writes.average_mib_s == demand.writes.peak_mib_s:
+        return (
+            Paragraph(msg("The design is based on writes of {peak}\u00a0MiB/s to the mirrored volumes.", peak=peak)),
+        )
+    text = msg(
+        "The design is based on writes of {average}\u00a0MiB/s to the mirrored volumes, and "
+        "{peak}\u00a0MiB/s at peak times.",
+        average=average,
+        peak=peak,
+    )
+    return (Paragraph(text),)
+
+
+def _arrays(design: Design, demand: Demand) -> Table:
+    needs = {need.store: need for need in demand.storage}
     rows: tuple[Row, ...] = tuple(
         (
             Cell(array.name, strong=True),
             design.name_of(array.site),
             array.model,
-            "–" if array.usable_gib is None else msg("{value}\u00a0GiB", value=array.usable_gib),
             str(array.storage_processors),
-            msg_n("{n} LUN", "{n} LUNs", sum(array.id in {copy.array for copy in lun.copies} for lun in design.luns)),
+            str(sum(array.id in lun.arrays for lun in design.luns)),
+            _needed(needs[array.id]),
+            "–" if array.usable_gib is None else msg("{value}\u00a0GiB", value=array.usable_gib),
         )
         for array in design.arrays
     )
@@ -155,11 +181,28 @@ def _arrays(design: Design) -> Table:
         Column(msg("Array"), share=2),
         Column(msg("Site"), share=2),
         Column(msg("Model")),
-        Column(msg("Usable"), Align.RIGHT),
         Column(msg("Storage processors"), Align.RIGHT),
-        Column(msg("Contains"), Align.RIGHT),
+        Column(msg("LUNs"), Align.RIGHT),
+        Column(msg("Capacity needed"), Align.RIGHT, share=2),
+        Column(msg("Usable"), Align.RIGHT),
     )
-    return Table(msg("Storage arrays"), columns, rows)
+    shown = None if any(array.usable_gib is not None for array in design.arrays) else -1
+    note = sentences(
+        msg("The capacity needed is the full size of the LUNs, without snapshots or data reduction."),
+        *(
+            msg("{array} is too small for its LUNs.", array=array.name)
+            for array in design.arrays
+            if needs[array.id].is_short
+        ),
+    )
+    return Table(msg("Storage arrays"), columns[:shown], tuple(row[:shown] for row in rows), note=note)
+
+
+def _needed(need: StorageDemand) -> Cell:
+    text = msg("{value}\u00a0GiB", value=need.needed_gib)
+    if need.log_gib:
+        text = msg("{total}, including {logs}\u00a0GiB of logs", total=text, logs=need.log_gib)
+    return Cell(text, Tone.BAD if need.is_short else Tone.PLAIN)
 
 
 def _end(design: Design, end: str) -> str:
@@ -176,7 +219,7 @@ def _links(design: Design) -> Table:
             msg("{first} – {second}", first=_end(design, link.a), second=_end(design, link.b)),
             rate_text(link.rate_mbit),
             milliseconds_text(link.rtt_us),
-            str(link.paths),
+            paths_text(link),
             msg("{value}\u00a0km", value=link.distance_km) if link.distance_km else "–",
         )
         for link in design.replication_links
@@ -186,7 +229,7 @@ def _links(design: Design) -> Table:
         Column(msg("Between"), share=2),
         Column(msg("Bandwidth"), Align.RIGHT),
         Column(msg("Latency (RTT)"), Align.RIGHT),
-        Column(msg("Paths"), Align.RIGHT),
+        Column(msg("Paths"), share=2),
         Column(msg("Distance"), Align.RIGHT),
     )
     return Table(msg("Replication links"), columns, rows)
@@ -239,6 +282,8 @@ def _mode(design: Design, lun: LunPair) -> Text:
 
 def _state(design: Design, lun: LunPair) -> Text:
     words = product_of(design, lun).words
+    if lun.r2 is None and lun.id in log_volumes(design):
+        return msg("log volume")
     if design.is_pooled(lun):
         return words.state(PairState.SYNCHRONIZED)
     return words.state(lun.state) if lun.r2 is not None and words.states else pair_state_text(lun)

@@ -18,13 +18,12 @@ def test_a_write_is_told_against_what_it_may_take():
     assert lines(strict)["Write latency over Replication"] == ("1.62 of 1.0\u00a0ms", True)
 
 
-def test_without_measured_writes_the_load_says_what_is_missing():
-    load = next(
-        size for size in line_sizes(changed_all(sound(), "luns", write_mib_s=None)) if "Peak" in str(size.title)
-    )
+def test_without_measured_writes_the_needed_bandwidth_is_stated_as_an_assumption():
+    """Two VMs of 2 MiB/s need 65.43 Mbit/s with the default margins."""
+    load = next(size for size in line_sizes(sound()) if str(size.title) == "Bandwidth needed on Replication")
 
-    assert load.value is None
-    assert "No write throughput has been entered" in str(load.reason)
+    assert str(load.value) == "66\u00a0Mbit/s"
+    assert "is an assumption: 2\u00a0MiB/s per VM" in str(load.reason)
 
 
 def test_a_line_that_writes_fill_never_lets_the_copies_catch_up():

@@ -128,19 +128,20 @@ def test_link_over_an_ip_line_carries_no_more_than_the_line():
     assert load(design).capacity_mbit == 1000
 
 
-def test_writes_that_nobody_measured_give_no_figure():
+def test_writes_that_nobody_measured_are_assumed():
+    """Two VMs of 2 MiB/s: 33.55 Mbit/s; × 1.3 × 1.2 ÷ 0.8 = 65.43."""
     found = load(sound())
 
     assert found.unmeasured == ("lun-01", "lun-02")
-    assert (found.peak_mbit, found.required_mbit, found.resync_s) == (None, None, None)
+    assert (found.peak_mbit, found.required_mbit) == pytest.approx((33.55, 65.43), abs=0.01)
     assert not found.is_saturated_when_a_path_is_lost
 
 
-def test_some_measured_luns_are_summed_and_the_others_named():
+def test_entered_and_assumed_rates_are_summed():
     found = load(changed(sound(), "luns", "lun-01", write_mib_s=10.0))
 
     assert found.unmeasured == ("lun-02",)
-    assert found.average_mbit == pytest.approx(83.886, abs=0.001)
+    assert (found.average_mbit, found.assumed_mbit) == pytest.approx((83.886 + 16.777, 16.777), abs=0.001)
     assert found.peak_mbit == found.average_mbit
 
 

@@ -1,0 +1,66 @@
+"""What a design asks of its replication links and its storage, against what they provide."""
+
+from designer.analysis.bom.materials import needed_gib
+from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_loads
+from designer.base.record import record
+from designer.model.design import Design
+from designer.model.sizing.writes import WriteRate, write_rates_by_lun
+from designer.model.storage.logs import log_volumes
+from designer.model.storage.pool_capacity import pool_capacity
+
+
+@record
+class StorageDemand:
+    """The capacity that volumes take on the array or pool ``store``; ``log_gib`` is the part for replication logs.
+
+    ``usable_gib`` is None for an array whose capacity is not entered.
+    """
+
+    store: str
+    needed_gib: int
+    log_gib: int
+    usable_gib: int | None
+
+    @property
+    def is_short(self) -> bool:
+        return self.usable_gib is not None and self.needed_gib > self.usable_gib
+
+
+@record
+class Demand:
+    """``writes`` is the sum over all mirrored volumes, and is assumed if any part of it is."""
+
+    writes: WriteRate
+    links: tuple[LinkLoad, ...]
+    storage: tuple[StorageDemand, ...]
+
+
+def demand_of(design: Design) -> Demand:
+    return Demand(_mirrored_writes(design), (*link_loads(design), *rack_loads(design)), _storage(design))
+
+
+def _mirrored_writes(design: Design) -> WriteRate:
+    by_lun = write_rates_by_lun(design)
+    rates = [by_lun[lun.id] for lun in design.luns if lun.r2 is not None or design.is_pooled(lun)]
+    return WriteRate(
+        sum(rate.average_mib_s for rate in rates),
+        sum(rate.peak_mib_s for rate in rates),
+        is_assumed=any(rate.is_assumed for rate in rates),
+    )
+
+
+def _storage(design: Design) -> tuple[StorageDemand, ...]:
+    logs = [design.lun(lun_id).r1 for lun_id in log_volumes(design)]
+    arrays = tuple(
+        StorageDemand(
+            array.id,
+            needed_gib(design, array),
+            sum(log.size_gib for log in logs if log.array == array.id),
+            array.usable_gib,
+        )
+        for array in design.arrays
+    )
+    capacity = pool_capacity(design)
+    if design.pool is None or capacity is None:
+        return arrays
+    return (*arrays, StorageDemand(design.pool.id, capacity.volumes_gib, 0, capacity.usable_gib))
