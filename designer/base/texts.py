@@ -69,8 +69,18 @@ def sentences(*parts: "Message | None") -> Message:
     kept = [part for part in parts if part is not None]
     if len(kept) == 1:
         return kept[0]
-    names = [f"part{number}" for number in range(len(kept))]
-    return Message(" ".join(f"{{{name}}}" for name in names), tuple(zip(names, kept, strict=True)))
+    return Message(_joining(len(kept)), tuple((f"part{number}", part) for number, part in enumerate(kept)))
+
+
+def sentences_in(message: Message) -> tuple[Message, ...]:
+    """Undo ``sentences``, however deeply it was nested."""
+    if message.text != _joining(len(message.params)):
+        return (message,)
+    return tuple(one for _, part in message.params if isinstance(part, Message) for one in sentences_in(part))
+
+
+def _joining(count: int) -> str:
+    return " ".join(f"{{part{number}}}" for number in range(count))
 
 
 class Translator:

@@ -1,7 +1,7 @@
 """Default names of new elements, in the user's language."""
 
 from designer.base.record import record
-from designer.base.texts import Translator, msg_in
+from designer.base.texts import Message, Translator, msg, msg_in
 from designer.model.site import SiteRole
 
 
@@ -47,3 +47,8 @@ def default_names_in(translator: Translator) -> DefaultNames:
         first_rack=translator.render(msg_in("name", "Rack 1")),
         second_rack=translator.render(msg_in("name", "Rack 2")),
     )
+
+
+def link_text(name: str) -> Message:
+    """Name a link inside a sentence: "LAN link", but not "Backup link link"."""
+    return msg("{name}", name=name) if "link" in name.lower() else msg("{name} link", name=name)

@@ -6,6 +6,8 @@ from dataclasses import replace
 from itertools import chain
 
 from designer import __version__
+from designer.analysis.caveats import caveats
+from designer.analysis.rules.products import figures_note
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.lettering import Lettering
 from designer.model.project import Project
@@ -18,6 +20,7 @@ from designer.report.content import Block, Document, Landscape, PageMarks, Text,
 from designer.report.evidence import Evidence
 from designer.report.outline import generated_chapter, omitted_chapters, ordered_chapters
 from designer.report.profile import Profile, number_for
+from designer.report.repetition import without_repetition
 from designer.report.sections import acceptance, control
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.availability import availability_section
@@ -62,7 +65,12 @@ def assemble(
     """
     project = evidence.project
     details = project.document
-    body = with_sources(_body(evidence, profile, without, progress), evidence.translator)
+    body = _body(evidence, profile, without, progress)
+    if for_print:
+        design = evidence.chosen.design
+        notes = (figures_note(design), *(caveat.text for caveat in caveats(design)))
+        body = without_repetition(body, set(filter(None, notes)))
+    body = with_sources(body, evidence.translator)
     if for_print and profile is not Profile.HLD:
         body = with_appendices(body, evidence.translator.render)
     is_named = details.template.names_program
@@ -145,7 +153,7 @@ def _chapter(
 
 
 def _migration(evidence: Evidence, *, briefly: bool) -> Block:
-    """The low-level design of a large cluster leaves the storyboard's pages to the high-level design."""
+    """The low-level design of a large cluster has no storyboard, to keep it short."""
     section = migration_section(evidence, briefly=briefly)
     if briefly or len(evidence.chosen.design.vms) <= LONG_ROWS:
         return section

@@ -7,6 +7,6 @@ ASSUMED = "†"
 
 def assumed_note() -> Message:
     return msg(
-        "{sign} Assumption: an engineering estimate that can be changed in the project; not a vendor figure.",
+        "{sign} Assumption: an engineering estimate, not a vendor figure.",
         sign=ASSUMED,
     )

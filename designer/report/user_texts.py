@@ -1,13 +1,13 @@
 """Collect the user-entered prose that needs translating for a document in a second language.
 
 Names of nodes, sites and VMs are not translated. Variant labels are, because they are often descriptive, and so are
-default site and array names that the user has not changed.
+default site, array and link names that the user has not changed.
 """
 
 from collections.abc import Iterator
 
 from designer.assets.translations import others_than
-from designer.base.texts import Translator
+from designer.base.texts import Translator, msg_in
 from designer.model.default_names import default_names_in
 from designer.model.project import Project
 from designer.model.site import SiteRole
@@ -23,7 +23,7 @@ def own_texts(project: Project) -> tuple[str, ...]:
 
 
 def default_name_translations(translator: Translator) -> dict[str, str]:
-    """Map the default site and array names of other languages to the translator's language."""
+    """Map the default site, array and link names of other languages to the translator's language."""
     own = _names(translator)
     return {
         name: translated
@@ -35,7 +35,8 @@ def default_name_translations(translator: Translator) -> dict[str, str]:
 
 def _names(translator: Translator) -> tuple[str, ...]:
     words = default_names_in(translator)
-    return (*map(words.site, SiteRole), *map(words.array_at, _LETTERS))
+    links = (msg_in("name", "Replication"), *(msg_in("name", "Path {letter}", letter=letter) for letter in _LETTERS))
+    return (*map(words.site, SiteRole), *map(words.array_at, _LETTERS), *map(translator.render, links))
 
 
 def _texts(project: Project) -> Iterator[str]:

@@ -6,8 +6,10 @@ from designer.analysis.availability.assess import Availability, PartResult
 from designer.analysis.availability.logic.components import Part
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.caveats import Result, caveats
+from designer.analysis.lookups import oldest_era
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import percent_text, two_digits
+from designer.model.era import facts
 from designer.model.reliability import (
     COMMON_CAUSES,
     AssumedFigure,
@@ -214,7 +216,7 @@ def assumption_texts(availability: Availability) -> tuple[Message, ...]:
     causes = {kind: share for kind, share in assumptions.common_causes.items() if share > 0.0}
     independent = msg("Components fail independently; no common cause is assumed beyond sites and shared cable routes.")
     lightly = (
-        (msg("Memory and other node limits are assumed never to be reached: there are too many cases to evaluate."),)
+        (msg("The surviving nodes are assumed to have room for all VMs."),)
         if availability.study.structure.takes_limits_lightly
         else ()
     )
@@ -252,9 +254,13 @@ def _votes_text(availability: Availability) -> Message:
             "the site of the core group."
         )
     )
-    race = msg(
-        "A race for the witness is assumed to be won by the preferred site (2016 and later), otherwise by the side "
-        "that owns the core group."
+    design = availability.study.structure.judge.design
+    if design.witness is None:
+        return votes
+    race = (
+        msg("A race for the witness is assumed to be won by the preferred site.")
+        if design.cluster.quorum.preferred_site is not None and facts(oldest_era(design)).preferred_site
+        else msg("A race for the witness is assumed to be won by the side that owns the core group.")
     )
     return sentences(votes, race)
 

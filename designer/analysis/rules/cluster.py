@@ -146,7 +146,7 @@ def single_node_site(design: Design) -> Iterator[Observation]:
                     node=node.name,
                     site=site.name,
                 ),
-                msg("Add a second node at {site}, or document the trade-off and waive this finding.", site=site.name),
+                msg("Add a second node at {site}, or accept the risk.", site=site.name),
             )
 
 

@@ -208,7 +208,7 @@ def heartbeat_below_default(design: Design) -> Iterator[Observation]:
         yield Observation(
             (),
             sentences(figures, None if default.standing is Standing.PUBLISHED else assumed),
-            msg("Restore the default, or waive this finding if faster detection is worth the risk of false failovers."),
+            msg("Restore the default, or keep the setting if faster detection is worth the risk of false failovers."),
             limit=default,
         )
 

@@ -98,7 +98,7 @@ def _outages(design: Design, failures: Iterable[SingleFailure], severity: Severi
 
 def _observation(harm: _Harm, message: Message) -> Observation:
     subjects = harm.elements if harm.cause is Cause.QUORUM else (*harm.elements, *harm.vms)
-    waiver = msg("If this is intended, waive this finding.") if harm.cause in _MAY_BE_INTENDED else None
+    waiver = msg("If this is intended, accept the risk.") if harm.cause in _MAY_BE_INTENDED else None
     return Observation(subjects, message, sentences(remedy_for(harm.cause), waiver))
 
 

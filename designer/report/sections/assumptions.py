@@ -76,8 +76,7 @@ def assumptions_section(studied: AnalysedDesign) -> Section:
     intro = Paragraph(
         msg(
             "The calculated times depend on the assumptions below. Grades: F, measured in the field; V, documented by "
-            "the vendor; J, engineering judgement. Values graded J should be replaced with measurements when "
-            "available, and the document regenerated."
+            "the vendor; J, engineering judgement. Values graded J are to be confirmed by the acceptance tests."
         )
     )
     columns = (
@@ -95,9 +94,7 @@ def _limits(design: Design) -> tuple[Block, ...]:
     texts = tuple(caveat.text for caveat in caveats(design))
     if not texts:
         return ()
-    return Paragraph(
-        msg("The real cluster may perform worse than these figures indicate, for the following reasons:")
-    ), Bullets(texts)
+    return (Section(msg("Further limits of the figures"), (Bullets(texts),)),)
 
 
 def _timing_rows(design: Design, names: dict[str, Message]) -> list[Row]:
@@ -108,6 +105,7 @@ def _timing_rows(design: Design, names: dict[str, Message]) -> list[Row]:
         (own.get(name, title), exact_duration_text(getattr(timings, name) * 1000), _ESTIMATED)
         for name, title in names.items()
         if not kinds or any(name not in _UNUSED.get(kind, ()) for kind in kinds)
+        if name != "arbitration_ms" or design.witness is not None
     ]
 
 

@@ -49,6 +49,7 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
         rows += _rows(design, {vm.vm: vm.node for vm in verdict.vms if vm.started}, lost=verdict.after.down.nodes)
         if verdict.not_started:
             rows.append(GroupRow(_left_off(design, verdict)))
+    is_dynamic = _has_dynamic_memory(design)
     table = Table(
         msg("Memory per node"),
         (
@@ -57,15 +58,20 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
             Column(msg("Installed"), Align.RIGHT),
             Column(msg("Available to VMs"), Align.RIGHT),
             Column(msg("Needed"), Align.RIGHT),
-            Column(msg("With buffer"), Align.RIGHT),
-            Column(msg("Pressure"), Align.RIGHT),
+            *((Column(msg("With buffer"), Align.RIGHT), Column(msg("Pressure"), Align.RIGHT)) if is_dynamic else ()),
         ),
         tuple(rows),
-        note=msg(
-            "Available memory is installed memory less the host reserve. Needed memory is the VMs' demand plus per-VM "
-            "overhead; Dynamic Memory targets a buffer on top of that. Pressure is demand divided by assigned memory "
-            "for the worst VM with Dynamic Memory; above 100 % the guest pages. Pressure does not apply to static "
-            "memory."
+        note=sentences(
+            msg(
+                "Available memory is installed memory less the host reserve. Needed memory is the VMs' demand plus "
+                "per-VM overhead."
+            ),
+            msg(
+                "Dynamic Memory targets a buffer on top of that. Pressure is demand divided by assigned "
+                "memory for the worst VM with Dynamic Memory; above 100\u00a0% the guest pages."
+            )
+            if is_dynamic
+            else None,
         ),
     )
     intro = Paragraph(
@@ -155,7 +161,10 @@ def _rows(design: Design, node_of: dict[str, str | None], lost: Container[str] =
                     str(len(vms)),
                     memory_text(node.memory_mib),
                     memory_text(node.available_mib),
-                    _sum_text(memory.needed_mib),
+                    Cell(
+                        _sum_text(memory.needed_mib),
+                        Tone.CAUTION if memory.needed_mib > memory.available_mib else Tone.PLAIN,
+                    ),
                     Cell(
                         _sum_text(memory.wanted_mib),
                         Tone.CAUTION if memory.wanted_mib > memory.available_mib else Tone.PLAIN,
@@ -167,7 +176,12 @@ def _rows(design: Design, node_of: dict[str, str | None], lost: Container[str] =
                 ),
             )
         )
-    return list(merge_identical_rows(found))
+    shown = None if _has_dynamic_memory(design) else -2
+    return list(merge_identical_rows([(name, cells[:shown]) for name, cells in found]))
+
+
+def _has_dynamic_memory(design: Design) -> bool:
+    return any(vm.memory.is_dynamic for vm in design.vms)
 
 
 def _sum_text(mib: int) -> Message | str:

@@ -118,8 +118,8 @@ def _sign_off_warning(evidence: Evidence) -> tuple[Callout, ...]:
         return ()
     rules = tuple(dict.fromkeys(finding.rule for finding in errors))
     text = msg_n(
-        "The design has {n} open error ({rules}). Resolve or waive it before signing.",
-        "The design has {n} open errors ({rules}). Resolve or waive them before signing.",
+        "The design has {n} open error ({rules}). Resolve or formally accept it before signing.",
+        "The design has {n} open errors ({rules}). Resolve or formally accept them before signing.",
         len(errors),
         rules=rules,
     )

@@ -19,14 +19,10 @@ def findings_section(studied: AnalysedDesign, date: str) -> Section:
     open_findings = [finding for finding in studied.findings if not finding.waived]
     blocks: list[Block] = []
     if open_findings:
-        blocks.append(
-            Paragraph(msg("The design check reports the following findings for variant {label}.", label=design.label))
-        )
+        blocks.append(Paragraph(msg("The following points of variant {label} need attention.", label=design.label)))
         blocks.append(_table(design, open_findings))
     else:
-        blocks.append(
-            Paragraph(msg("The design check reports no open findings for variant {label}.", label=design.label))
-        )
+        blocks.append(Paragraph(msg("Variant {label} has no open findings.", label=design.label)))
     accepted = [finding for finding in studied.findings if finding.waived]
     if accepted:
         blocks.append(_accepted(design, accepted, date))
@@ -48,7 +44,7 @@ def _table(design: Design, findings: list[Finding]) -> Table:
         Column(msg("Source")),
     )
     note = msg("“Assumption” marks a finding, or its threshold, for which no vendor document is cited.")
-    return Table(msg("Design check findings"), columns, tuple(rows), note)
+    return Table(msg("Open findings"), columns, tuple(rows), note)
 
 
 def _row(design: Design, finding: Finding) -> Row:
@@ -100,7 +96,7 @@ def _accepted(design: Design, findings: list[Finding], date: str) -> Table:
     )
     ends = any(finding.waiver is not None and finding.waiver.expires for finding in findings)
     note = msg(
-        "Status as of {date}, the date of this document. A finding reopens when its waiver expires.",
+        "Status as of {date}, the date of this document. A finding reopens when its acceptance expires.",
         date=date_text(date),
     )
     return Table(msg("Accepted findings"), columns, rows, note if date and ends else "")
@@ -111,4 +107,4 @@ def _message(finding: Finding) -> Message:
     waiver = finding.waiver
     if waiver is None:
         return finding.message
-    return sentences(finding.message, msg("The waiver was valid until {date}.", date=date_text(waiver.expires)))
+    return sentences(finding.message, msg("It was accepted until {date}.", date=date_text(waiver.expires)))

@@ -100,7 +100,7 @@ def phases_of(timeline: Timeline) -> tuple[PhaseSpan, ...]:
 def migration_section(evidence: Evidence, *, briefly: bool = False) -> Section:
     """The timing table and storyboard of the typical live migration, or the reason why there is none.
 
-    ``briefly`` limits the storyboard to the key phases; the table always lists all phases.
+    ``briefly`` limits the storyboard to the key phases. If the storage does not move, it leaves only text and chart.
     """
     studied = evidence.chosen
     timeline = studied.migration
@@ -125,7 +125,10 @@ def migration_section(evidence: Evidence, *, briefly: bool = False) -> Section:
             return Section(title, (blocks[-1],))
     spans = phases_of(timeline)
     if spans:
-        blocks += _chart(evidence, timeline, spans)
+        chart = _chart(evidence, timeline, spans)
+        blocks += chart
+        if briefly and chart and all(span.phase is not Phase.ROLE_CHANGE for span in spans):
+            return Section(title, tuple(blocks))
         blocks.append(timing_table(studied.design, timeline, spans))
         shown = [
             (number, span) for number, span in enumerate(spans, start=1) if not briefly or span.phase in _KEY_PHASES
@@ -155,7 +158,7 @@ def timing_table(design: Design, timeline: Timeline, spans: tuple[PhaseSpan, ...
             _clock(span.start_us),
             _clock(span.end_us),
             Cell(
-                seconds_text(span.duration_us / US_PER_S),
+                duration_text(span.duration_us),
                 origin=Origin.COMPUTED if span.phase is Phase.MEMORY and not saving_percent(design) else Origin.ASSUMED,
             ),
             _driver(design, timeline, span.phase),

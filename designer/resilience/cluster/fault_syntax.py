@@ -13,6 +13,7 @@ from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import US_PER_MS, milliseconds_text
 from designer.model.array import Array, LunPair
+from designer.model.default_names import link_text
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
@@ -514,7 +515,8 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
         case LossKind.MEDIATOR:
             return msg("mediator")
         case LossKind.LINK:
-            line = msg("link {name}", name=name)
+            is_path = any(path.id == loss.id for path in design.witness_paths)
+            line = msg("witness link “{name}”", name=name) if is_path else link_text(name)
             return line if loss.quality is None else _degraded_text(line, loss.quality)
         case LossKind.DRIVE:
             return msg("one drive of {name}", name=name)

@@ -30,14 +30,14 @@ def io_pause_text(design: Design, pause_us: int) -> Message | None:
     return msg(
         "I/O pauses for {time} while the arrays arbitrate ({origin}).",
         time=seconds_text(pause_us / US_PER_S, 1 if pause_us % US_PER_S else 0),
-        origin=origin if design.cluster.timings.io_pause_ms is None else msg("entered in the design"),
+        origin=origin if design.cluster.timings.io_pause_ms is None else msg("the value set for this design"),
     )
 
 
 _ORIGINS = {
     Standing.PUBLISHED: msg("the vendor's approximate figure"),
     Standing.JUDGEMENT: msg("an assumed figure"),
-    Standing.TO_VERIFY: msg("an unverified figure"),
+    Standing.TO_VERIFY: msg("an assumed figure"),
 }
 
 
@@ -82,7 +82,7 @@ def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) ->
             )
             if arbitration_of(design, lun).needs_mediator.standing is Standing.PUBLISHED:
                 return text
-            return msg("{what} This behaviour is unverified.", what=text)
+            return msg("{what} The vendor should confirm this.", what=text)
 
 
 def crossing_text(design: Design, places: Iterable[tuple[str, str]], serving: dict[str, str]) -> Message | None:

@@ -329,7 +329,7 @@ def test_a_moment_of_a_run_is_drawn_where_the_vm_then_is(ask: Ask, small: Path, 
     ("command", "line"),
     [
         ("check", r"QU04 +warning +s1, site-p +When Primary site fails, Secondary site has 1 of 3"),
-        ("failures", r"\nsite:site-p +QT\b.*3,691\ss +No partition has quorum"),
+        ("failures", r"\nsite:site-p +QT\b.*62\smin +No partition has quorum"),
         ("compare", r"Site failure \(worst case\) +QT\b.* +QT\b.* +QT\b"),
     ],
 )

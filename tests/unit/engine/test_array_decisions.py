@@ -91,7 +91,7 @@ def test_events_that_look_the_same_to_an_array_end_the_same_for_it(product, plac
 def test_the_cautious_result_is_marked():
     design = metro(NETAPP, mediator=MediatorPlace.SECONDARY)
 
-    assert "unverified" in str(row(design, "site:site-s").verdict.reason)
+    assert "vendor should confirm" in str(row(design, "site:site-s").verdict.reason)
     assert "metro-isolated-array" in {caveat.id for caveat in caveats(design)}
 
 

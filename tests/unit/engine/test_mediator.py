@@ -72,7 +72,7 @@ def test_each_loss_ends_as_in_the_manuals_table(product, event):
 
 @pytest.mark.parametrize(
     ("product", "seconds", "origin"),
-    [(PURE, 30, "unverified"), (HPE, 30, "unverified"), (NETAPP, 15, "vendor's"), (DELL, 15, "assumed")],
+    [(PURE, 30, "assumed"), (HPE, 30, "assumed"), (NETAPP, 15, "vendor's"), (DELL, 15, "assumed")],
 )
 def test_the_loss_of_an_array_is_a_pause_and_nothing_else(product, seconds, origin):
     verdict, timeline = row(metro(product), "array:array-p").verdict, ran(metro(product), None, fails("array:array-p"))
@@ -93,7 +93,7 @@ def test_a_pause_beyond_the_disk_timeout_is_downtime(csv):
     assert verdict.rto_us == timeline.blackout_us
     assert (verdict.rto_us == 200_000_000) is csv
     assert timeline.end.vms[0].restarted is not csv
-    assert "entered in the design" in str(verdict.reason)
+    assert "set for this design" in str(verdict.reason)
 
 
 @pytest.mark.parametrize("product", FOUR)

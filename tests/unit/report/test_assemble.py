@@ -123,7 +123,7 @@ def test_an_outage_counts_the_time_for_which_isolated_nodes_keep_their_vms() -> 
     found = {row[0]: row for row in rows(tables(document)["Failure modes of variant 1+2"])}
 
     assert cut.held_us == 240 * US_PER_S
-    assert found["link LAN"][2] == ENGLISH.render(duration_text(cut.rto_us or 0))
+    assert found["LAN link"][2] == ENGLISH.render(duration_text(cut.rto_us or 0))
 
 
 @pytest.mark.slow
@@ -236,7 +236,7 @@ def test_the_lun_map_names_both_copies_and_the_owner_in_front(evidence: Evidence
 def test_every_open_finding_stands_in_the_document_with_remedy_and_source(
     evidence: Evidence, high_level: Document
 ) -> None:
-    found = rows(tables(high_level)["Design check findings"])
+    found = rows(tables(high_level)["Open findings"])
 
     assert [row[0] for row in found] == [finding.rule for finding in analyse(evidence.chosen.design)]
     assert all(row[2] and row[3] and row[4] for row in found)
@@ -252,7 +252,7 @@ def test_a_waived_finding_moves_to_the_accepted_ones() -> None:
 
     accepted = [[row[0], *row[2:]] for row in rows(tables(document)["Accepted findings"])]
     assert accepted == [[rule, told, "known", "A. Novák", "31\u00a0December 2012"]]
-    assert rule not in {row[0] for row in rows(tables(document)["Design check findings"])}
+    assert rule not in {row[0] for row in rows(tables(document)["Open findings"])}
 
 
 def test_the_summary_counts_what_stands_open_whatever_risks_were_typed() -> None:
@@ -277,7 +277,7 @@ def test_an_acceptance_that_has_run_out_is_told_with_the_finding() -> None:
 
     document = assemble(small(designs=(waived,), document=details), Profile.HLD, "")
 
-    told = [row[2] for row in rows(tables(document)["Design check findings"]) if row[0] == rule]
+    told = [row[2] for row in rows(tables(document)["Open findings"]) if row[0] == rule]
     assert told[0].endswith("The waiver was valid until 31\u00a0December 2012.")
     assert "Accepted findings" not in tables(document)
 
@@ -377,7 +377,7 @@ def test_capacity_follows_the_vms_to_the_survivor(evidence: Evidence, high_level
         ("S1", "6"),
     ]
     compared = {row[0]: row[-1] for row in rows(tables(high_level)["Comparison criteria"])}
-    said = {row[0]: row[2] for row in rows(tables(high_level)["Design check findings"])}["ME02"]
+    said = {row[0]: row[2] for row in rows(tables(high_level)["Open findings"])}["ME02"]
     _, _, _, available, needed, wanted, pressure = found[-1]
     assert compared["Memory needed after site failure"] == f"{needed} of {available}".replace("\u00a0GiB of", " of")
     assert wanted in said

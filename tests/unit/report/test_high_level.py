@@ -174,4 +174,4 @@ def test_an_empty_design_has_no_prose_chapters():
 
 
 def test_durations_have_no_fractions_of_a_millisecond():
-    assert [ENGLISH.render(duration_text(time)) for time in (820_840, 1_220)] == ["821\u00a0ms", "1.22\u00a0ms"]
+    assert [ENGLISH.render(duration_text(time)) for time in (820_840, 1_220)] == ["820\u00a0ms", "1.2\u00a0ms"]

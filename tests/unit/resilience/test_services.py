@@ -96,7 +96,7 @@ def test_a_node_without_any_adapter_left_is_out_of_the_cluster():
         ("fabric-shared:site-p", "host and replication fabric of Primary site"),
         ("site:site-s", "Secondary site"),
         ("witness", "witness"),
-        ("link:link-lan", "link LAN"),
+        ("link:link-lan", "LAN link"),
         ("enabler:p1", "Cluster Enabler service on P1"),
         ("vm:vm-01", "guest OS of VM-01"),
         ("nic:p1/net-client", "adapter of P1 on Client"),

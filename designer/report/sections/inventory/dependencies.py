@@ -15,12 +15,14 @@ from designer.report.row_grouping import abbreviated_names
 
 _SCALE = 0.72
 _MOST_IN_BRIEF = 3
+_PLAIN_VM_RESOURCES = 2
+"""A VM and its configuration: such a tree says nothing about the design."""
 
 
 def with_dependencies(chapter: Section, evidence: Evidence, *, briefly: bool = False) -> Section:
     """Append the trees to a chapter. ``briefly`` draws only the commonest ones and omits the tables of expressions."""
     classes = _classes(evidence.chosen.design)
-    if not classes:
+    if not classes or (briefly and all(len(tree.resources) <= _PLAIN_VM_RESOURCES for tree, _ in classes)):
         return chapter
     shown = classes[:_MOST_IN_BRIEF] if briefly else classes
     text = msg(

@@ -224,7 +224,7 @@ def _nodes(design: Design, *, briefly: bool) -> Table:
         Column(msg("Site"), share=2),
         Column(msg("CPUs"), share=2),
         Column(msg("Memory"), Align.RIGHT),
-        Column(msg("HBA / NIC"), Align.RIGHT),
+        Column(msg("HBA / NIC") if design.arrays else msg("NICs"), Align.RIGHT),
         Column(msg("Operating system"), share=2),
         Column(msg("Configured votes"), Align.RIGHT),
     )
@@ -236,7 +236,7 @@ def _node_cells(design: Design, node: Node) -> tuple[Cell | Text, ...]:
         design.name_of(node.site),
         _processors(node),
         memory_text(node.memory_mib),
-        f"{node.hbas}\u2009/\u2009{len(node.nics)}",
+        f"{node.hbas}\u2009/\u2009{len(node.nics)}" if design.arrays else str(len(node.nics)),
         facts(node.os).label,
         str(node.votes),
     )

@@ -69,7 +69,9 @@ def lun_map(design: Design) -> Table:
     ]
     rows = tuple(_lun_row(design, lun, grouped=grouped, with_devices=with_devices) for lun in design.luns)
     shown = -1 if len(rows) > LONG_ROWS else None
-    return Table(msg("LUN map"), tuple(columns[:shown]), tuple(row[:shown] for row in rows))
+    return Table(
+        msg("LUN map") if design.arrays else msg("Volumes"), tuple(columns[:shown]), tuple(row[:shown] for row in rows)
+    )
 
 
 def lun_sizes(design: Design) -> Table:

@@ -39,9 +39,9 @@ def test_numbers_are_numbers_with_their_unit_in_the_format(language):
 
 
 def test_a_column_of_times_has_one_unit():
-    cells = column(duration_text(75_000_000), duration_text(3_600_000_000))
+    cells = column(duration_text(45_000_000), duration_text(3_600_000_000))
 
-    assert [(cell.value, cell.number_format) for cell in cells] == [(75, '#,##0"\u00a0s"'), (3600, '#,##0"\u00a0s"')]
+    assert [(cell.value, cell.number_format) for cell in cells] == [(45, '#,##0"\u00a0s"'), (3600, '#,##0"\u00a0s"')]
 
 
 @pytest.mark.parametrize("align", [Align.LEFT, Align.RIGHT])
