@@ -54,17 +54,18 @@ def report(  # noqa: PLR0913 - the document's options
     if paper is not None:
         template = project.document.template.evolve(paper=paper)
         project = project.evolve(document=project.document.evolve(template=template))
+    sheet = None
     if kind == "docx" and word_template is not None:
-        from designer.report.office.word.package import from_template  # noqa: PLC0415 - only Word files need it
+        from designer.report.office.word.writer import template_sheet  # noqa: PLC0415 - only Word files need it
 
-        from_template(word_template)  # a bad template is reported before the long part
+        sheet = template_sheet(word_template, paper, project.document.template.paper)
     ruler = FallbackRuler()
     words = default_name_translations(translator) | project.document.own_words(translator.language)
     translator = translator.knowing(words)
     today = "" if reproducible else datetime.now(tz=UTC).astimezone().date().isoformat()
     early = _scaled_progress(progress, 0.0, _SHARE_OF_EVIDENCE)
     evidence = gather(project, translator, ruler, design_id=design_id, today=today, progress=early)
-    evidence = replace(evidence, collected=collected)
+    evidence = replace(evidence, collected=collected, sheet=sheet)
     middle = _scaled_progress(progress, _SHARE_OF_EVIDENCE, 1 - _SHARE_OF_TYPESETTING)
     tree = assemble(evidence, profile, date_text(evidence.date), without, for_print=kind != "xlsx", progress=middle)
     later = _scaled_progress(progress, 1 - _SHARE_OF_TYPESETTING, 1.0)

@@ -20,6 +20,7 @@ from designer.model.project import Project
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
+from designer.report.paper import Sheet
 from designer.resilience.cluster.admission import can_receive, share_out
 from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.verdict import Verdict
@@ -61,6 +62,8 @@ class Evidence:
     """The document date as YYYY-MM-DD, or empty."""
     collected: "CollectedCluster | None" = None
     """The installed cluster, for the as-built document."""
+    sheet: Sheet | None = None
+    """The portrait page of a Word template, if it replaces the paper's."""
 
     @property
     def is_comparison(self) -> bool:

@@ -70,7 +70,7 @@ def summary_section(evidence: Evidence, reasons: tuple[Text, ...]) -> Section:
 
 def summary_pages(evidence: Evidence, reasons: tuple[Text, ...]) -> tuple[Section, Section | None]:
     """Return the summary, and a section with the full wording of any text that was cut to fit the page."""
-    sheet, _ = sheets_of(evidence.project.document.template.paper)
+    sheet = evidence.sheet or sheets_of(evidence.project.document.template.paper)[0]
     ruler = PageRuler(evidence.ruler, evidence.translator, sheet.room_width)
     appended = evidence.project.document.text_of("summary").markdown
     room = sheet.room_height - _HEADING - _AROUND_DIAGRAM - _MARGIN

@@ -10,6 +10,7 @@ from designer.base.texts import msg
 from designer.drawing.graphics.ink import PRINT
 from designer.drawing.graphics.scene import Scene
 from designer.report.branding import logo_of
+from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
     Bullets,
@@ -49,6 +50,8 @@ from designer.report.picture import images
 _DPI = 288
 _LOOKS = {Look.BODY: "Body Text", Look.LEAD: "Lead", Look.NOTE: "Note"}
 _CALLOUTS = {Tone.GOOD: "Callout Good", Tone.CAUTION: "Callout Caution", Tone.BAD: "Callout Bad"}
+_SUMMARY_STYLES = {"Body Text": "Summary Text", "List Bullet": "Summary Bullet", "List Number": "Summary Number"}
+"""The summary is fitted to one page, so its text has a fixed size whatever the template's is."""
 _ROOM_AROUND_FIGURE = 100.0
 _MOST_REDUCED = 0.7
 _STORY_TEXT_WIDTH = 176.0
@@ -72,6 +75,7 @@ class Body:
         self._sections = self._pictures = self._done = 0
         self._total = sum(1 for _ in walk(document.blocks))
         self._portrait = self._landscape = flow.setup
+        self._chapter = ""
 
     def write(self, portrait: PageSetup, landscape: PageSetup) -> None:
         self._portrait, self._landscape = portrait, landscape
@@ -105,7 +109,9 @@ class Body:
             self._progress(self._done / self._total)
             self._done += 1
             if isinstance(block, Paragraph) and _introduces(block, following, is_first=block is blocks[0]):
-                self._flow.add_text(_LOOKS[block.look], block.text, label=block.label, properties=KEEP_WITH_NEXT)
+                self._flow.add_text(
+                    self._style(_LOOKS[block.look]), block.text, label=block.label, properties=KEEP_WITH_NEXT
+                )
             else:
                 self._block(block, level)
 
@@ -115,14 +121,16 @@ class Body:
             case Section():
                 self._section(block, level)
             case Paragraph():
-                flow.add_text(_LOOKS[block.look], block.text, label=block.label)
+                flow.add_text(self._style(_LOOKS[block.look]), block.text, label=block.label)
             case Prose():
-                flow.add_spans("Quote" if block.quoted else "Body Text", block.spans)
+                flow.add_spans("Quote" if block.quoted else self._style("Body Text"), block.spans)
             case Bullets():
                 numbers = flow.styles.new_numbers() if block.numbered else ""
                 for at, item in enumerate(block.items, start=1):
                     keep = KEEP_WITH_NEXT if at == len(block.items) - 1 else ""
-                    flow.add_text("List Number" if block.numbered else "List Bullet", item, properties=keep + numbers)
+                    flow.add_text(
+                        self._style("List Number" if block.numbered else "List Bullet"), item, properties=keep + numbers
+                    )
             case NestedList():
                 self._nested_list(block)
             case Checklist():
@@ -157,8 +165,13 @@ class Body:
             case _:
                 assert_never(block)
 
+    def _style(self, name: str) -> str:
+        return _SUMMARY_STYLES.get(name, name) if self._chapter == Chapter.SUMMARY else name
+
     def _section(self, section: Section, level: int) -> None:
         flow = self._flow
+        if level == 1:
+            self._chapter = section.chapter
         self._sections += 1
         title, kind = flow.text(section.title), "heading"
         if section.plain or not section.number[:1].isdigit():

@@ -2,6 +2,7 @@
 
 import io
 from copy import deepcopy
+from itertools import product
 
 from docx.document import Document as WordFile
 from docx.opc.constants import RELATIONSHIP_TYPE
@@ -15,6 +16,7 @@ from designer.report.branding import logo_of
 from designer.report.content import Document, Text
 from designer.report.office.word.markup import TAB, Element, elements, field, paragraph, picture, run, twips, watermark
 from designer.report.office.word.stylesheet import Stylesheet
+from designer.report.office.word.widening import widen
 from designer.report.paper import Sheet, sheets_of
 
 _HEADER_LOGO = (90.0, 16.0)
@@ -72,8 +74,12 @@ def _set_lengths(element: Element, **lengths: float) -> None:
         element.set(qn(f"w:{name}"), str(twips(length)))
 
 
+def _has_content(part: Element) -> bool:
+    return bool(part.element.xpath(".//w:t | .//w:drawing | .//w:pict | .//w:fldSimple | .//w:fldChar"))
+
+
 class Decorator:
-    """Gives the sections their headers and footers; a template's own are kept and gain only the watermark."""
+    """Gives the sections their headers and footers; a template's own gain the watermark and the identity line."""
 
     def __init__(self, file: WordFile, document: Document, styles: Stylesheet, translator: Translator) -> None:
         self._main: Element = file.part
@@ -83,14 +89,38 @@ class Decorator:
         self._marked: set[str] = set()
         self._shapes = _FIRST_SHAPE
 
-    def decorate(self, section: Element, orientation: str) -> None:
-        """``orientation`` is Portrait or Landscape."""
-        if self._is_blank(section, "header"):
+    def decorate(self, portrait: PageSetup, landscape: PageSetup) -> None:
+        self._copy_for_landscape(landscape.properties, landscape.sheet.room_width / portrait.sheet.room_width)
+        self._decorate(portrait.properties, "Portrait")
+        self._decorate(landscape.properties, "Landscape")
+
+    def _copy_for_landscape(self, section: Element, factor: float) -> None:
+        for kind, pages in product(("header", "footer"), ("default", "even")):
+            for original in filter(_has_content, self._parts(section, kind, pages)):
+                part = self._add(section, kind, pages)
+                part.element[:] = deepcopy(original.element)[:]
+                for key, relation in original.rels.items():
+                    target = relation.target_ref if relation.is_external else relation.target_part
+                    part.rels.add_relationship(relation.reltype, target, key, relation.is_external)
+                for shape in part.element.xpath(".//wp:docPr"):
+                    self._shapes += 1
+                    shape.set("id", str(self._shapes))
+                widen(part.element, self._main.styles.element, factor)
+
+    def _decorate(self, section: Element, orientation: str) -> None:
+        marks = self._document.marks
+        has_own_header = not self._is_blank(section, "header")
+        classification = marks.classification if has_own_header else ""
+        identity = self._joined(marks.document_id, marks.version, classification)
+        for footer in (*self._parts(section, "footer", "default"), *self._parts(section, "footer", "even")):
+            if identity and _has_content(footer):
+                footer.element.extend(elements(paragraph(self._styles["Footer Identity"], run(identity))))
+        if not has_own_header:
             header = self._add(section, "header", "default")
             header.element[:] = elements(paragraph(self._styles[f"Header {orientation}"], self._header(header)))
         if self._is_blank(section, "footer"):
             footer = self._add(section, "footer", "default")
-            footer.element[:] = elements(paragraph(self._styles[f"Footer {orientation}"], self._footer()))
+            footer.element[:] = elements(paragraph(self._styles[f"Footer {orientation}"], self._footer(identity)))
         self._add_watermarks(section)
 
     def cover(self, portrait: Element) -> Element:
@@ -104,11 +134,11 @@ class Decorator:
         return section
 
     def _is_blank(self, section: Element, kind: str) -> bool:
-        keys = section.xpath(f"./w:{kind}Reference[@w:type='default']/@r:id")
-        parts = [self._main.related_parts[key] for key in keys if key in self._main.related_parts]
-        return not any(
-            part.element.xpath(".//w:t | .//w:drawing | .//w:pict | .//w:fldSimple | .//w:fldChar") for part in parts
-        )
+        return not any(map(_has_content, self._parts(section, kind, "default")))
+
+    def _parts(self, section: Element, kind: str, pages: str) -> list[Element]:
+        keys = section.xpath(f"./w:{kind}Reference[@w:type='{pages}']/@r:id")
+        return [self._main.related_parts[key] for key in keys if key in self._main.related_parts]
 
     def _add(self, section: Element, kind: str, pages: str) -> Element:
         for reference in section.xpath(f"./w:{kind}Reference[@w:type='{pages}']"):
@@ -142,9 +172,9 @@ class Decorator:
             runs += run("\u2003") + picture(key, self._shapes, logo.fitted(*_HEADER_LOGO), alt)
         return runs
 
-    def _footer(self) -> str:
+    def _footer(self, identity: str) -> str:
         marks, template = self._document.marks, self._document.template
-        identity = self._joined(marks.document_id, marks.version, marks.program, marks.fingerprint)
+        identity = self._joined(identity, marks.origin)
         own = self._joined(template.company, template.footer)
         fields = {"PAGE", "NUMPAGES"}
         parts = self._translator.render(msg("page {page} of {total}", page="|PAGE|", total="|NUMPAGES|")).split("|")

@@ -104,6 +104,10 @@ def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[St
     found = [
         Style("Lead", "Body Text", 11, 0, 9, 15),
         Style("Note", "Body Text", 8, 3, 6, 10.5, colour=dim),
+        Style("Summary Text", "Body Text", 9.5, 0, 7, 12.5),
+        Style("Summary Bullet", "List Bullet", 9.5, 0, 4, 12.5),
+        Style("Summary Number", "List Number", 9.5, 0, 4, 12.5),
+        Style("Footer Identity", "Normal", 7.5, 0, 0, 9, colour=dim, place=_FLUSH_LEFT),
         Style("Checklist", after=4, leading=12.5),
         Style("Commands", "Normal", 7.5, 2, 8, 10.5, mono=True, flow=_shading("F3F5F8"), place=_FLUSH_LEFT),
         Style("Figure", before=6, after=0, flow="<w:keepNext/>", place=_FLUSH_LEFT),
@@ -138,9 +142,7 @@ def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[St
         ("Callout Bad", Role.FAILED, Role.FAILED_TINT),
     ):
         box = _box(palette[bar], palette[ground])
-        found.append(
-            Style(name, "Body Text", before=10, after=14, flow=box, place='<w:ind w:left="220" w:right="120"/>')
-        )
+        found.append(Style(name, "Body Text", 9.5, 10, 14, 12.5, flow=box, place='<w:ind w:left="220" w:right="120"/>'))
     return found
 
 

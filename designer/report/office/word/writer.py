@@ -3,6 +3,7 @@
 import io
 from collections.abc import Callable
 from copy import deepcopy
+from dataclasses import replace
 
 from docx.document import Document as WordFile
 
@@ -19,10 +20,13 @@ from designer.report.office.word.package import blank, from_template, update_fie
 from designer.report.office.word.pages import Decorator, PageSetup, page_setups
 from designer.report.office.word.styles import catalogue
 from designer.report.office.word.stylesheet import Stylesheet
+from designer.report.paper import Sheet
 
 _LOCALES = {"en": "en-GB", "cs": "cs-CZ"}
 _LONGEST_PROPERTY = 255
 _SHARE_OF_BLOCKS = 0.9
+_TEMPLATE_ALLOWANCE = 40.0
+"""Points kept free for a template's larger heading and wider font, and for the identity line in its footer."""
 
 
 def word(  # noqa: PLR0913 - the document's options
@@ -45,8 +49,7 @@ def word(  # noqa: PLR0913 - the document's options
     widths = (portrait.sheet.room_width, landscape.sheet.room_width)
     styles = Stylesheet(file, catalogue(document.template, widths), _LOCALES[translator.language])
     decorator = Decorator(file, document, styles, translator)
-    decorator.decorate(portrait.properties, "Portrait")
-    decorator.decorate(landscape.properties, "Landscape")
+    decorator.decorate(portrait, landscape)
     flow = Flow(styles, translator, ruler, PageSetup(decorator.cover(portrait.properties), portrait.sheet))
     Body(file, document, flow, lambda share: tell(share * _SHARE_OF_BLOCKS)).write(portrait, landscape)
     content = elements("".join(flow.parts))
@@ -60,6 +63,12 @@ def word(  # noqa: PLR0913 - the document's options
     data = repacked(target.getvalue())
     tell(1.0)
     return data
+
+
+def template_sheet(template: bytes, paper: Paper | None, default: Paper) -> Sheet:
+    """Return the portrait page that a template leaves for text. Raises ``ReportFailed`` for a bad template."""
+    sheet = page_setups(from_template(template), paper, default, has_template=True)[0].sheet
+    return replace(sheet, bottom=sheet.bottom + _TEMPLATE_ALLOWANCE)
 
 
 def _describe(file: WordFile, document: Document, translator: Translator, *, reproducible: bool) -> None:

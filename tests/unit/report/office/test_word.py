@@ -221,6 +221,25 @@ def test_a_company_file_gives_styles_page_and_header_but_no_body(kind):
     assert b"template.main" not in part(data, "[Content_Types].xml")
 
 
+def test_a_company_footer_gains_the_identity_and_its_tab_stops_follow_a_landscape_page():
+    template = docx.Document(io.BytesIO(company()))
+    template.sections[0].footer.paragraphs[0].text = "Fabrikam\tcentre\tright"
+    inherited = [stop.position for stop in template.styles["Footer"].paragraph_format.tab_stops]
+
+    _, portrait, landscape, _ = docx.Document(io.BytesIO(written(template=saved(template)))).sections
+
+    marks = EVERY_BLOCK.marks
+    for section in (portrait, landscape):
+        own, identity = section.footer.paragraphs
+        assert own.text == "Fabrikam\tcentre\tright"
+        assert all(str(mark) in identity.text for mark in (marks.document_id, marks.version, marks.classification))
+    narrow, wide = (page.page_width - page.left_margin - page.right_margin for page in (portrait, landscape))
+    stops = landscape.footer.paragraphs[0].paragraph_format.tab_stops
+    moved = [stop.position for stop in stops if stop.alignment.name != "CLEAR"]
+    assert moved == pytest.approx([position * wide / narrow for position in inherited], rel=0.001)
+    assert not portrait.footer.paragraphs[0].paragraph_format.tab_stops
+
+
 def test_paper_overrides_a_company_file_that_has_no_lists():
     bare = docx.Document(io.BytesIO(company()))
     (key,) = (key for key, link in bare.part.rels.items() if link.reltype == RELATIONSHIP_TYPE.NUMBERING)
