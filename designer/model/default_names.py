@@ -17,6 +17,7 @@ class DefaultNames:
     note: str = "Note"
     first_rack: str = "Rack 1"
     second_rack: str = "Rack 2"
+    document_title: str = "Hyper-V failover cluster"
 
     def rack(self, role: SiteRole) -> str:
         """Return the name of the primary or secondary site in a campus cluster."""
@@ -46,6 +47,7 @@ def default_names_in(translator: Translator) -> DefaultNames:
         note=translator.render(msg_in("name", "Note")),
         first_rack=translator.render(msg_in("name", "Rack 1")),
         second_rack=translator.render(msg_in("name", "Rack 2")),
+        document_title=translator.render(msg("Hyper-V failover cluster")),
     )
 
 

@@ -10,6 +10,7 @@ from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.texts import msg
 from designer.model.baseline import Baseline
+from designer.model.default_names import DefaultNames
 from designer.model.design import Design
 from designer.model.estate import EstateSummary
 from designer.model.prices import PriceList
@@ -94,3 +95,9 @@ class Project(Frozen):
     def with_design(self, design: Design) -> "Project":
         """A project in which ``design`` replaces the one with its id."""
         return self.evolve(designs=tuple(design if other.id == design.id else other for other in self.designs))
+
+
+def new_project(name: str, wording: DefaultNames, designs: tuple[Design, ...] = (), customer: str = "") -> Project:
+    """Start a project whose document has the default title, because ``name`` is a working name such as ``2+2``."""
+    document = DocumentDetails(title=wording.document_title, customer=customer)
+    return Project(title=name[:200], designs=designs, document=document)

@@ -23,7 +23,7 @@ def own_texts(project: Project) -> tuple[str, ...]:
 
 
 def default_name_translations(translator: Translator) -> dict[str, str]:
-    """Map the default site, array and link names of other languages to the translator's language."""
+    """Map the default names and the default title of other languages to the translator's language."""
     own = _names(translator)
     return {
         name: translated
@@ -36,7 +36,12 @@ def default_name_translations(translator: Translator) -> dict[str, str]:
 def _names(translator: Translator) -> tuple[str, ...]:
     words = default_names_in(translator)
     links = (msg_in("name", "Replication"), *(msg_in("name", "Path {letter}", letter=letter) for letter in _LETTERS))
-    return (*map(words.site, SiteRole), *map(words.array_at, _LETTERS), *map(translator.render, links))
+    return (
+        *map(words.site, SiteRole),
+        *map(words.array_at, _LETTERS),
+        *map(translator.render, links),
+        words.document_title,
+    )
 
 
 def _texts(project: Project) -> Iterator[str]:

@@ -122,4 +122,4 @@ class FileHandlers(QObject):
         return self._simulate().view.film_screen.still() if is_shown else None
 
     def _make_from(self, dialog: "NewClusterDialog") -> None:
-        self._files.new_from(dialog.blueprints())
+        self._files.open_made(dialog.project())

@@ -17,7 +17,7 @@ from designer.app.services.notices import Notice, Severity, notice_of
 from designer.assets.loader import COLLECTOR, PROJECT_SUFFIX, resource_bytes
 from designer.base.errors import DesignerError, ProjectUnwritable
 from designer.base.texts import msg, msg_n
-from designer.model.project import Project
+from designer.model.project import new_project
 from designer.persistence.files import load, why_unwritable, write_atomically
 
 if TYPE_CHECKING:
@@ -118,7 +118,7 @@ class ImportHandlers(QObject):
         if command is None:
             return
         if dialog.as_project.isChecked():
-            self._files.open_made(command.apply(Project(title=dialog.project_title[:200])))
+            self._files.open_made(command.apply(new_project(dialog.project_title, self._context.wording)))
             return
         command = replace(command, instead_of=self._controller.design_id)
         new_id = command.new_id(self._controller.project)

@@ -111,6 +111,7 @@ class VariantHandlers(QObject):
         from designer.app.dialogs.new_cluster import NewClusterDialog  # noqa: PLC0415 - loads the engine and the report
 
         self._dialog = NewClusterDialog(self._context, self._window)
+        self._dialog.names.hide()
         self._dialog.accepted.connect(self._add)
         self._dialog.open()
 

@@ -5,6 +5,7 @@ from dataclasses import replace
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from designer.app.dialogs.variants.form import Form, PreviewDialog, choose
+from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.dialogs.variants.node_counts import add_counts_field, parse_counts, variant_facts
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.services.context import AppContext
@@ -16,6 +17,7 @@ from designer.model.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, Wit
 from designer.model.era import ERA_FACTS, Era
 from designer.model.planning.advice import advised, todays_blueprint, witnesses_for
 from designer.model.policy import FailoverPolicy
+from designer.model.project import Project, new_project
 from designer.model.sizing.hardware import node_sizes
 from designer.model.sizing.vm_mix import VM_MIXES
 from designer.model.storage.product import Switching
@@ -35,6 +37,9 @@ class NewClusterDialog(PreviewDialog):
         self.setObjectName("generateDialog")
         self._is_filling = False
         self._build_form()
+        self.names = NameFields(context)
+        self.names.changed.connect(self._update)
+        self.right.insertWidget(0, self.names)
         self._build_overrides()
         self.classic = push_button(context, msg("Classic 2008 R2 cluster"), icon="history")
         self.classic.setToolTip(context.text(msg("Fills in a 2+1 cluster with EMC arrays and a LUN for each VM")))
@@ -49,6 +54,13 @@ class NewClusterDialog(PreviewDialog):
     def blueprints(self) -> tuple[Blueprint, ...]:
         """Return a blueprint for each entered variant; raises ``DesignerError`` for unreadable node counts."""
         return tuple(self._overridden(self._advised(*counts)) for counts in parse_counts(self.counts.text()))
+
+    def project(self) -> Project:
+        """Return a new project with the entered variants and names; raises ``DesignerError`` like ``blueprints``."""
+        designs = tuple(self.names.applied_to(build(blueprint)) for blueprint in self.blueprints())
+        customer = self.names.customer_name
+        name = customer or ", ".join(design.label for design in designs)
+        return new_project(name, self._context.wording, designs, customer)
 
     def show_classic(self) -> None:
         """Fill in the 2008 R2 cluster, with its own link speeds."""
@@ -186,7 +198,7 @@ class NewClusterDialog(PreviewDialog):
             (self.rtt, milliseconds_text(advice.rtt_us)),
         ):
             field.setSpecialValueText(self._context.text(msg("automatic: {value}", value=value)))
-        self.show_result(designs[0], map(variant_facts, designs))
+        self.show_result(self.names.applied_to(designs[0]), map(variant_facts, designs))
 
 
 def _mib(gib: float) -> int:

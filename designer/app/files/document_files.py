@@ -1,6 +1,6 @@
 """The New, Open, Save and Close commands of a window, with the prompt about unsaved changes."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
@@ -51,10 +51,12 @@ class DocumentFiles(QObject):
     def new_blank(self) -> None:
         self._open(Request(Wanted.BLANK))
 
-    def new_from(self, wanted: Blueprint | Sequence[Blueprint] | None) -> None:
-        """Start a project with a variant for each blueprint, or an empty project for None."""
-        blueprints = (wanted,) if isinstance(wanted, Blueprint) else tuple(wanted or ())
-        self._open(Request(Wanted.BLUEPRINT, blueprints=blueprints) if blueprints else Request(Wanted.BLANK))
+    def new_from(self, wanted: Project | Blueprint | None) -> None:
+        """Start the wizard's project, a project with the blueprint's design, or an empty one for None."""
+        if isinstance(wanted, Project):
+            self.open_made(wanted)
+        else:
+            self._open(Request(Wanted.BLUEPRINT, blueprint=wanted) if wanted else Request(Wanted.BLANK))
 
     def open_sample(self, name: str) -> None:
         """Open a copy of a sample, without a file."""

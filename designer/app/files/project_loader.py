@@ -23,7 +23,7 @@ from designer.base.record import record
 from designer.base.texts import msg
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.model.blueprint import Blueprint, build
-from designer.model.project import Project
+from designer.model.project import Project, new_project
 from designer.persistence.codec import decode
 from designer.persistence.files import DAMAGED, backup_paths, load
 from designer.persistence.journal import Recoverable
@@ -46,7 +46,7 @@ class Request:
 
     what: Wanted
     name: str = ""
-    blueprints: tuple[Blueprint, ...] = ()
+    blueprint: Blueprint | None = None
     project: Project | None = None
     found: Recoverable | None = None
 
@@ -79,8 +79,8 @@ class ProjectLoader(QObject):
         match request.what:
             case Wanted.BLANK:
                 self._controller.adopt(AddEmptyDesign().apply(Project()), None)
-            case Wanted.BLUEPRINT:
-                self._load_blueprints(request.blueprints)
+            case Wanted.BLUEPRINT if request.blueprint is not None:
+                self._load_blueprint(request.blueprint)
             case Wanted.MADE if request.project is not None:
                 # No path, so that Save cannot overwrite the damaged file or backup it came from.
                 self._controller.adopt(request.project, None, is_clean=False)
@@ -110,14 +110,13 @@ class ProjectLoader(QObject):
         except DesignerError as refusal:
             self._report_failure(path, refusal)
 
-    def _load_blueprints(self, blueprints: tuple[Blueprint, ...]) -> None:
+    def _load_blueprint(self, blueprint: Blueprint) -> None:
         try:
-            designs = tuple(build(replace(blueprint, wording=self._context.wording)) for blueprint in blueprints)
+            design = build(replace(blueprint, wording=self._context.wording))
         except DesignerError as refusal:
             self._controller.notify(notice_of(refusal))
             return
-        title = ", ".join(design.label for design in designs)
-        self._controller.adopt(Project(title=title, designs=designs), None, is_clean=False)
+        self._controller.adopt(new_project(design.label, self._context.wording, (design,)), None, is_clean=False)
 
     def _load_sample(self, name: str) -> None:
         try:

@@ -373,7 +373,7 @@ class WelcomePage(QWidget):
         dialog.open()
 
     def _accept_wizard(self, dialog: "NewClusterDialog") -> None:
-        self.new_requested.emit(dialog.blueprints())
+        self.new_requested.emit(dialog.project())
 
     def _open_sample(self) -> None:
         card = self.sender()

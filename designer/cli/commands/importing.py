@@ -23,7 +23,7 @@ from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
 from designer.model.default_names import default_names_in
 from designer.model.help.role_texts import role_counts
-from designer.model.project import Project
+from designer.model.project import Project, new_project
 from designer.model.register import translations_of
 from designer.persistence.codec import encode
 from designer.persistence.files import read_bytes, shortened_name
@@ -115,7 +115,7 @@ def _project(draft: Draft, found: Format, title: str, console: Console) -> Proje
         others=tuple(others),
         estate=draft.estate,
     )
-    return command.apply(Project(title=title[:200]))
+    return command.apply(new_project(title, default_names_in(own)))
 
 
 def _document(draft: Draft, found: Format, file: str, console: Console) -> dict[str, object]:

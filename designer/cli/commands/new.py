@@ -14,7 +14,7 @@ from designer.model.era import Era
 from designer.model.planning.advice import advised, check_fit, usual_choice, usual_witness
 from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named
-from designer.model.project import Project
+from designer.model.project import new_project
 from designer.model.sizing.vm_mix import VM_MIXES
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, Switching
@@ -135,7 +135,7 @@ def run(arguments: Namespace, console: Console) -> int:
     design = build(_blueprint(arguments, console))
     if arguments.unconfigured:
         design = unconfigured(design)
-    project = Project(title=f"Cluster {design.label}", designs=(design,))
+    project = new_project(f"Cluster {design.label}", default_names_in(console.translator), (design,))
     console.put_after_answer(PreparedOutput(encode(project), arguments.out, keep_backup=True))
     if arguments.json:
         console.json(

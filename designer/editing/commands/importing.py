@@ -29,6 +29,7 @@ class ImportDesign:
     instead_of: str = ""
     others: tuple[Design, ...] = ()
     estate: EstateSummary | None = None
+    customer: str = ""
 
     @property
     def merge_key(self) -> MergeKey:
@@ -49,6 +50,7 @@ class ImportDesign:
             taken.add(entry_id)
             entries.append(RegisterEntry(id=entry_id, kind=RegisterKind.ASSUMPTION, text=text, reason=self.source))
         document = project.document.with_new_translations(self.translations)
+        document = document.evolve(customer=self.customer or document.customer)
         return grown.evolve(registers=tuple(entries), document=document, estate=self.estate or project.estate)
 
     def new_id(self, project: Project) -> str:

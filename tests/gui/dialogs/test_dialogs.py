@@ -1,7 +1,7 @@
 """Preferences take effect at once; About tells version and licences."""
 
 from PySide6.QtCore import QPoint, Qt
-from PySide6.QtWidgets import QAbstractSpinBox
+from PySide6.QtWidgets import QAbstractSpinBox, QLineEdit
 
 from designer import __version__
 from designer.app.dialogs.about import PARTS, AboutDialog
@@ -56,3 +56,16 @@ def test_the_first_number_typed_replaces_the_one_proposed(context, qtbot) -> Non
     qtbot.keyClicks(dialog.focusWidget(), "4+2")
 
     assert dialog.counts.text() == "4+2"
+
+
+def test_the_wizard_names_the_customer_and_the_sites_and_titles_the_document(context, qtbot) -> None:
+    dialog = NewClusterDialog(context)
+    qtbot.addWidget(dialog)
+    dialog.counts.setText("3+3, 2+2")
+    for field, name in zip(dialog.names.findChildren(QLineEdit), ("Contoso", " Leeds ", "York"), strict=True):
+        field.setText(name)
+
+    project = dialog.project()
+
+    assert (project.document.title, project.document.customer) == ("Hyper-V failover cluster", "Contoso")
+    assert [[site.name for site in design.sites[:2]] for design in project.designs] == [["Leeds", "York"]] * 2

@@ -12,6 +12,7 @@ from designer.app.dialogs.import_wizard.wizard import ImportWizard
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.modes.document.document_page import DocumentPage
 from designer.app.widgets.check_list import CheckList
+from designer.model.project import Project
 from tests.support.workbooks import workbook
 
 pytestmark = pytest.mark.mostly_slow
@@ -180,3 +181,16 @@ def test_warnings_stay_in_view_and_variants_on_defaults_are_not_assessed(open_wi
     assert [vm.disk_gib for vm in wizard.command().design.vms] == [980, 1400]
     assert "the memory of most VMs (2 of 2) is a default" in wizard.warnings.text()
     assert wizard.target.variants.topLevelItem(0).text(4) == "not assessed"
+
+
+def test_the_customer_and_site_names_reach_every_variant(open_wizard, tmp_path, qtbot):
+    wizard = open_wizard(inventory(tmp_path, 5))
+    click(wizard.next)
+    click(wizard.next)
+
+    qtbot.keyClicks(wizard.names.customer, "Contoso")
+    qtbot.keyClicks(wizard.names.primary, "Leeds")
+
+    project = wizard.command().apply(Project())
+    assert project.document.customer == "Contoso"
+    assert {(design.sites[0].name, design.sites[1].name) for design in project.designs} == {("Leeds", "Secondary site")}

@@ -11,6 +11,7 @@ from designer.app.dialogs.import_wizard.hosts_page import HostsPage
 from designer.app.dialogs.import_wizard.jobs import Proposal, Source, propose_hosts, propose_variants, read_source
 from designer.app.dialogs.import_wizard.selection_page import SelectionPage
 from designer.app.dialogs.import_wizard.target_page import TargetPage
+from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import assign_mnemonics
@@ -61,7 +62,8 @@ class ImportWizard(Wizard):
             return None
         draft, text, own = self._proposal.draft, self._context.text, self._context.translator
         summary = describe(draft)
-        first, *others = (design.evolve(description=design.description or text(summary)) for design in draft.designs)
+        named = map(self.names.applied_to, draft.designs)
+        first, *others = (design.evolve(description=design.description or text(summary)) for design in named)
         return ImportDesign(
             first,
             self._source.product,
@@ -69,6 +71,7 @@ class ImportWizard(Wizard):
             translations_of((summary, *draft.assumptions), own, others_than(own.language)),
             others=tuple(others),
             estate=draft.estate,
+            customer=self.names.customer_name,
         )
 
     @property
@@ -123,6 +126,8 @@ class ImportWizard(Wizard):
         self._modes, self._options = _row(self.sized, self.as_they_are), _row(self.without_names)
         self._destinations = _row(self.as_variant, self.as_project)
         self.column.insertWidget(1, self._modes)
+        self.names = NameFields(self._context)
+        self.column.addWidget(self.names)
         below = QHBoxLayout()
         below.addWidget(self._options, 1)
         below.addWidget(self._destinations)
@@ -239,6 +244,7 @@ class ImportWizard(Wizard):
         self.intro.setText(text(self._intro(place)))
         self._modes.setVisible(is_last and not self._is_drawing)
         self._options.setVisible(is_last)
+        self.names.setVisible(is_last)
         self._destinations.setVisible(is_last and self._has_project)
         self.warnings.setText("\n".join(map(text, self._warnings())))
         self.warnings.setVisible(bool(self.warnings.text()))
