@@ -11,7 +11,8 @@ from designer.base.texts import Message, msg, sentences
 from designer.comparison import metrics
 from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.criterion import HEADROOM, Better, Cell, Criterion
-from designer.comparison.recommend import Recommendation, recommend
+from designer.comparison.ranking.scorecard import Scorecard, scorecards
+from designer.comparison.recommend import Recommendation, recommendation_of
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.priorities import Priorities
@@ -57,6 +58,7 @@ class Comparison:
     criteria: tuple[Criterion, ...]
     failures: tuple[FailureLine, ...]
     recommendation: Recommendation | None
+    scorecards: tuple[Scorecard, ...] = ()
 
     def criterion(self, criterion_id: str) -> Criterion:
         """The criterion with this id; raises ``KeyError``."""
@@ -83,13 +85,14 @@ def compare(
         _columns(designs, project.reliability, project.prices, progress), project, counting or (lambda _share: None)
     )
     criteria = tuple(_with_advice(_criterion(measure, columns), columns) for measure in _MEASURES)
-    return with_priorities(Comparison(columns, criteria, _failures(columns), None), project.priorities)
+    cards = scorecards([column.assessment for column in columns])
+    return with_priorities(Comparison(columns, criteria, _failures(columns), None, cards), project.priorities)
 
 
 def with_priorities(comparison: Comparison, priorities: Priorities) -> Comparison:
     """Recompute the recommendation for other priorities without re-evaluating the designs."""
-    columns = [(column.design, column.rows) for column in comparison.columns]
-    return replace(comparison, recommendation=recommend(columns, priorities.dismissed, comparison.criteria))
+    cards = [card for card, column in zip(comparison.scorecards, comparison.columns, strict=True) if column.rows]
+    return replace(comparison, recommendation=recommendation_of(cards, priorities.dismissed))
 
 
 def criterion_title(criterion_id: str) -> Message:

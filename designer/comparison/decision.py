@@ -8,25 +8,17 @@ from collections.abc import Callable, Iterable
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice
 from designer.comparison.compare import Comparison
-from designer.comparison.criterion import HEADROOM, Criterion, figure_text
-from designer.comparison.drawbacks import missed_targets
-from designer.comparison.recommend import CRITERIA_OF, Question, is_survived, missed_targets_text, outcome_words
-from designer.comparison.weights import merits_of
+from designer.comparison.ranking import wording
+from designer.comparison.ranking.measures import Question
+from designer.comparison.ranking.order import wins
 from designer.model.blueprint import WitnessPlace
 from designer.model.register import Option, Translation
 from designer.model.reshape import Shape
-from designer.resilience.cluster.condition import at_start
-from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.reasons import never_running_text
-
-_MIDDLE = 0.5
 
 
 def options_of(comparison: Comparison, chosen: str, translator: Translator) -> tuple[Option, ...]:
-    """Return every variant as an option, with pros and cons by the same criteria regardless of the recommendation.
-
-    Dismissed criteria are omitted for all variants. ``chosen`` is the id of the selected design.
-    """
+    """Return every variant as an option, with the overview's rows as pros and cons; ``chosen`` is a design's id."""
     options = []
     for place, column in enumerate(comparison.columns):
         speaks_for, speaks_against = _pros_and_cons(comparison, place)
@@ -108,46 +100,17 @@ _WITNESS_LABELS: dict[WitnessPlace, Callable[[str], Message | str]] = {
 
 
 def _pros_and_cons(comparison: Comparison, place: int) -> tuple[list[Message], list[Message]]:
-    """Return the pros and cons of one variant."""
-    found = comparison.recommendation
-    dismissed = () if found is None else found.dismissed
-    contested = {criterion for question in dismissed for criterion in CRITERIA_OF[question]}
-    design = comparison.columns[place].design
-    sides: tuple[list[Message], list[Message]] = ([], [])
-    idle = len(at_start(design).idle)
-    if idle:
-        sides[1].append(never_running_text(idle))
-    if Question.PROMISES not in dismissed:
-        _add_targets(comparison, place, sides)
-    for criterion in comparison.criteria:
-        is_good = None if criterion.id in contested else _is_advantage(criterion, place)
-        if is_good is not None:
-            cell = criterion.cells[place]
-            value = outcome_words(Outcome(cell.value)) if isinstance(cell.value, str) else figure_text(criterion, cell)
-            sides[not is_good].append(msg("{criterion}: {value}.", criterion=criterion.title, value=value))
-    takeover = None if Question.SITE in dismissed else failover_advice(design)
-    if takeover is not None:
-        sides[1].append(takeover.sentence)
-    return sides
-
-
-def _add_targets(comparison: Comparison, place: int, sides: tuple[list[Message], list[Message]]) -> None:
-    missed = missed_targets(comparison.criteria, place)
-    if missed:
-        sides[1].append(missed_targets_text(missed))
-    elif missed is not None:
-        sides[0].append(msg("Time targets are met."))
-
-
-def _is_advantage(criterion: Criterion, place: int) -> bool | None:
-    """Whether a variant is nearer to the best than to the worst; None if midway or without a value.
-
-    An outcome shared by all variants is rated in absolute terms, as is a missed headroom target.
-    """
-    if criterion.id == HEADROOM and criterion.cells[place].is_met is False:
-        return False
-    merits, value = merits_of(criterion), criterion.cells[place].value
-    if merits is None:
-        return is_survived(Outcome(value)) if isinstance(value, str) else None
-    merit = merits[place]
-    return None if merit is None or merit == _MIDDLE else merit > _MIDDLE
+    """Return the rows that a variant wins and loses against the first; for the first, against each of the others."""
+    cards, found = comparison.scorecards, comparison.recommendation
+    card = cards[place]
+    if card.idle:
+        return [], [never_running_text(card.idle)]
+    is_first = found is None or found.design == card.design.id
+    rivals = [other for other in cards if other is not card and not other.idle]
+    if found is not None and not is_first:
+        rivals = [other for other in rivals if other.design.id == found.design]
+    pros = [wording.comparison_sentence(card, other, won) for other in rivals if (won := wins(card, other))]
+    cons = [sentence for other in rivals for sentence in wording.advantages(other, card)]
+    (cons if card.assessment.missed_targets else pros).insert(0, wording.introduction(card))
+    takeover = None if found is not None and Question.SITE in found.dismissed else failover_advice(card.design)
+    return pros, cons if takeover is None else [*cons, takeover.sentence]

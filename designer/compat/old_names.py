@@ -64,6 +64,7 @@ MOVED_MODULES: dict[str, str] = {
     "comparison.altered_text": "comparison.diff.change_texts",
     "comparison.consequences": "comparison.diff.consequences",
     "comparison.difference": "comparison.diff.difference",
+    "comparison.drawbacks": "compat.criteria_ranking",
     "comparison.short_words": "assessment.outcome_words",
     "comparison.takeover": "comparison.automatic_failover",
     "comparison.trade": "comparison.trade_off",
@@ -433,9 +434,6 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "Takeover": "comparison.automatic_failover:FailoverAdvice",
         "takeover_of": "comparison.automatic_failover:failover_advice",
     },
-    "comparison.drawbacks": {
-        "broken_promises": "comparison.drawbacks:missed_targets",
-    },
     "comparison.metrics": {
         "availability_of": "assessment.downtime:availability_of",
         "breaks_recovery": "comparison.metrics:misses_rto",
@@ -445,7 +443,11 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "trial_study": "assessment.downtime:trial_study",
     },
     "comparison.recommend": {
-        "broken_text": "comparison.recommend:missed_targets_text",
+        "CRITERIA_OF": "compat.criteria_ranking:CRITERIA_OF",
+        "broken_text": "compat.criteria_ranking:missed_targets_text",
+        "is_survived": "compat.criteria_ranking:is_survived",
+        "outcome_words": "cli.outcome_legend:outcome_words",
+        "recommend": "compat.criteria_ranking:recommend",
     },
     "comparison.sweep": {
         "judge": "comparison.sweep:evaluate_shape",

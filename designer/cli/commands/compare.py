@@ -2,6 +2,7 @@
 
 from argparse import Namespace
 from collections.abc import Sequence
+from textwrap import wrap
 
 from designer.assessment.outcome_words import Judgement
 from designer.base.errors import DesignerError
@@ -9,21 +10,27 @@ from designer.base.texts import Message, msg
 from designer.cli.baseline_changes import print_changes
 from designer.cli.commands.failures import outcome_text
 from designer.cli.console import Console, rounded
+from designer.cli.outcome_legend import outcome_words
 from designer.cli.projects import add_project_options, find_design
 from designer.cli.usage import Options
 from designer.comparison.compare import Comparison, compare
 from designer.comparison.criterion import Cell, Criterion, Value, with_its_unit
-from designer.comparison.recommend import outcome_words
+from designer.comparison.recommend import architects_choice
+from designer.comparison.summary.key_rows import Answer, KeyRow, key_caveats, key_rows
+from designer.model.project import Project
 from designer.persistence.files import load
 from designer.resilience.cluster.outcome import Outcome
 
 FORMAT = "geocluster/comparison/1"
+_GAP_WIDTH, _NARROWEST_COLUMN = 2, 18
+_MOST_RISKS = 3
 
 
 def add_options(options: Options) -> None:
     add_project_options(options, design=False)
     options.option("--designs", metavar="ID,ID,...", about=msg("designs to compare, in this order (default: all)"))
     options.option("--since", metavar="BASELINE", about=msg("show changes since this baseline (id or name)"))
+    options.option("--full", action="store_true", about=msg("also print every criterion and the failure matrix"))
     options.option("--json", action="store_true", about=msg("print the result as JSON"))
 
 
@@ -45,15 +52,19 @@ def run(arguments: Namespace, console: Console) -> int:
         counting=lambda share: console.progress(counting, share),
     )
     if arguments.json:
-        console.json(_document(comparison, console))
-    else:
-        _print_comparison(comparison, console)
+        console.json(_document(project, comparison, console))
+        return 0
+    _print_overview(comparison, console)
+    if arguments.full:
+        console.line("")
+        _print_matrix(comparison, console)
+    _print_recommendation(project, comparison, console)
     return 0
 
 
-def _document(comparison: Comparison, console: Console) -> dict[str, object]:
+def _document(project: Project, comparison: Comparison, console: Console) -> dict[str, object]:
     ids = [column.design.id for column in comparison.columns]
-    recommended = comparison.recommendation
+    recommended, choice = comparison.recommendation, architects_choice(project, comparison)
     return {
         "format": FORMAT,
         "designs": [
@@ -66,6 +77,7 @@ def _document(comparison: Comparison, console: Console) -> dict[str, object]:
             }
             for column in comparison.columns
         ],
+        "overview": [_key_row(row, ids, console) for row in key_rows(comparison)],
         "criteria": [_criterion(criterion, ids, console) for criterion in comparison.criteria],
         "failures": {
             line.event: {
@@ -84,7 +96,28 @@ def _document(comparison: Comparison, console: Console) -> dict[str, object]:
                 ground.question.value: ground.instead for ground in recommended.grounds if ground.instead is not None
             },
             "not_accepted": [question.value for question in recommended.dismissed],
+            "paragraph": console.text(recommended.paragraph),
+            "close_call": list(recommended.close_call),
+            "risks": [console.text(risk.sentence) for risk in recommended.risks],
         },
+        "architects_choice": None
+        if choice is None
+        else {
+            "design": choice.design,
+            "reason": choice.reason,
+            "better": [console.text(text) for text in choice.better],
+            "worse": [console.text(text) for text in choice.worse],
+        },
+    }
+
+
+def _key_row(row: KeyRow, ids: list[str], console: Console) -> dict[str, object]:
+    answers = dict(zip(ids, row.answers, strict=True))
+    return {
+        "id": row.topic.value,
+        "title": console.text(row.title),
+        "text": {design_id: console.text(answer.text) for design_id, answer in answers.items()},
+        "note": {design_id: answer.note and console.text(answer.note) for design_id, answer in answers.items()},
     }
 
 
@@ -114,7 +147,52 @@ def _plain(value: Value) -> Value:
     return rounded(value) if isinstance(value, float) else value
 
 
-def _print_comparison(comparison: Comparison, console: Console) -> None:
+def _print_overview(comparison: Comparison, console: Console) -> None:
+    """Print the rows side by side, with each answer's second line below it."""
+    labels = [column.design.label for column in comparison.columns]
+    rows = key_rows(comparison)
+    titles = [console.text(row.title) for row in rows]
+    width = max((console.width - max(map(len, titles))) // len(labels) - _GAP_WIDTH, _NARROWEST_COLUMN)
+    cells = [[_answer_text(answer, width, console) for answer in row.answers] for row in rows]
+    console.table(("", *labels), [(title, *texts) for title, texts in zip(titles, cells, strict=True)])
+    for caveat in key_caveats(comparison):
+        console.line("")
+        console.say(caveat)
+
+
+def _answer_text(answer: Answer, width: int, console: Console) -> str:
+    text = msg("× {value}", value=answer.text) if answer.tone is Judgement.BAD else answer.text
+    lines = wrap(console.text(text), width)
+    if answer.note is not None:
+        lines += wrap(console.text(answer.note), width, initial_indent="  ", subsequent_indent="  ")
+    return "\n".join(lines)
+
+
+def _print_recommendation(project: Project, comparison: Comparison, console: Console) -> None:
+    found = comparison.recommendation
+    if found is None:
+        return
+    _print_section(msg("{label} ranks first:", label=project.design(found.design).label), found.paragraph, (), console)
+    if found.price:
+        _print_section(msg("Where others are better:"), None, found.price, console)
+    if found.risks:
+        risks = tuple(risk.sentence for risk in found.risks[:_MOST_RISKS])
+        _print_section(msg("The worst risks that remain:"), None, risks, console)
+    if choice := architects_choice(project, comparison):
+        title = msg("The architect recommends {label}:", label=project.design(choice.design).label)
+        _print_section(title, choice.reason or choice.paragraph, (*choice.better, *choice.worse), console)
+
+
+def _print_section(title: Message, text: Message | str | None, items: Sequence[Message], console: Console) -> None:
+    console.line("")
+    console.say(title)
+    if text is not None:
+        console.say(text)
+    for item in items:
+        console.item(item)
+
+
+def _print_matrix(comparison: Comparison, console: Console) -> None:
     labels = [column.design.label for column in comparison.columns]
     right = tuple(range(1, len(labels) + 1))
     rows: list[tuple[Message | str, ...]] = [
@@ -133,16 +211,6 @@ def _print_comparison(comparison: Comparison, console: Console) -> None:
     )
     console.line("")
     _print_legend(comparison, console)
-    found = comparison.recommendation
-    if found is not None:
-        label = next(column.design.label for column in comparison.columns if column.design.id == found.design)
-        console.line("")
-        console.say(msg("{label} ranks first:", label=label))
-        _print_list(found.reasons, console)
-        if found.price:
-            console.line("")
-            console.say(msg("Trade-offs:"))
-            _print_list(found.price, console)
 
 
 def _print_legend(comparison: Comparison, console: Console) -> None:
@@ -158,11 +226,6 @@ def _print_legend(comparison: Comparison, console: Console) -> None:
         rows.append(("u", msg("replication is down afterwards")))
     if rows:
         console.table((msg("outcome"), msg("impact on the VMs")), rows)
-
-
-def _print_list(texts: tuple[Message, ...], console: Console) -> None:
-    for text in texts:
-        console.item(text)
 
 
 def _cell_text(cell: Cell, unit: str) -> Message | str:

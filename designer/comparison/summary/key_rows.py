@@ -1,39 +1,29 @@
-"""The seven rows that answer a client's first questions about each variant, in words."""
+"""The rows of the overview, in words. They show the figures that rank the variants, and no others."""
 
-from collections.abc import Callable
-from enum import StrEnum
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 from math import inf
 
-from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.texts import nines_text
-from designer.analysis.bom.costs import costs
 from designer.analysis.rules.products import figures_note
-from designer.assessment.outcome_words import Judgement, impact_of, joined
+from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.targets import exceeds_rto
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import duration_text, microseconds, percent_text
-from designer.comparison import metrics
-from designer.comparison.compare import Column, Comparison, node_loss, site_loss
-from designer.comparison.criterion import HEADROOM, Cell, with_its_unit
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import memory_text, percent_text
+from designer.comparison.compare import Comparison
+from designer.comparison.criterion import HEADROOM
+from designer.comparison.memory_left import Fit
+from designer.comparison.ranking.measures import Topic, downtime_s, free_percent, time_text
+from designer.comparison.ranking.scorecard import Failure, Recovery, Scorecard
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.reference import limits
-from designer.resilience.cluster.fault_syntax import LossKind, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row
 from designer.resilience.storage.failover_table import LOSS_RANK, DataLoss
 
-
-class Topic(StrEnum):
-    """The key rows, in display order."""
-
-    NODE = "node"
-    SITE = "site"
-    LINK = "link"
-    RECOVERY = "recovery"
-    DOWNTIME = "downtime"
-    HEADROOM = "headroom"
-    COST = "cost"
+__all__ = ["Answer", "KeyRow", "Topic", "key_caveats", "key_rows", "site_data_loss"]
 
 
 @record
@@ -61,14 +51,19 @@ class KeyRow:
 
 
 def key_rows(comparison: Comparison) -> tuple[KeyRow, ...]:
-    """Summarise a comparison of any number of designs; nothing is evaluated again."""
-    cells = [
-        {criterion.id: criterion.cells[place] for criterion in comparison.criteria}
-        for place in range(len(comparison.columns))
-    ]
+    """Summarise a comparison of any number of designs; nothing is evaluated again.
+
+    The targets are left out if there are none, and the findings if all variants have the same.
+    """
+    cards = comparison.scorecards
+    omitted = {
+        Topic.TARGETS: not any(card.targets for card in cards),
+        Topic.WARNINGS: len({(card.errors, card.warnings) for card in cards}) <= 1,
+    }
     return tuple(
-        KeyRow(topic, title, scope, tuple(map(answer, comparison.columns, cells)))
-        for topic, title, scope, answer in _ROWS
+        KeyRow(topic, title, scope, _with_best(topic, cards, _answers(comparison, answer, criterion_id)))
+        for topic, title, scope, answer, criterion_id in _ROWS
+        if not omitted.get(topic)
     )
 
 
@@ -76,63 +71,6 @@ def key_caveats(comparison: Comparison) -> tuple[Message, ...]:
     """Return the sentences that must stand below the rows: design errors that the figures assume to be corrected."""
     notes = (figures_note(column.design) for column in comparison.columns)
     return tuple(dict.fromkeys(note for note in notes if note is not None))
-
-
-def link_cut(column: Column) -> Row | None:
-    """Return the worst failure of inter-site links alone; of equal ones, that of the most links."""
-    cuts = []
-    for row in column.rows:
-        first, *later = parse_target(row.event, column.design)
-        if not later and all(loss.kind is LossKind.LINK for loss in first):
-            cuts.append(row)
-    return metrics.worst(cuts[::-1])
-
-
-def _failure(column: Column, row: Row | None) -> Answer:
-    reason = metrics.outcome_cell(row).reason
-    if row is None:
-        return _blank(reason)
-    impact, time = impact_of(column.design, row.verdict), metrics.longest_outage_us(row.verdict)
-    outage = msg("{time} of downtime", time=duration_text(time)) if time else None
-    if row.verdict.outcome is Outcome.O:
-        outage = msg("until repair")
-    loses_more = any(side.not_started or side.data_loss is not DataLoss.NONE for _, side in row.verdict.branches)
-    notes = impact.notes[: 2 if loses_more else 1]  # the first note of a race only names its worse ending
-    return Answer(impact.label, reason, joined(*notes, outage), impact.tone, row.event)
-
-
-def _recovery(column: Column, cells: dict[str, Cell]) -> Answer:
-    """The longer RTO of a node and a site failure, and the RPO of a site failure, against their targets."""
-    sites = metrics.of_kind(column.design, column.rows, LossKind.SITE)
-    times = (cells["rto-site-s"], cells["rto-node-s"])
-    if not sites:
-        return _blank(times[0].reason)
-    slower = max(times, key=lambda cell: inf if cell.weight is None else cell.weight)
-    rto = msg("until repair") if slower.weight is None else duration_text(microseconds(slower.weight))
-    rpo, lost_s = site_data_loss(column.design, sites)
-    targets = column.design.cluster.targets
-    misses_rto = any(cell.is_met is False for cell in times)
-    misses_rpo = targets.data_loss_s is not None and lost_s > targets.data_loss_s
-    note, tone = _target_note(
-        rto_met=None if targets.recovery_s is None else not misses_rto,
-        rpo_met=None if targets.data_loss_s is None else not misses_rpo,
-    )
-    if tone is not Judgement.BAD and any(cell.judged is Judgement.BAD for cell in times):
-        note, tone = msg("not all VMs restart"), Judgement.BAD
-    return Answer(msg("RTO {rto}, RPO {rpo}", rto=rto, rpo=rpo), slower.reason, note, tone)
-
-
-def _target_note(*, rto_met: bool | None, rpo_met: bool | None) -> tuple[Message, Judgement | None]:
-    """None stands for a target that is not set."""
-    return {
-        (None, None): (msg("no targets set"), None),
-        (True, True): (msg("both targets met"), Judgement.GOOD),
-        (True, None): (msg("RTO target met"), Judgement.GOOD),
-        (None, True): (msg("RPO target met"), Judgement.GOOD),
-        (False, False): (msg("both targets missed"), Judgement.BAD),
-    }.get(
-        (rto_met, rpo_met), (msg("RTO target missed") if rto_met is False else msg("RPO target missed"), Judgement.BAD)
-    )
 
 
 def site_data_loss(design: Design, sites: list[Row]) -> tuple[Message, float]:
@@ -144,60 +82,176 @@ def site_data_loss(design: Design, sites: list[Row]) -> tuple[Message, float]:
     if loss is DataLoss.NONE and all(verdict.outcome is not Outcome.O for verdict in verdicts):
         return msg("{value}", value=0), 0
     if loss is DataLoss.SECONDS and lag_s:
-        return duration_text(microseconds(lag_s)), lag_s
+        return time_text(lag_s), lag_s
     return msg("not guaranteed"), inf
 
 
-def _downtime(_column: Column, cells: dict[str, Cell]) -> Answer:
-    cell = cells.get("minutes-per-year", Cell(None, msg("Not compared")))
-    if cell.weight is None:
-        return _blank(cell.reason)
-    available = nines_text(cell.weight / MINUTES_PER_YEAR)
-    return Answer(with_its_unit(cell.weight, "min"), cell.reason, msg("{percent} available", percent=available))
+def _answers(comparison: Comparison, answer: Callable[[Scorecard], Answer], criterion_id: str | None) -> list[Answer]:
+    """A row with a criterion of its own takes that criterion's explanation."""
+    answers = list(map(answer, comparison.scorecards))
+    if criterion_id is None:
+        return answers
+    cells = comparison.criterion(criterion_id).cells
+    return [replace(found, reason=cell.reason) for found, cell in zip(answers, cells, strict=True)]
 
 
-def _headroom(_column: Column, cells: dict[str, Cell]) -> Answer:
-    cell = cells[HEADROOM]
-    if not isinstance(cell.value, int | float):
-        return _blank(cell.reason)
-    text = msg("{percent} free", percent=percent_text(cell.value, 1)) if cell.value > 0 else msg("No free memory")
-    note = None
-    if cell.target is not None:
-        target = percent_text(cell.target)
-        note = (
-            msg("target of {target} met", target=target)
-            if cell.is_met
-            else msg("target of {target} missed", target=target)
+def _with_best(topic: Topic, cards: Sequence[Scorecard], answers: Sequence[Answer]) -> tuple[Answer, ...]:
+    """Mark the lowest cost and downtime, which have no rating of their own."""
+    figures = {Topic.COST: [card.price or 0 for card in cards], Topic.DOWNTIME: list(map(downtime_s, cards))}.get(topic)
+    if not figures or not all(figures) or len({str(answer.text) for answer in answers}) == 1:
+        return tuple(answers)
+    best = str(answers[figures.index(min(figures))].text)
+    return tuple(
+        replace(answer, tone=answer.tone or Judgement.GOOD) if str(answer.text) == best else answer
+        for answer in answers
+    )
+
+
+def _hardware(card: Scorecard) -> Answer:
+    hardware = card.assessment.hardware
+    return Answer(hardware.size_text, hardware.size_text, joined(hardware.licence_text, _memory_in_total(card)))
+
+
+def _memory_in_total(card: Scorecard) -> Message | None:
+    hardware = card.assessment.hardware
+    return msg("{memory} in total", memory=memory_text(hardware.memory_mib)) if len(hardware.lots) == 1 else None
+
+
+def _cost(card: Scorecard) -> Answer:
+    cost, licences = card.assessment.cost, card.assessment.hardware.quantity_text
+    if cost is None:
+        return Answer(msg("Not priced"), licences, licences)
+    period = msg_n("over {n} year", "over {n} years", cost.years)
+    return Answer(cost.text, licences, joined(period, licences if card.price is not None else msg("not comparable")))
+
+
+def _targets(card: Scorecard) -> Answer:
+    checks, missed = card.targets, card.assessment.missed_targets
+    if not checks:
+        return _blank(msg("No targets are set."))
+    reason = sentences(
+        *(
+            msg("{title}: {result} (target: {target}).", title=check.title, result=check.result, target=check.target)
+            for check in missed or checks
+            if check.target is not None
         )
-    return Answer(text, cell.reason, note, cell.judgement)
+    )
+    if not missed:
+        return Answer(msg("All met"), reason, None, Judgement.GOOD)
+    text = msg("{missed} of {total} missed", missed=len(missed), total=len(checks))
+    event = next((check.effect.event for check in missed if check.effect is not None), "")
+    return Answer(text, reason, joined(*(check.title for check in missed)), Judgement.BAD, event)
 
 
-def _cost(column: Column, cells: dict[str, Cell]) -> Answer:
-    servers = msg_n("{n} server", "{n} servers", len(column.design.nodes))
-    reason = sentences(cells["cost"].reason, cells["nodes"].reason)
-    figure = costs(column.design)
-    if figure is None:
-        return Answer(servers, reason, msg("no prices entered"))
-    total = msg("{value}\u00a0{unit}", value=Decimal(figure.total, 0), unit=figure.currency)
-    period = msg_n("over {n} year", "over {n} years", figure.years)
-    return Answer(total, reason, joined(servers, msg("some prices missing") if figure.unpriced else period))
+def _single_failure(card: Scorecard, failure: Failure | None, *, counts_vms: bool) -> Answer:
+    """``counts_vms`` is for failures that need not stop a whole site; the others name how the VMs recover."""
+    if failure is None:
+        return _blank(msg("This event does not apply to the design."))
+    effect = failure.effect
+    text, count = effect.impact.label, None
+    if counts_vms and failure.recovery is Recovery.ON_SITE and not failure.off:
+        text = msg_n("{n} VM restarts on site", "{n} VMs restart on site", failure.stopped)
+    elif failure.off:
+        count = _off_text(failure.off)
+    elif failure.stopped:
+        count = msg_n("{n} VM", "{n} VMs", failure.stopped)
+    time = time_text(effect.rto_s) if 0 < effect.rto_s < inf else None
+    rpo_s = card.design.cluster.targets.data_loss_s
+    is_late, loses_too_much = exceeds_rto(card.design, effect), rpo_s is not None and effect.rpo_s > rpo_s
+    note = joined(count, time, _data_loss(failure), msg("misses the RTO") if is_late else None)
+    tone = effect.impact.tone
+    if is_late or loses_too_much:
+        tone = Judgement.BAD
+    elif effect.rpo_s and tone is Judgement.GOOD:
+        tone = Judgement.DOUBTFUL
+    return Answer(text, _explanation(failure), note, tone, effect.event)
+
+
+def _data_loss(failure: Failure) -> Message | None:
+    if failure.effect.rpo_s:
+        return msg("data may be lost")
+    return msg("no data lost") if failure.recovery in {Recovery.FAILOVER, Recovery.MANUAL} else None
+
+
+def _link(card: Scorecard) -> Answer:
+    """A cut link that stops VMs is rated doubtful even if they recover, since both sites are healthy."""
+    answer = _single_failure(card, card.link, counts_vms=True)
+    stops_vms = card.link is not None and card.link.stopped
+    return replace(answer, tone=Judgement.DOUBTFUL) if stops_vms and answer.tone is Judgement.GOOD else answer
+
+
+def _site_then_node(card: Scorecard) -> Answer:
+    failure = card.site_then_node
+    if failure is None:
+        return _blank(msg("This event does not apply to the design."))
+    effect = failure.effect
+    if failure.off:
+        return Answer(_off_text(failure.off), _explanation(failure), None, Judgement.DOUBTFUL, effect.event)
+    note = None if effect.is_automatic else msg("manual intervention")
+    tone = Judgement.GOOD if effect.is_automatic else Judgement.DOUBTFUL
+    return Answer(msg("All VMs run again"), _explanation(failure), note, tone, effect.event)
+
+
+def _headroom(card: Scorecard) -> Answer:
+    check = card.assessment.target("headroom")
+    if check is None:
+        return _blank(msg("No VM runs after a node or site failure."))
+    free = free_percent(card)
+    text = msg("{percent} free", percent=percent_text(free)) if free else msg("No free memory")
+    target = card.design.cluster.targets.headroom_percent
+    note = None
+    if card.fit in {Fit.SQUEEZED, Fit.STARVED}:
+        note = msg("VMs get less than they demand")
+    elif card.misses_headroom and target is not None:
+        note = msg("target of {target} missed", target=percent_text(target))
+    return Answer(text, text, note, _TONES[check.is_met])
+
+
+def _downtime(card: Scorecard) -> Answer:
+    downtime, check = card.assessment.downtime, card.assessment.target("availability")
+    if downtime is None:
+        return _blank(msg("Not compared"))
+    text = msg("{time} a year", time=time_text(downtime_s(card)))
+    note = msg("{percent} available", percent=nines_text(downtime.unavailability))
+    return Answer(text, text, note, None if check is None else _TONES[check.is_met])
+
+
+def _findings(card: Scorecard) -> Answer:
+    titles = (*card.errors, *card.warnings)
+    if not titles:
+        return Answer(msg("No findings"), msg("No findings"), None, Judgement.GOOD)
+    errors = msg_n("{n} error", "{n} errors", len(card.errors)) if card.errors else None
+    warnings = msg_n("{n} warning", "{n} warnings", len(card.warnings)) if card.warnings else None
+    reason = sentences(*(msg("{cause}.", cause=title) for title in titles))
+    tone = Judgement.BAD if errors else Judgement.DOUBTFUL
+    return Answer(joined(errors, warnings) or reason, reason, joined(*titles), tone)
+
+
+def _off_text(count: int) -> Message:
+    return msg_n("{n} VM stays off", "{n} VMs stay off", count)
+
+
+def _explanation(failure: Failure) -> Message:
+    effect = failure.effect
+    race = msg("The sites race for the witness; this is the worse ending.") if effect.is_race else None
+    return sentences(msg("Failure of {event}: {why}", event=effect.title, why=effect.verdict.reason), race)
 
 
 def _blank(reason: Message) -> Answer:
     return Answer(msg("{value}", value="–"), reason)
 
 
-_ROWS: tuple[tuple[Topic, Message, Message, Callable[[Column, dict[str, Cell]], Answer]], ...] = (
-    (Topic.NODE, msg("A node fails"), msg("worst case"), lambda column, _: _failure(column, node_loss(column))),
-    (Topic.SITE, msg("A site fails"), msg("worst case"), lambda column, _: _failure(column, site_loss(column))),
-    (
-        Topic.LINK,
-        msg("The link is cut"),
-        msg("LAN, replication or both"),
-        lambda column, _: _failure(column, link_cut(column)),
-    ),
-    (Topic.RECOVERY, msg("RTO and RPO"), msg("node or site failure"), _recovery),
-    (Topic.DOWNTIME, msg("Annual downtime"), msg("per VM, estimated"), _downtime),
-    (Topic.HEADROOM, msg("Memory headroom"), msg("after the worst failure"), _headroom),
-    (Topic.COST, msg("Cost"), msg("as entered"), _cost),
+_TONES = {True: Judgement.GOOD, False: Judgement.BAD, None: None}
+_WORST = msg("worst case")
+_ROWS: tuple[tuple[Topic, Message, Message, Callable[[Scorecard], Answer], str | None], ...] = (
+    (Topic.HARDWARE, msg("Hardware"), msg("both sites"), _hardware, "licences"),
+    (Topic.COST, msg("Cost"), msg("as entered"), _cost, "cost"),
+    (Topic.TARGETS, msg("Targets"), msg("any single failure"), _targets, None),
+    (Topic.NODE, msg("A node fails"), _WORST, lambda card: _single_failure(card, card.node, counts_vms=True), None),
+    (Topic.SITE, msg("A site fails"), _WORST, lambda card: _single_failure(card, card.site, counts_vms=False), None),
+    (Topic.LINK, msg("One link is cut"), msg("LAN or replication"), _link, None),
+    (Topic.SITE_THEN_NODE, msg("A site, then a node"), _WORST, _site_then_node, None),
+    (Topic.HEADROOM, msg("Memory headroom"), msg("after the worst failure"), _headroom, HEADROOM),
+    (Topic.DOWNTIME, msg("Downtime per VM"), msg("estimated"), _downtime, "minutes-per-year"),
+    (Topic.WARNINGS, msg("Other findings"), msg("not in the rows above"), _findings, None),
 )

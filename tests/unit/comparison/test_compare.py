@@ -7,7 +7,7 @@ import pytest
 
 from designer.base.errors import UnknownElement
 from designer.comparison.compare import compare
-from designer.comparison.recommend import recommend
+from designer.compat.criteria_ranking import recommend
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.policy import FailoverPolicy, Targets
 from designer.model.project import Project

@@ -11,13 +11,12 @@ from designer.analysis.run import analyse
 from designer.assets.loader import sample_names
 from designer.assets.samples import SAMPLES, sample
 from designer.base.errors import UnknownElement
-from designer.comparison.recommend import recommend
+from designer.comparison.compare import compare
 from designer.model.auto_layout import NODE_HEIGHT, NODE_WIDTH
 from designer.model.project import Project
 from designer.model.scenario import MovementKind
 from designer.persistence.codec import decode
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.evaluation.matrix import matrix
 from designer.resilience.evaluation.verdict import evaluate
 from tests.support.sample_projects import all_projects, file_of
 
@@ -70,7 +69,7 @@ def test_the_facts_rank_the_recommended_variant_first(name):
     project = opened(name)
 
     assert project.priorities.dismissed == ()
-    assert recommend([(design, matrix(design)) for design in project.designs[::-1]]).design == project.recommended
+    assert compare(project.evolve(designs=project.designs[::-1])).recommendation.design == project.recommended
 
 
 @pytest.mark.parametrize("name", NAMES)

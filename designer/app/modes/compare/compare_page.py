@@ -49,7 +49,7 @@ _CARD_WIDTH = 336
 _GAP = 8
 _DIFFERENCES_SHARE, _PLAYBACK_SHARE = 0.4, 0.68
 """The fraction of the height that the diagrams take."""
-_CRITERION_OF = {Topic.RECOVERY: "rto-site-s", Topic.COST: "cost"}
+_CRITERION_OF = {Topic.TARGETS: "rto-site-s", Topic.COST: "cost"}
 _MANY_VMS = 150
 """Above this many VMs the comparison runs in a worker process, to keep the window responsive."""
 

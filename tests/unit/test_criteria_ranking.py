@@ -4,7 +4,7 @@ import pytest
 
 from designer.base.texts import msg
 from designer.comparison.criterion import Cell, Criterion
-from designer.comparison.drawbacks import clearly_worst
+from designer.compat.criteria_ranking import clearly_worst
 
 
 @pytest.mark.parametrize(

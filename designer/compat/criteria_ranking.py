@@ -1,18 +1,54 @@
-"""Drawbacks of a design: missed targets, and criteria in which it is clearly the worst."""
+"""The released functions that ranked designs by their criteria, before the ranking read the assessment."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from math import inf
 
+from designer.assessment.assess import assess
 from designer.assessment.outcome_words import SHORT_WORDS
 from designer.base.texts import Message, msg
 from designer.comparison.criterion import HEADROOM, Cell, Criterion, figure_text
+from designer.comparison.ranking.measures import Question
+from designer.comparison.ranking.scorecard import scorecards
+from designer.comparison.recommend import Recommendation, recommendation_of
+from designer.model.design import Design
+from designer.model.project import Project
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
+from designer.resilience.evaluation.matrix import Row
+
+CRITERIA_OF: Mapping[Question, tuple[str, ...]] = {
+    Question.PROMISES: (),
+    Question.NODE: ("node-loss", "rto-node-s"),
+    Question.SITE: ("site-loss", "votes-left-after-site-loss", "rto-site-s"),
+    Question.MEMORY: ("not-started-after-site-loss", "memory-after-site-loss"),
+    Question.LAN: ("lan-cut",),
+    Question.HEADROOM: (HEADROOM,),
+    Question.WARNINGS: (),
+    Question.SERVERS: ("nodes", "licences"),
+}
 
 _CLEAR_RATIO = 1.25
 """Ratio from which a value counts as clearly worse."""
 
 
-def missed_targets(criteria: Sequence[Criterion], place: int) -> tuple[Message, ...] | None:
+def recommend(
+    columns: Sequence[tuple[Design, tuple[Row, ...]]],
+    dismissed: Collection[str] = (),
+    criteria: Sequence[Criterion] = (),  # noqa: ARG001 - the assessment has replaced them
+) -> Recommendation | None:
+    """Recommend one of these designs, without a project's prices and reliability figures."""
+    assessments = [assess(design, Project(designs=(design,)), rows) for design, rows in columns if rows]
+    return recommendation_of(scorecards(assessments), dismissed)
+
+
+def is_survived(outcome: Outcome) -> bool:
+    return outcome is Outcome.N or outcome in AUTOMATIC
+
+
+def missed_targets_text(criteria: tuple[Message, ...]) -> Message:
+    return msg("Targets missed: {criteria}.", criteria=criteria)
+
+
+def broken_promises(criteria: Sequence[Criterion], place: int) -> tuple[Message, ...] | None:
     """Return the criteria whose time target the design at ``place`` misses; None if it has no such target."""
     promised = [
         criterion for criterion in criteria if criterion.id != HEADROOM and criterion.cells[place].is_met is not None
@@ -62,8 +98,7 @@ def _ratio(mine: float, theirs: float) -> float:
 
 
 def _harm(letter: str) -> float:
-    outcome = Outcome(letter)
-    return 0.0 if outcome is Outcome.N or outcome in AUTOMATIC else 1.0
+    return float(not is_survived(Outcome(letter)))
 
 
 def _value_text(criterion: Criterion, cell: Cell) -> Message:

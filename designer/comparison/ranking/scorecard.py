@@ -1,0 +1,135 @@
+"""The figures of one variant that the overview shows and the ranking compares, read from its assessment."""
+
+from collections.abc import Sequence
+from enum import IntEnum
+
+from designer.analysis.finding import Severity
+from designer.analysis.run import RULES, analyse
+from designer.assessment.assess import Assessment
+from designer.assessment.effects import Effect, FailureKind
+from designer.assessment.outcome_words import changes_site
+from designer.assessment.targets import TargetCheck
+from designer.base.record import record
+from designer.base.texts import Message
+from designer.comparison.memory_left import Fit, memory_left
+from designer.model.design import Design
+from designer.resilience.cluster.condition import at_start
+from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
+
+_RULES_WITH_OWN_ROWS = ("QU", "ME", "SF")
+"""The families of rules on quorum, memory and single failures. Counting their findings would count a fault twice."""
+
+
+class Recovery(IntEnum):
+    """How the VMs come through a failure, best first."""
+
+    UNAFFECTED = 0
+    ON_SITE = 1
+    FAILOVER = 2
+    MANUAL = 3
+    OUTAGE = 4
+
+
+@record
+class Failure:
+    """The worst failure of one row. Of the ``stopped`` VMs, ``off`` stay down until a repair."""
+
+    effect: Effect
+    recovery: Recovery
+    stopped: int
+    off: int
+
+
+@record
+class Scorecard:
+    """A failure is None where the design has nothing of that kind to lose.
+
+    ``idle`` counts the VMs that cannot run as designed, and that no failure therefore affects. ``fit`` is that of the
+    tighter site failure. ``errors`` and ``warnings`` are the titles of the rules with open findings. ``price`` is the
+    total cost, but only if that of every compared variant covers the same parts.
+    """
+
+    assessment: Assessment
+    node: Failure | None
+    site: Failure | None
+    link: Failure | None
+    site_then_node: Failure | None
+    idle: int
+    fit: Fit
+    errors: tuple[Message, ...]
+    warnings: tuple[Message, ...]
+    price: int | None
+
+    @property
+    def design(self) -> Design:
+        return self.assessment.design
+
+    @property
+    def targets(self) -> tuple[TargetCheck, ...]:
+        """The targets that are set and can be judged."""
+        return tuple(check for check in self.assessment.targets if check.is_met is not None)
+
+    @property
+    def missed_service_targets(self) -> tuple[TargetCheck, ...]:
+        """The missed targets other than memory headroom, which ranks after the failures."""
+        return tuple(check for check in self.assessment.missed_targets if check.id != "headroom")
+
+    @property
+    def misses_headroom(self) -> bool:
+        return any(check.id == "headroom" for check in self.assessment.missed_targets)
+
+
+def scorecards(assessments: Sequence[Assessment]) -> tuple[Scorecard, ...]:
+    """Return one scorecard for each variant of a comparison."""
+    scopes = {_price_scope(assessment) for assessment in assessments if assessment.design.nodes}
+    return tuple(_scorecard(assessment, is_price_comparable=len(scopes) == 1) for assessment in assessments)
+
+
+def _price_scope(assessment: Assessment) -> object:
+    """Return what a total covers. Totals with gaps compare only if the gaps hide no difference between the variants."""
+    cost, hardware = assessment.cost, assessment.hardware
+    if cost is None:
+        return None
+    lacks_servers = not set(cost.unpriced).isdisjoint(assessment.design.node_ids)
+    lacks_licences = not {element.id for element in assessment.design.elements()}.issuperset(cost.unpriced)
+    gaps = frozenset(cost.unpriced), lacks_servers and hardware.lots, lacks_licences and hardware.windows
+    return cost.currency, cost.years, gaps
+
+
+def _scorecard(assessment: Assessment, *, is_price_comparable: bool) -> Scorecard:
+    design, singles, cost = assessment.design, assessment.singles, assessment.cost
+    fits = (memory_left(design, effect.verdict).fit for effect in singles.of(FailureKind.SITE))
+    return Scorecard(
+        assessment=assessment,
+        node=_failure(design, singles.worst(FailureKind.NODE)),
+        site=_failure(design, singles.worst(FailureKind.SITE)),
+        link=_failure(design, singles.worst(FailureKind.LINK)),
+        site_then_node=_failure(design, assessment.site_then_node),
+        idle=len(at_start(design).idle),
+        fit=max(fits, default=Fit.ENOUGH),
+        errors=_open_findings(design, Severity.ERROR),
+        warnings=_open_findings(design, Severity.WARNING),
+        price=round(cost.total) if cost is not None and is_price_comparable else None,
+    )
+
+
+def _failure(design: Design, effect: Effect | None) -> Failure | None:
+    if effect is None:
+        return None
+    return Failure(effect, _recovery(design, effect), effect.stopped_count, len(effect.left_off))
+
+
+def _recovery(design: Design, effect: Effect) -> Recovery:
+    outcome = effect.verdict.outcome
+    if outcome is Outcome.N:
+        return Recovery.UNAFFECTED
+    if outcome is Outcome.L and not changes_site(design, effect.verdict):
+        return Recovery.ON_SITE
+    if outcome in AUTOMATIC:
+        return Recovery.FAILOVER
+    return Recovery.OUTAGE if outcome is Outcome.O else Recovery.MANUAL
+
+
+def _open_findings(design: Design, severity: Severity) -> tuple[Message, ...]:
+    broken = {finding.rule for finding in analyse(design) if finding.severity is severity and not finding.waived}
+    return tuple(rule.title for rule in RULES if rule.id in broken and not rule.id.startswith(_RULES_WITH_OWN_ROWS))
