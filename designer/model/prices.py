@@ -3,13 +3,18 @@
 from pydantic import Field
 
 from designer.base.frozen import Frozen
+from designer.base.record import record
+
+MOST_PRICE = 1e12
+MOST_YEARS = 50
+MOST_CURRENCY_LENGTH = 12
 
 
 class Price(Frozen):
     """The price of one unit: ``once`` at purchase, and ``yearly``. None means not entered."""
 
-    once: float | None = Field(default=None, ge=0, le=1e12)
-    yearly: float | None = Field(default=None, ge=0, le=1e12)
+    once: float | None = Field(default=None, ge=0, le=MOST_PRICE)
+    yearly: float | None = Field(default=None, ge=0, le=MOST_PRICE)
 
     @property
     def is_entered(self) -> bool:
@@ -33,8 +38,8 @@ class PriceList(Frozen):
     Where either is None, a design's own cost settings apply.
     """
 
-    currency: str | None = Field(default=None, max_length=12)
-    years: int | None = Field(default=None, ge=1, le=50)
+    currency: str | None = Field(default=None, max_length=MOST_CURRENCY_LENGTH)
+    years: int | None = Field(default=None, ge=1, le=MOST_YEARS)
     items: tuple[ListedPrice, ...] = ()
 
     def price_of(self, kind: str) -> Price:
@@ -46,6 +51,15 @@ class PriceList(Frozen):
         if price.is_entered:
             items.append(ListedPrice(kind=kind, price=price))
         return self.evolve(items=tuple(sorted(items, key=lambda item: item.kind)))
+
+
+@record
+class StoredPrice:
+    """Where a design holds a price of its own: on these ``elements``, or in the cost setting of this name."""
+
+    design: str
+    elements: tuple[str, ...] = ()
+    setting: str | None = None
 
 
 NO_PRICE = Price()

@@ -51,6 +51,7 @@ class VariantHandlers(QObject):
         actions.bind("variant.storage", self.change_storage)
         actions.bind("variant.workload", self.apply_workload)
         actions.bind("variant.sweep", self.sweep)
+        actions.bind("variant.enter_prices", self.enter_prices)
         actions.bind("variant.reliability", self.show_reliability)
         actions.bind("variant.era", self.show_another_era)
         actions.bind("variant.swap_sites", self.swap_sites)
@@ -134,6 +135,12 @@ class VariantHandlers(QObject):
         self._sweep.show()
         self._sweep.raise_()
         self._sweep.activateWindow()
+
+    def enter_prices(self) -> None:
+        """Open the modeless table of prices, which all variants share."""
+        from designer.app.modes.compare.prices.price_dialog import enter_prices  # noqa: PLC0415 - loads the analysis
+
+        enter_prices(self._controller, self._context, self._window)
 
     def show_reliability(self) -> None:
         """Open the modeless dialog of MTBF and MTTR values, which all variants share."""

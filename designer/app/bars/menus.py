@@ -181,6 +181,7 @@ _MENUS: tuple[tuple[Message, tuple[str, ...]], ...] = (
             "variant.workload",
             "variant.enabler",
             "variant.sweep",
+            "variant.enter_prices",
             "variant.reliability",
             "variant.era",
             "variant.swap_sites",

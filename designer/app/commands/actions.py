@@ -395,6 +395,9 @@ _TABLE: tuple[ActionSpec, ...] = (
         also=msg("copy VMs, synchronize"),
     ),
     ActionSpec("variant.sweep", msg("Explore configurations…"), (), "chart-bar", needs_design),
+    ActionSpec(
+        "variant.enter_prices", msg("Enter prices…"), (), "coin", needs_design, also=msg("cost, budget, currency")
+    ),
     ActionSpec("variant.reliability", msg("MTBF / MTTR…"), (), "heart-rate-monitor", needs_project),
     ActionSpec(
         "variant.era",

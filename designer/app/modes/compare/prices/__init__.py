@@ -1,0 +1,1 @@
+"""The table in which the prices of all variants are entered."""

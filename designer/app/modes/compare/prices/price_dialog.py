@@ -1,0 +1,116 @@
+"""The Prices dialog: the price table with the currency and the cost period."""
+
+from PySide6.QtCore import QSignalBlocker
+from PySide6.QtGui import QKeySequence, QShortcut
+from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QSpinBox, QWidget
+
+from designer.analysis.bom.costs import cost_terms
+from designer.app.document.document_controller import DocumentController
+from designer.app.modes.compare.prices.price_table import PriceTable
+from designer.app.services.context import AppContext
+from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.parts import pad_spin_box, plain_label, push_button
+from designer.base.errors import DesignerError
+from designer.base.texts import Message, msg, msg_in
+from designer.drawing.graphics.ink import Role
+from designer.editing.commands.prices import SetCostPeriod, SetCurrency
+from designer.editing.undo.command import Command
+from designer.model.prices import MOST_CURRENCY_LENGTH, MOST_YEARS
+
+
+def enter_prices(controller: DocumentController, context: AppContext, window: QWidget) -> None:
+    """Open the window's single, modeless Prices dialog."""
+    dialog = window.findChild(PriceDialog) or PriceDialog(controller, context, window)
+    dialog.show()
+    dialog.refresh()
+    dialog.raise_()
+    dialog.activateWindow()
+    dialog.table.setFocus()
+
+
+class PriceDialog(Dialog):
+    """Applies each edit at once, as an undo step of the project."""
+
+    def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._controller = controller
+        self._context = context
+        self.setObjectName("prices")
+        self.setWindowTitle(context.text(msg("Prices")))
+        self.resize(1100, 620)
+        self.table = PriceTable(context)
+        self.currency = QLineEdit()
+        self.currency.setMaxLength(MOST_CURRENCY_LENGTH)
+        self.currency.setFixedWidth(90)
+        self.years = QSpinBox()
+        self.years.setRange(1, MOST_YEARS)
+        pad_spin_box(self.years)
+        self.error_label = plain_label(context, "", role=Role.FAILED, wrap=True)
+        self.undo_button = push_button(context, msg("Undo"), icon="arrow-back-up")
+        close = push_button(context, msg_in("action", "Close"))
+        for button in (self.undo_button, close):
+            button.setAutoDefault(False)  # Enter belongs to the table
+        hint = msg(
+            "A price applies to that kind of part in every variant; the variants' columns show the quantities. "
+            "Cost counts in the ranking once all servers, arrays, links and licences have a price. "
+            "Enter 0 for what you already own. You can paste a column from a spreadsheet."
+        )
+        note = plain_label(context, hint, points=9.0, role=Role.DIM, wrap=True)
+        self.lay_out(self._terms(), self.table, self.error_label, note, acting=[self.undo_button], ending=[close])
+        close.clicked.connect(self.reject)
+        self._connect()
+
+    def refresh(self) -> None:
+        if not self.isVisible():
+            return
+        project = self._controller.project
+        self.error_label.hide()
+        self.table.show_project(project)
+        if project.designs:
+            currency, years = cost_terms(project.designs[0], project.prices)
+            if self.currency.text().strip() != currency:
+                self.currency.setText(currency)
+            with QSignalBlocker(self.years):
+                self.years.setValue(years)
+        self.undo_button.setEnabled(self._controller.history_state().undo is not None)
+
+    def _terms(self) -> QWidget:
+        terms = QWidget()
+        row = QHBoxLayout(terms)
+        row.setContentsMargins(0, 0, 0, 0)
+        for title, field in ((msg("Currency"), self.currency), (msg("Cost period (years)"), self.years)):
+            label = plain_label(self._context, title)
+            label.setBuddy(field)
+            field.setAccessibleName(self._context.text(title))
+            row.addWidget(label)
+            row.addWidget(field)
+            row.addSpacing(16)
+        row.addStretch(1)
+        return terms
+
+    def _connect(self) -> None:
+        controller = self._controller
+        self.table.edited.connect(self._run_alone)
+        self.table.refused.connect(self._show_error)
+        self.currency.textEdited.connect(lambda text: self._run(SetCurrency(text.strip())))
+        self.years.valueChanged.connect(lambda years: self._run(SetCostPeriod(years)))
+        self.undo_button.clicked.connect(controller.undo)
+        QShortcut(QKeySequence.StandardKey.Undo, self).activated.connect(controller.undo)
+        QShortcut(QKeySequence.StandardKey.Redo, self).activated.connect(controller.redo)
+        controller.document_changed.connect(self.refresh)
+        controller.document_opened.connect(self.close)
+
+    def _run_alone(self, command: Command) -> None:
+        self._run(command)
+        self._controller.break_merging()
+
+    def _run(self, command: Command) -> None:
+        self.error_label.hide()
+        try:
+            self._controller.attempt(command, self)
+        except DesignerError as refusal:
+            self._show_error(refusal.message)
+
+    def _show_error(self, reason: Message) -> None:
+        self.error_label.setText(self._context.text(reason))
+        self.error_label.show()

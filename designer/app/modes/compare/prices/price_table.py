@@ -1,0 +1,202 @@
+"""The price table: a row for each kind of part, a column for each variant, and the totals."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from functools import partial
+
+from PySide6.QtCore import QAbstractItemModel, QModelIndex, QPersistentModelIndex, Qt, Signal
+from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence
+from PySide6.QtWidgets import (
+    QAbstractItemDelegate,
+    QAbstractItemView,
+    QHeaderView,
+    QLineEdit,
+    QStyledItemDelegate,
+    QStyleOptionViewItem,
+    QTableWidget,
+    QTableWidgetItem,
+    QWidget,
+)
+
+from designer.analysis.bom.costs import cost_reason, cost_terms, costs, money_text
+from designer.analysis.bom.price_rows import PriceRow, price_rows
+from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.modes.compare.prices.price_entry import FIELDS, price_edit
+from designer.app.services.context import AppContext
+from designer.base.errors import EditRefused
+from designer.base.texts import Message, msg, msg_n
+from designer.drawing.graphics.ink import Face, Role
+from designer.editing.commands.prices import SetPrices
+from designer.model.project import Project
+
+FIRST_PRICE = 1
+FIRST_VARIANT = FIRST_PRICE + len(FIELDS)
+_PRICE_WIDTH = 124
+_LEAST_TITLE_WIDTH = 320
+_Index = QModelIndex | QPersistentModelIndex
+
+
+class PriceTable(QTableWidget):
+    """Shows a project and proposes edits to it. The totals follow the text while it is typed."""
+
+    edited = Signal(object)
+    """The command for what was typed, pasted or deleted."""
+
+    refused = Signal(object)
+    """The message for input that is not a price."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self._project = Project()
+        self._rows: tuple[PriceRow, ...] = ()
+        self.setAccessibleName(context.text(msg("Prices")))
+        self.setItemDelegate(_PriceEditor(self))
+        self.setTabKeyNavigation(False)
+        self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
+        self.setEditTriggers(
+            QAbstractItemView.EditTrigger.DoubleClicked
+            | QAbstractItemView.EditTrigger.EditKeyPressed
+            | QAbstractItemView.EditTrigger.AnyKeyPressed
+        )
+        self.verticalHeader().hide()
+        self.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
+        self.horizontalHeader().sectionResized.connect(self.resizeRowsToContents)
+
+    def show_project(self, project: Project) -> None:
+        """Fill the table, keeping the current cell."""
+        self._project, self._rows = project, price_rows(project)
+        self.setRowCount(len(self._rows) + 1)
+        self._show_headings([design.label for design in project.designs])
+        for at, row in enumerate(self._rows):
+            self._show_row(at, row)
+        self._show_totals(project)
+        if self.currentRow() < 0:
+            self.setCurrentCell(0, FIRST_PRICE)
+
+    def amount_text(self, row: int, column: int) -> str:
+        """Return the text with which editing a price starts."""
+        return self._number(getattr(self._rows[row].price, FIELDS[column - FIRST_PRICE]))
+
+    def preview(self, row: int, column: int, text: str) -> None:
+        """Show the totals that the text would give; unfinished input leaves them as they are."""
+        with suppress(EditRefused):
+            self._show_totals(self._edit(row, column, [[text]]).apply(self._project))
+
+    def enter(self, row: int, column: int, cells: Sequence[Sequence[str]]) -> None:
+        """Propose a block of cells from this one on."""
+        try:
+            self.edited.emit(self._edit(row, column, cells))
+        except EditRefused as refusal:
+            self.refused.emit(refusal.message)
+
+    def closeEditor(self, editor: QWidget, hint: QAbstractItemDelegate.EndEditHint) -> None:
+        super().closeEditor(editor, hint)
+        self._show_totals(self._project)
+        if hint is QAbstractItemDelegate.EndEditHint.SubmitModelCache:  # Enter moves down, as in a spreadsheet
+            self.setCurrentCell(min(self.currentRow() + 1, len(self._rows) - 1), self.currentColumn())
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        row, column = self.currentRow(), self.currentColumn()
+        is_price = 0 <= row < len(self._rows) and FIRST_PRICE <= column < FIRST_VARIANT
+        if is_price and event.matches(QKeySequence.StandardKey.Paste):
+            self.enter(row, column, [line.split("\t") for line in QGuiApplication.clipboard().text().splitlines()])
+        elif is_price and event.key() in {Qt.Key.Key_Delete, Qt.Key.Key_Backspace}:
+            self.enter(row, column, [[""]])
+        else:
+            super().keyPressEvent(event)
+
+    def _edit(self, row: int, column: int, cells: Sequence[Sequence[str]]) -> SetPrices:
+        currency, _ = cost_terms(self._project.designs[0], self._project.prices)
+        return price_edit(self._rows[row:], column - FIRST_PRICE, cells, currency)
+
+    def _show_headings(self, variants: Sequence[str]) -> None:
+        titles = [self._context.text(title) for title in (msg("Item"), msg("Unit price"), msg("Cost per year"))]
+        self.setColumnCount(FIRST_VARIANT + len(variants))
+        self.setHorizontalHeaderLabels([*titles, *variants])
+        head = self.horizontalHeader()
+        head.setDefaultAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        left = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
+        self.model().setHeaderData(0, Qt.Orientation.Horizontal, left, Qt.ItemDataRole.TextAlignmentRole)
+        for column in range(FIRST_PRICE, self.columnCount()):
+            self.setColumnWidth(column, max(_PRICE_WIDTH, head.sectionSizeHint(column)))
+        if self.viewport().width() - head.length() + self.columnWidth(0) >= _LEAST_TITLE_WIDTH:
+            head.setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
+        else:
+            head.setSectionResizeMode(0, QHeaderView.ResizeMode.Interactive)
+            self.setColumnWidth(0, _LEAST_TITLE_WIDTH)
+
+    def _show_row(self, at: int, row: PriceRow) -> None:
+        hint = msg("Delete this sum to price the licences by unit.") if row.is_licence_sum else row.title
+        self._put(at, 0, row.title, Role.TEXT, hint=hint)
+        for column, field in enumerate(FIELDS, start=FIRST_PRICE):
+            text, role, tooltip = self._price_cell(row, field)
+            item = self._put(at, column, text, role, hint=tooltip)
+            if field == "once" or not row.is_licence_sum:
+                item.setFlags(item.flags() | Qt.ItemFlag.ItemIsEditable)
+        for column, count in enumerate(row.counts, start=FIRST_VARIANT):
+            self._put(at, column, f"{count}\u00a0×" if count else "", Role.DIM)
+
+    def _price_cell(self, row: PriceRow, field: str) -> tuple[Message | str, Role, Message | str]:
+        amounts = {getattr(price, field) for price in row.prices}
+        if len(amounts) > 1:
+            entered = sorted(amounts - {None})
+            span = "–".join(dict.fromkeys(map(self._number, (entered[0], entered[-1]))))
+            hint = msg("The parts of this kind have different prices, or some have none. A new price applies to all.")
+            return msg("{price} (varies)", price=span), Role.PENDING, hint
+        if row.price.is_entered or field != "once":
+            return self._number(amounts.pop()), Role.TEXT, ""
+        return (msg("missing"), Role.PENDING, "") if row.needs_price else (msg("optional"), Role.DIM, "")
+
+    def _show_totals(self, project: Project) -> None:
+        if not project.designs:
+            return
+        at, (_, years) = len(self._rows), cost_terms(project.designs[0], project.prices)
+        items = [self._put(at, 0, msg_n("Total over {n} year", "Total over {n} years", years), Role.TEXT)]
+        items += [self._put(at, column, "", Role.TEXT) for column in range(FIRST_PRICE, FIRST_VARIANT)]
+        for column, design in enumerate(project.designs, start=FIRST_VARIANT):
+            figure = costs(design, project.prices)
+            lines: list[Message | str] = ["–" if figure is None else money_text(figure.total, figure.currency)]
+            is_partial = figure is not None and not figure.is_complete
+            if is_partial:
+                lines.append(msg("prices missing"))
+            total, role = "\n".join(map(self._context.text, lines)), Role.PENDING if is_partial else Role.TEXT
+            items.append(self._put(at, column, total, role, hint=cost_reason(design, figure)))
+        for item in items:
+            item.setFont(interface_font(10.0, Face.SEMIBOLD))
+
+    def _put(
+        self, row: int, column: int, text: Message | str, role: Role, *, hint: Message | str = ""
+    ) -> QTableWidgetItem:
+        item = QTableWidgetItem(self._context.text(text))
+        item.setFlags(Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemIsSelectable)
+        item.setForeground(self._context.colour(role))
+        item.setToolTip(self._context.text(hint))
+        if column:
+            item.setTextAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.setItem(row, column, item)
+        return item
+
+    def _number(self, amount: float | None) -> str:
+        return "" if amount is None else self._context.translator.number(amount, 0 if amount == round(amount) else 2)
+
+
+class _PriceEditor(QStyledItemDelegate):
+    """Hands the typed text to the table; the cells change only when the project does."""
+
+    def __init__(self, table: PriceTable) -> None:
+        super().__init__(table)
+        self._table = table
+
+    def createEditor(self, parent: QWidget, _option: QStyleOptionViewItem, index: _Index) -> QWidget:
+        editor = QLineEdit(self._table.amount_text(index.row(), index.column()), parent)
+        editor.setAlignment(Qt.AlignmentFlag.AlignRight)
+        editor.textEdited.connect(partial(self._table.preview, index.row(), index.column()))
+        return editor
+
+    def setEditorData(self, editor: QWidget, index: _Index) -> None:
+        """Keep the editor's text, which a refresh of the table would otherwise overwrite."""
+
+    def setModelData(self, editor: QWidget, _model: QAbstractItemModel, index: _Index) -> None:
+        if isinstance(editor, QLineEdit) and editor.isModified():
+            self._table.enter(index.row(), index.column(), [[editor.text()]])

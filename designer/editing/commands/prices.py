@@ -1,0 +1,115 @@
+"""Commands that edit the project's price list."""
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.undo.command import MergeKey, refusing
+from designer.model.design import Design
+from designer.model.prices import Price, PriceList, StoredPrice
+from designer.model.project import Project
+
+
+@record
+class PriceChange:
+    """A new price for a kind of part, which ``replaces`` the prices stored in designs.
+
+    A sum for all licences belongs to one design, and stays there.
+    """
+
+    kind: str
+    price: Price
+    replaces: tuple[StoredPrice, ...] = ()
+    is_licence_sum: bool = False
+
+
+@record
+class SetPrices:
+    """Set or clear prices for all designs."""
+
+    changes: tuple[PriceChange, ...]
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return None
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Set prices")
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        changed, prices = project, project.prices
+        for change in self.changes:
+            amount = change.price.once if change.is_licence_sum else None
+            for place in change.replaces:
+                changed = changed.with_design(_with_stored(changed.design(place.design), place, amount))
+            if not change.is_licence_sum:
+                prices = prices.with_price(change.kind, change.price)
+        if prices != project.prices:
+            changed = changed.evolve(prices=_with_shared_terms(prices, project))
+        return project if changed == project else changed
+
+
+@record
+class SetCurrency:
+    """Name the currency of all prices; nothing is converted."""
+
+    currency: str
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return "currency"
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Set the currency")
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        return _with_prices(project, project.prices.evolve(currency=self.currency))
+
+
+@record
+class SetCostPeriod:
+    """Set the years for which annual costs are counted in all designs."""
+
+    years: int
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return "cost-period"
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Set the cost period")
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        return _with_prices(project, project.prices.evolve(years=self.years))
+
+
+def _with_prices(project: Project, prices: PriceList) -> Project:
+    return project if prices == project.prices else project.evolve(prices=prices)
+
+
+def _with_shared_terms(prices: PriceList, project: Project) -> PriceList:
+    """Adopt the currency and the period on which the designs agree, so that they hold for later designs too."""
+    currencies = {design.cluster.costs.currency for design in project.designs} - {""}
+    periods = {design.cluster.costs.years for design in project.designs}
+    if prices.currency is None and len(currencies) == 1:
+        prices = prices.evolve(currency=currencies.pop())
+    if prices.years is None and len(periods) == 1:
+        prices = prices.evolve(years=periods.pop())
+    return prices
+
+
+def _with_stored(design: Design, place: StoredPrice, amount: float | None) -> Design:
+    """Write the amount to a cost setting, or clear the prices of elements."""
+    if place.setting is not None:
+        return design.evolve(
+            cluster=design.cluster.evolve(costs=design.cluster.costs.evolve(**{place.setting: amount}))
+        )
+    once, both = {"cost": None}, {"cost": None, "cost_per_year": None}
+    cleared = {"nodes": once, "arrays": once, "replication_links": both, "network_links": both}
+    return design.evolve(
+        **{
+            name: tuple(part.evolve(**fields) if part.id in place.elements else part for part in getattr(design, name))
+            for name, fields in cleared.items()
+        }
+    )

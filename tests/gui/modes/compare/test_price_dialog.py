@@ -1,0 +1,115 @@
+"""Prices typed or pasted into one table: for all variants, with running totals, and undoable."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QApplication, QLineEdit
+
+from designer.app.modes.compare.prices.price_dialog import PriceDialog, enter_prices
+from designer.app.modes.compare.prices.price_entry import parse_amount
+from designer.app.modes.compare.prices.price_table import FIRST_PRICE, FIRST_VARIANT
+from designer.base.errors import EditRefused
+
+
+@pytest.fixture
+def dialog(qtbot, context, controller) -> PriceDialog:
+    """The article's variants, with 2, 4 and 3 equal servers."""
+    dialog = PriceDialog(controller, context)
+    qtbot.addWidget(dialog)
+    with qtbot.waitExposed(dialog):
+        dialog.show()
+    dialog.refresh()
+    return dialog
+
+
+def totals(dialog: PriceDialog) -> list[str]:
+    table = dialog.table
+    cells = (table.item(table.rowCount() - 1, column) for column in range(FIRST_VARIANT, table.columnCount()))
+    return [cell.text().splitlines()[0] for cell in cells]
+
+
+def start_typing(qtbot, dialog: PriceDialog, text: str) -> QLineEdit:
+    qtbot.keyClick(dialog.table, text[0])
+    editor = dialog.table.findChild(QLineEdit)
+    qtbot.keyClicks(editor, text[1:])
+    return editor
+
+
+@pytest.mark.parametrize(
+    ("text", "amount"),
+    [
+        ("1 234,50", 1234.5),
+        ("1,234.50", 1234.5),
+        ("1.234,50 €", 1234.5),
+        ("$30,000", 30_000),
+        ("30.000", 30_000),
+        ("1\u00a0250\u00a0000,- Kč", 1_250_000),
+        ("CHF 12'500", 12_500),
+        ("0", 0),
+        (" ", None),
+    ],
+)
+def test_amounts_are_read_as_quotations_write_them(text, amount):
+    assert parse_amount(text) == amount
+
+
+@pytest.mark.parametrize("text", ["30k", "1.5 mil", "-5", "1,2,3", "nan", "EUR", "9" * 14])
+def test_other_text_is_not_guessed_at(text):
+    with pytest.raises(EditRefused):
+        parse_amount(text)
+
+
+def test_totals_follow_the_typing_and_escape_takes_them_back(qtbot, dialog, controller):
+    editor = start_typing(qtbot, dialog, "1000")
+    assert totals(dialog) == ["2,000", "4,000", "3,000"]
+
+    qtbot.keyClick(editor, Qt.Key.Key_Escape)
+
+    assert totals(dialog) == ["–"] * 3
+    assert not controller.project.prices.items
+
+
+def test_enter_sets_the_price_moves_down_and_can_be_undone(qtbot, dialog, controller):
+    qtbot.keyClick(start_typing(qtbot, dialog, "1 000,50"), Qt.Key.Key_Return)
+    qtbot.waitUntil(lambda: dialog.table.currentRow() == 1)
+
+    assert [item.price.once for item in controller.project.prices.items] == [1000.5]
+    assert "prices missing" in dialog.table.item(dialog.table.rowCount() - 1, FIRST_VARIANT).text()
+
+    dialog.undo_button.click()
+
+    assert totals(dialog) == ["–"] * 3
+
+
+def test_a_pasted_block_is_one_undo_step(qtbot, dialog, controller):
+    """Servers at 1,000 and 100 a year for 5 years, and two arrays at 20,000."""
+    QApplication.clipboard().setText("1,000\t100\r\n20 000\t\r\n")
+    qtbot.keyClick(dialog.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+    assert totals(dialog) == ["43,000", "46,000", "44,500"]
+
+    controller.undo()
+
+    assert not controller.project.prices.items
+
+
+def test_currency_and_period_apply_to_all_totals(qtbot, dialog):
+    dialog.table.enter(0, FIRST_PRICE + 1, [["100"]])
+    qtbot.keyClicks(dialog.currency, "EUR")
+    dialog.years.setValue(3)
+
+    assert totals(dialog) == ["600\u00a0EUR", "1,200\u00a0EUR", "900\u00a0EUR"]
+
+
+def test_a_block_with_a_bad_cell_changes_nothing_and_names_it(dialog, controller):
+    dialog.table.enter(0, FIRST_PRICE, [["1000"], ["on request"]])
+
+    assert "“on request” is not a price" in dialog.error_label.text()
+    assert not controller.project.prices.items
+
+
+def test_the_window_has_one_dialog(window, controller, context):
+    for _ in range(2):
+        enter_prices(controller, context, window)
+
+    (dialog,) = window.findChildren(PriceDialog)
+    assert dialog.isVisible()
+    dialog.close()
