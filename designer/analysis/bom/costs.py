@@ -94,7 +94,7 @@ def money_text(amount: float, currency: str, digits: int = 0) -> Message:
 def cost_reason(design: Design, figure: CostFigure | None) -> Message:
     """Describe the cost breakdown and the parts that it omits."""
     if figure is None:
-        return msg("No prices have been entered.")
+        return msg("The design is not priced.")
     lines = tuple(msg("{what} {amount}", what=item.what, amount=Decimal(item.amount, 0)) for item in figure.lines)
     breakdown = msg_n("Costs over {n} year: {lines}.", "Costs over {n} years: {lines}.", figure.years, lines=lines)
     return sentences(breakdown, missing_prices(design, figure))

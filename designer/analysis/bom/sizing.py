@@ -16,6 +16,7 @@ from designer.analysis.figures.replication_link import (
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import duration_text, microseconds
+from designer.model.default_names import link_text
 from designer.model.design import Design
 from designer.model.reference import limits
 from designer.resilience.evaluation.name_lists import named
@@ -50,7 +51,7 @@ def _writes(design: Design) -> Iterator[SizingRow]:
     for link in (*design.replication_links, *rack_links(design)):
         budget = write_budget(design, link)
         yield SizingRow(
-            msg("Write latency over {link}", link=link.name),
+            msg("Write latency over the {link}", link=link_text(link.name)),
             msg("{value} of {most}\u00a0ms", value=Decimal(budget.total_ms, 2), most=Decimal(budget.bound_ms)),
             budget.reason,
             (link.id,),

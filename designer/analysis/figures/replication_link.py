@@ -248,7 +248,7 @@ def _load(
 def full_copy_text(design: Design, load: LinkLoad) -> Message:
     """The time of a full copy on an idle link and, where it ends, under the write load."""
     idle = msg(
-        "A full copy over {links} takes {time} without other traffic.",
+        "A full copy ({links}) takes {time} without other traffic.",
         links=tuple(design.name_of(link) for link in load.links),
         time=duration_text(round((load.idle_copy_s or 0.0) * US_PER_S)),
     )

@@ -11,7 +11,15 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids, ip_between, swaps_roles
 from designer.analysis.rule import MEMORY, WRITES, Observation, Rule, eras_before
 from designer.base.texts import Decimal, msg, sentences
-from designer.base.units import US_PER_MS, duration_text, microseconds, rate_text, seconds, seconds_text
+from designer.base.units import (
+    US_PER_MS,
+    duration_text,
+    exact_duration_text,
+    microseconds,
+    rate_text,
+    seconds,
+    seconds_text,
+)
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.help.choice_labels import name_of_choice
@@ -139,7 +147,7 @@ def long_blackout(design: Design) -> Iterator[Observation]:
                 "VMs: {vms}.",
                 blackout=blackout,
                 vm=longest.vm.name,
-                promised=seconds_text(bound_s),
+                promised=exact_duration_text(microseconds(bound_s)),
                 vms=vms,
             ),
             msg(

@@ -11,8 +11,6 @@ from designer.base.units import (
     US_PER_S,
     exact_duration_text,
     milliseconds_text,
-    seconds,
-    seconds_text,
 )
 from designer.model.design import Design
 from designer.model.era import facts
@@ -201,8 +199,8 @@ def heartbeat_below_default(design: Design) -> Iterator[Observation]:
             value=getattr(heartbeat, name),
             default=default.value,
             os=facts(era).label,
-            time=seconds_text(seconds(tolerance_ms(heartbeat, name) * US_PER_MS)),
-            usual=seconds_text(seconds(tolerance_ms(default_heartbeat(era), name) * US_PER_MS)),
+            time=exact_duration_text(tolerance_ms(heartbeat, name) * US_PER_MS),
+            usual=exact_duration_text(tolerance_ms(default_heartbeat(era), name) * US_PER_MS),
         )
         assumed = msg("That default is published for Windows Server 2019 and assumed for later versions.")
         yield Observation(
@@ -250,11 +248,11 @@ def detection_time(design: Design) -> Iterator[Observation]:
         (),
         msg(
             "A node failure is detected after {same} within its site and after {away} from the other site.",
-            same=seconds_text(seconds(same_ms * US_PER_MS)),
-            away=seconds_text(seconds(away_ms * US_PER_MS)),
+            same=exact_duration_text(same_ms * US_PER_MS),
+            away=exact_duration_text(away_ms * US_PER_MS),
         )
         if len(sites) > 1 and away_ms != same_ms
-        else msg("A node failure is detected after {same}.", same=seconds_text(seconds(same_ms * US_PER_MS))),
+        else msg("A node failure is detected after {same}.", same=exact_duration_text(same_ms * US_PER_MS)),
         msg("Compare this with the required RTO.")
         if target is None
         else msg(

@@ -6,8 +6,8 @@ from dataclasses import replace
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
-from designer.base.units import US_PER_S, duration_text, exact_duration_text, percent_text, seconds_text
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.units import duration_text, exact_duration_text, percent_text
 from designer.drawing.charts.phase_bars import phase_bars
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.lettering import Lettering
@@ -150,13 +150,11 @@ def _chart(evidence: Evidence, timeline: Timeline, spans: tuple[PhaseSpan, ...])
 
 
 def timing_table(design: Design, timeline: Timeline, spans: tuple[PhaseSpan, ...]) -> Table:
-    """The start, end, duration and driver of every phase, with assumed durations marked."""
+    """The duration and driver of every phase, with assumed durations marked."""
     rows: tuple[Row, ...] = tuple(
         (
             str(number),
             Cell(PHASE[span.phase], strong=True),
-            _clock(span.start_us),
-            _clock(span.end_us),
             Cell(
                 duration_text(span.duration_us),
                 origin=Origin.COMPUTED if span.phase is Phase.MEMORY and not saving_percent(design) else Origin.ASSUMED,
@@ -168,16 +166,10 @@ def timing_table(design: Design, timeline: Timeline, spans: tuple[PhaseSpan, ...
     columns = (
         Column("#", Align.RIGHT),
         Column(msg("Phase"), share=2),
-        Column(msg_in("column", "Start"), Align.RIGHT),
-        Column(msg_in("column", "End"), Align.RIGHT),
         Column(msg("Duration"), Align.RIGHT),
         Column(msg("Driven by"), share=4),
     )
     return Table(msg("Live migration timing"), columns, rows)
-
-
-def _clock(time_us: int) -> Message:
-    return seconds_text(time_us / US_PER_S)
 
 
 def _intro(studied: AnalysedDesign, timeline: Timeline) -> Message:
@@ -326,12 +318,7 @@ def _frame(film: Film, number: int, span: PhaseSpan) -> Frame:
         number=number,
         scene=film.frame(cue, reduced_motion=True),
         title=PHASE[span.phase],
-        time=msg(
-            "from {start} to {end}; shown at {shown}",
-            start=_clock(span.start_us),
-            end=_clock(span.end_us),
-            shown=_clock(span.shown_us),
-        ),
+        time=msg("takes {time}", time=duration_text(span.duration_us)),
         texts=tuple(sentences(msg("{title}.", title=beat.title), beat.detail) for beat in beats),
         why=film.timeline.steps[step].why,
     )

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import exact_duration_text, memory_text, milliseconds_text, rate_text
 from designer.model.array import Array, LunPair, ReplicationMode
+from designer.model.default_names import link_text
 from designer.model.design import Design
 from designer.model.help.choice_labels import name_of_choice
 from designer.model.link import LinkProtocol, Network, NetworkLink, ReplicationLink
@@ -110,7 +111,7 @@ def _network_link(design: Design, link: NetworkLink) -> Message:
 
 
 def _carrier(design: Design, link_id: str | None) -> Message | None:
-    return None if link_id is None else msg("It runs over {link}.", link=design.name_of(link_id))
+    return None if link_id is None else msg("It runs over the {link}.", link=link_text(design.name_of(link_id)))
 
 
 def _host_path_carrier(design: Design, link_id: str | None) -> Message | None:

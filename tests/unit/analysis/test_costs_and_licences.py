@@ -15,7 +15,7 @@ from tests.support.designs import changed, changed_all, sound, with_settings
 
 def test_without_a_price_there_is_no_cost():
     assert costs(sound()) is None
-    assert str(cost_reason(sound(), None)) == "No prices have been entered."
+    assert str(cost_reason(sound(), None)) == "The design is not priced."
 
 
 def priced() -> Design:

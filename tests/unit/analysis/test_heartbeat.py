@@ -83,7 +83,7 @@ def test_the_oldest_node_sets_the_range():
 def test_a_threshold_below_the_default_is_reported_with_both_times(era, standing):
     (finding,) = found(cluster(era, same_subnet_threshold=10), "QU16")
 
-    assert "after 10.0\u00a0s instead of 20.0\u00a0s" in str(finding.message)
+    assert "after 10\u00a0s instead of 20\u00a0s" in str(finding.message)
     assert finding.standing is standing
 
 

@@ -215,7 +215,7 @@ def test_phases_follow_each_other_without_a_gap(evidence: Evidence) -> None:
 def test_assumed_durations_are_marked_and_the_computed_one_is_not(high_level: Document) -> None:
     table = tables(high_level)["Live migration timing"]
     origins = {
-        shown(row[1]): row[4].origin for row in table.rows if isinstance(row, tuple) and isinstance(row[4], Cell)
+        shown(row[1]): row[2].origin for row in table.rows if isinstance(row, tuple) and isinstance(row[2], Cell)
     }
 
     assert origins.pop("Memory copy") is Origin.COMPUTED

@@ -164,9 +164,9 @@ def _link_text(link: ReplicationLink | NetworkLink) -> Message:
     if isinstance(link, ReplicationLink):
         paths = paths_text(link)
         return msg(
-            "Replication link {name}, {rate}, {paths}", name=link.name, rate=rate_text(link.rate_mbit), paths=paths
+            "Replication link “{name}”, {rate}, {paths}", name=link.name, rate=rate_text(link.rate_mbit), paths=paths
         )
-    return msg("Network link {name}, {rate}", name=link.name, rate=rate_text(link.rate_mbit))
+    return msg("Network link “{name}”, {rate}", name=link.name, rate=rate_text(link.rate_mbit))
 
 
 def _place_of(design: Design, end: str) -> str:

@@ -124,5 +124,5 @@ def test_figures_in_words(check):
 
     assert "Node memory:" in out
     assert "MirrorView/CE" in out
-    assert "No prices have been entered." in out
+    assert "The design is not priced." in out
     assert "figures" not in json.loads(check("--json")[1])
