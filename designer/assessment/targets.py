@@ -185,14 +185,17 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
         limit = product.max_rtt_us
         if links and limit is not None and any(product_of(design, lun) is product for lun in mirrored):
             rtt_us, name = max((link.rtt_us, link.name) for link in links)
+            is_assumed = limit.standing is not Standing.PUBLISHED
             yield TargetCheck(
                 "latency-limit",
-                msg("Latency (RTT) that {product} supports", product=product.label),
+                msg("Assumed latency (RTT) limit of {product}, to be confirmed by the vendor", product=product.label)
+                if is_assumed
+                else msg("Latency (RTT) that {product} supports", product=product.label),
                 milliseconds_text(limit.value),
                 milliseconds_text(rtt_us),
                 rtt_us <= limit.value,
                 msg("link {name}", name=name),
-                is_target_assumed=limit.standing is not Standing.PUBLISHED,
+                is_target_assumed=is_assumed,
             )
 
 
