@@ -103,6 +103,15 @@ CAVEATS: tuple[Caveat, ...] = (
         ),
     ),
     Caveat(
+        "campus-loss",
+        (Result.AVAILABILITY,),
+        lambda design: design.pool is not None,
+        msg(
+            "The availability counts the two racks as independent sites. It does not cover a power failure or a "
+            "disaster that strikes the whole campus."
+        ),
+    ),
+    Caveat(
         "pool-repair",
         (Result.AVAILABILITY,),
         lambda design: design.pool is not None,

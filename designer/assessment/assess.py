@@ -51,19 +51,17 @@ class Assessment:
 
 def assess(design: Design, project: Project, rows: Sequence[Row] | None = None) -> Assessment:
     """Assess a design with the project's figures. ``rows`` is its failure matrix, if the caller has it already."""
-    singles, second_failure = single_effects(design), site_then_node(design)
+    singles = single_effects(design)
     downtime, blackout = annual_minutes(design, project.reliability), worst_blackout(design)
     headroom = worst_headroom(design)
     risks: tuple[Risk, ...] = ()
     if downtime is not None:
         likelihood = Likelihood(downtime_of(design, project.reliability).study.wiring)
-        risks = remaining_risks(
-            design, singles, matrix(design) if rows is None else rows, second_failure, likelihood=likelihood
-        )
+        risks = remaining_risks(design, matrix(design) if rows is None else rows, likelihood)
     return Assessment(
         design=design,
         singles=singles,
-        site_then_node=second_failure,
+        site_then_node=site_then_node(design),
         targets=check_targets(design, singles, blackout=blackout, headroom=headroom, downtime=downtime),
         risks=risks,
         downtime=downtime,

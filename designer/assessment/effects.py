@@ -9,7 +9,7 @@ from designer.assessment.outcome_words import Impact, impact_of
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.base.units import seconds
-from designer.model.array import Array, ReplicationMode
+from designer.model.array import Array, LunPair, PairState, ReplicationMode
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.mediator import Mediator
@@ -17,12 +17,14 @@ from designer.model.node import Node
 from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
+from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing, format_target, subjects
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.single_failures import failing_elements, left_down, worse_ending
 from designer.resilience.evaluation.verdict import Verdict, evaluate
 from designer.resilience.storage.failover_table import DataLoss
+from designer.resilience.storage.pool import is_pool_data_lost
 
 
 class FailureKind(StrEnum):
@@ -104,17 +106,26 @@ def single_effects(design: Design) -> SingleEffects:
 
 
 @cached_per_design
-def site_then_node(design: Design) -> Effect | None:
-    """Return the loss of a site and then of a surviving node that leaves most VMs off; None without two sites."""
+def site_then_node_effects(design: Design) -> tuple[Effect, ...]:
+    """Evaluate the loss of each of the two sites, followed by that of each node that it leaves."""
     start = at_start(design)
-    effects = (
+    return tuple(
         evaluated(design, (failing((site,)), failing((node,))), start)
         for site in design.sites
         if site.role is not SiteRole.THIRD
         for node in design.nodes
         if node.site != site.id
     )
-    return max(effects, key=lambda effect: (len(effect.left_off), effect.gravity), default=None)
+
+
+def site_then_node(design: Design) -> Effect | None:
+    """Return the loss of a site and then a node that leaves most VMs off; None without two sites."""
+    return max(site_then_node_effects(design), key=lambda effect: (len(effect.left_off), effect.gravity), default=None)
+
+
+def is_single_failure(design: Design, instants: tuple[Instant, ...]) -> bool:
+    """Whether the event is one of those that :func:`single_effects` evaluates and the targets cover."""
+    return sum(map(len, instants)) == 1 and any(loss == instants[0][0] for _, loss in _single_losses(design))
 
 
 def evaluated(design: Design, instants: tuple[Instant, ...], start: Condition | None = None) -> Effect:
@@ -165,10 +176,26 @@ def _recovery_point_s(design: Design, instants: tuple[Instant, ...], ending: Ver
     """An asynchronous replica lags by its cycles. Lost storage that leaves a VM without any copy has no bound."""
     if ending.data_loss is DataLoss.NONE:
         loses_storage = any(loss.kind in {LossKind.SITE, LossKind.ARRAY} for instant in instants for loss in instant)
-        is_stranded = any(vm.outcome is Outcome.O and not vm.halted for vm in left_down(ending))
-        return inf if loses_storage and is_stranded else 0.0
+        stranded = (design.vm(vm.vm) for vm in left_down(ending) if vm.outcome is Outcome.O)
+        return inf if loses_storage and any(_has_lost_disks(design, vm, ending.after) for vm in stranded) else 0.0
     cycle_s = max((lun.cycle_s for lun in design.luns if lun.mode is ReplicationMode.ASYNC), default=0)
     return limits.ASYNC_CYCLES.value * cycle_s if ending.data_loss is DataLoss.SECONDS and cycle_s else inf
+
+
+def _has_lost_disks(design: Design, vm: VirtualMachine, after: Condition) -> bool:
+    """Whether no current copy of one of the VM's disks is left. A VM without a LUN has them on its node."""
+    if not vm.luns:
+        return design.node(vm.node).site in after.down.sites
+    return any(
+        is_pool_data_lost(design, after.down) if design.is_pooled(lun) else not _has_current_copy(lun, after)
+        for lun in map(design.lun, vm.luns)
+    )
+
+
+def _has_current_copy(lun: LunPair, after: Condition) -> bool:
+    left = set(lun.arrays) - after.down.arrays
+    is_mirrored = lun.mode is ReplicationMode.SYNC and lun.state is PairState.SYNCHRONIZED
+    return bool(left) if is_mirrored else lun.writable_array in left
 
 
 def _kind(element: Element) -> FailureKind:

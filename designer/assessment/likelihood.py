@@ -1,44 +1,75 @@
-"""How often an event happens, from the components' MTTF and MTTR, by the rare-event approximation."""
+"""How often an event happens, from the components' MTTF and MTTR, by the rare-event approximation of a fault tree."""
 
-from collections.abc import Collection
+from collections.abc import Sequence
 from math import prod
 
-from designer.analysis.availability.logic.components import Part, Wiring
+from designer.analysis.availability.logic.components import Gate, Wiring
+from designer.base.record import record
 from designer.resilience.cluster.fault_syntax import Instant, Loss
 
-HOURS_PER_YEAR = 8760
+_HOURS_PER_YEAR = 8760
+
+
+@record
+class _Rate:
+    per_year: float
+    unavailability: float
 
 
 class Likelihood:
-    """The frequencies of a design's events. Redundant parts of one element count with their common cause only."""
+    """The frequencies of a design's events, from the same components as its availability."""
 
     def __init__(self, wiring: Wiring) -> None:
-        self._causes: dict[Loss, list[Part]] = {}
-        for part in wiring.parts:
-            for loss in dict.fromkeys(wiring.losses(frozenset({part.id}))):
-                self._causes.setdefault(loss, []).append(part)
+        self._parts = {part.id: part for part in wiring.parts}
+        self._variables = {variable.id: variable.gate for variable in wiring.variables}
+        self._gates: dict[Loss, list[Gate]] = {}
+        for effect in wiring.effects:
+            for loss in effect.losses:
+                self._gates.setdefault(loss, []).append(self._over_parts(effect.gate))
 
     def per_year(self, instants: tuple[Instant, ...]) -> float | None:
         """Return the expected number of such events a year; None if one of its faults has no figures.
 
         Faults coincide when one component causes them all, or when the last strikes while the others await repair.
         """
-        causes = {loss: self._causes.get(loss, []) for instant in instants for loss in instant}
-        if not all(causes.values()):
+        losses = [loss for instant in instants for loss in instant]
+        if not all(loss in self._gates for loss in losses):
             return None
-        shared = set.intersection(*({part.id for part in parts} for parts in causes.values()))
-        own = {loss: [part for part in parts if part.id not in shared] for loss, parts in causes.items()}
-        coinciding = sum(
-            _per_year(own[last]) * prod(_unavailability(parts) for loss, parts in own.items() if loss != last)
-            for last in instants[-1]
+        gates = [Gate(False, tuple(self._gates[loss])) for loss in losses]
+        in_all = frozenset.intersection(*(frozenset(gate.names()) for gate in gates))
+        common = frozenset(name for name in in_all if all(gate.holds(name.__eq__) for gate in gates))
+        rates = [self._rate(gate, common) for gate in gates]
+        first = len(losses) - len(instants[-1])
+        earlier = prod(rate.unavailability for rate in rates[:first])
+        at_once = sum(self._rate(name).per_year for name in sorted(common)) if len(instants) == 1 else 0.0
+        return earlier * _all_of(rates[first:]).per_year + at_once
+
+    def _over_parts(self, gate: Gate) -> Gate:
+        inputs = (
+            self._over_parts(child) if isinstance(child, Gate) else self._variables[child] for child in gate.parts
         )
-        at_once = [part for part in causes[instants[0][0]] if part.id in shared and len(instants) == 1]
-        return coinciding + _per_year(at_once)
+        return Gate(gate.needs_all, tuple(inputs))
+
+    def _rate(self, node: Gate | str, working: frozenset[str] = frozenset()) -> _Rate:
+        """Return the rate of a gate or a component, given that the ``working`` components do not fail."""
+        if isinstance(node, Gate):
+            rates = [self._rate(child, working) for child in node.parts]
+            return _all_of(rates) if node.needs_all else _any_of(rates)
+        if node in working:
+            return _Rate(0.0, 0.0)
+        part = self._parts[node]
+        return _Rate(_HOURS_PER_YEAR / (part.mttf_h.base + part.mttr_h.base), part.unavailability)
 
 
-def _per_year(parts: Collection[Part]) -> float:
-    return sum(HOURS_PER_YEAR / (part.mttf_h.base + part.mttr_h.base) for part in parts)
+def _any_of(rates: Sequence[_Rate]) -> _Rate:
+    return _Rate(sum(rate.per_year for rate in rates), sum(rate.unavailability for rate in rates))
 
 
-def _unavailability(parts: Collection[Part]) -> float:
-    return sum(part.unavailability for part in parts)
+def _all_of(rates: Sequence[_Rate]) -> _Rate:
+    whole = _Rate(0.0, 1.0)
+    for rate in rates:
+        whole = _Rate(
+            whole.per_year * rate.unavailability + rate.per_year * whole.unavailability,
+            whole.unavailability * rate.unavailability,
+        )
+    return whole

@@ -27,12 +27,12 @@ _MECHANISMS = {
     Cause.SHARED_STORAGE: msg("Storage that several VMs share is held at the other site."),
     Cause.NO_STORAGE: msg("No remaining node can use the storage."),
     Cause.STALE_COPY: msg("The remaining copy is out of date."),
-    Cause.SUSPENDED: msg("The arrays cannot decide which of them continues, and stop the volumes."),
+    Cause.SUSPENDED: msg("To prevent split brain, the array at the remaining nodes suspends its volumes."),
     Cause.MANUAL_FAILOVER: msg("The failover does not start by itself."),
     Cause.SPLIT_BRAIN: msg("For a short time both sites write to their own copy."),
 }
 _DATA_LOSSES = {
-    DataLoss.SECONDS: msg("The last seconds of acknowledged writes are lost."),
+    DataLoss.SECONDS: msg("The last seconds of writes reach only one copy, and are lost."),
     DataLoss.SINCE_SUSPEND: msg("Everything written since replication stopped is lost."),
     DataLoss.POSSIBLE: msg("Acknowledged writes may be lost."),
 }
@@ -42,7 +42,9 @@ _DOUBLE_FAILURE_REMEDIES = {
     Cause.MEMORY: msg("Give the important VMs a high priority, or add memory or a node at each site."),
     Cause.NO_STORAGE: msg("Repair a first failure at once, and keep backups on separate storage."),
     Cause.STALE_COPY: msg("Raise an alarm when replication stops, and give it a second, separate route."),
-    Cause.SUSPENDED: msg("Monitor the mediator, repair a first failure at once, and rehearse forcing a volume online."),
+    Cause.SUSPENDED: msg(
+        "Monitor the links and the mediator, keep their routes apart, and rehearse forcing a volume online."
+    ),
     Cause.MANUAL_FAILOVER: msg("Repair a first failure at once, and rehearse the manual failover."),
     Cause.SPLIT_BRAIN: msg("Run the links between the sites over separate routes."),
 }

@@ -2,17 +2,26 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from itertools import groupby
 from math import inf
 
 from designer.analysis.outage_causes import Cause, cause_of
-from designer.assessment.effects import Effect, SingleEffects, effect_of, evaluated
+from designer.assessment.effects import (
+    Effect,
+    effect_of,
+    evaluated,
+    is_single_failure,
+    single_effects,
+    site_then_node_effects,
+)
 from designer.assessment.likelihood import Likelihood
 from designer.assessment.risk_texts import CAMPUS_CAUSE, CAMPUS_CONSEQUENCE, CAMPUS_REMEDY, consequence, remedy
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.resilience.cluster.fault_syntax import Instant, Loss, failing, parse_target
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, failing, parse_target
+from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.single_failures import left_down, losing_writes, worse_ending
 from designer.resilience.evaluation.verdict import Verdict
@@ -52,26 +61,24 @@ class _Harm:
         return frozenset(loss for instant in self.instants for loss in instant)
 
 
-def remaining_risks(
-    design: Design,
-    singles: SingleEffects,
-    rows: Iterable[Row],
-    site_then_node: Effect | None,
-    *,
-    likelihood: Likelihood,
-) -> tuple[Risk, ...]:
-    """Collect the risks among the single failures and the matrix ``rows``: data loss first, then expected downtime."""
+def remaining_risks(design: Design, rows: Iterable[Row], likelihood: Likelihood) -> tuple[Risk, ...]:
+    """Return the risks, those that lose data first, then by expected downtime.
+
+    The events are the single failures, the matrix ``rows``, and a site followed by a node.
+    """
     effects = (
-        *singles.of(),
+        *single_effects(design).of(),
         *(effect_of(design, parse_target(row.event, design), row.verdict) for row in rows if _harms(row.verdict)),
-        *filter(None, [site_then_node]),
+        *site_then_node_effects(design),
     )
-    harmful = {effect.event: effect for effect in effects if _harms(effect.verdict)}
+    distinct: dict[tuple[Instant, ...], _Harm] = {}
+    for harm in (_harm(design, effect) for effect in effects if _harms(effect.verdict)):
+        distinct.setdefault(harm.instants, harm)
     alike: dict[object, list[_Harm]] = {}
-    for harm in _minimal([_harm(design, effect) for effect in harmful.values()]):
+    for harm in _minimal(list(distinct.values())):
         kinds = tuple(tuple(loss.kind for loss in instant) for instant in harm.instants)
         alike.setdefault((kinds, harm.cause, harm.effect.verdict.data_loss), []).append(harm)
-    risks = (*(_risk(design, harms, singles, likelihood) for harms in alike.values()), *_campus(design, likelihood))
+    risks = (*(_risk(design, harms, likelihood) for harms in alike.values()), *_campus(design, likelihood))
     return tuple(sorted(risks, key=_weight, reverse=True))
 
 
@@ -81,36 +88,53 @@ def _harms(verdict: Verdict) -> bool:
 
 
 def _harm(design: Design, effect: Effect) -> _Harm:
-    """Attribute the effect to the obstacle that most of its VMs meet."""
-    harmed = left_down(effect.verdict) or losing_writes(effect.verdict)
-    ((cause, _),) = Counter(cause_of(design, effect.verdict, vm) for vm in harmed).most_common(1)
-    return _Harm(parse_target(effect.event, design), effect, cause)
+    """Attribute the effect to a stale copy, which costs most, or else to the obstacle that most of its VMs meet."""
+    causes = Counter(cause_of(design, effect.verdict, vm) for vm in _harmed(effect))
+    is_stale = effect.verdict.data_loss is DataLoss.SINCE_SUSPEND
+    instants = tuple(tuple(_by_element(design, instant)) for instant in parse_target(effect.event, design))
+    return _Harm(instants, effect, Cause.STALE_COPY if is_stale else causes.most_common(1)[0][0])
+
+
+def _harmed(effect: Effect) -> tuple[VmVerdict, ...]:
+    return left_down(effect.verdict) or losing_writes(effect.verdict)
+
+
+def _by_element(design: Design, instant: Instant) -> Iterator[Loss]:
+    """Spell out "all nodes of a site", so that it compares with the failures of its nodes."""
+    for loss in instant:
+        yield from failing(design.nodes_in(loss.id)) if loss.kind is LossKind.NODES else (loss,)
 
 
 def _minimal(harms: list[_Harm]) -> Iterator[_Harm]:
     """Leave out an event if a part of it is a risk already, unless the whole adds data loss."""
-    loses_data = {harm.losses: harm.effect.loses_data for harm in harms}
-    for harm in harms:
-        losses = harm.losses
-        parts = (loses for part, loses in loses_data.items() if part < losses)
-        if not any(loses >= harm.effect.loses_data for loses in parts):
-            yield harm
+    smaller: list[tuple[frozenset[Loss], bool]] = []
+    for _, of_one_size in groupby(sorted(harms, key=_size), key=_size):
+        kept = [
+            harm
+            for harm in of_one_size
+            if not any(losses <= harm.losses and loses >= harm.effect.loses_data for losses, loses in smaller)
+        ]
+        smaller += [(harm.losses, harm.effect.loses_data) for harm in kept]
+        yield from kept
 
 
-def _risk(design: Design, harms: list[_Harm], singles: SingleEffects, likelihood: Likelihood) -> Risk:
+def _size(harm: _Harm) -> int:
+    return len(harm.losses)
+
+
+def _risk(design: Design, harms: list[_Harm], likelihood: Likelihood) -> Risk:
     worst = max(harms, key=lambda harm: harm.effect.gravity)
     effect, others = worst.effect, len(harms) - 1
     rates = [rate for harm in harms if (rate := likelihood.per_year(harm.instants)) is not None]
     cause = msg("Failure of {event}", event=effect.title)
     if others:
         cause = msg_n("{cause} (or {n} similar case)", "{cause} (or {n} similar cases)", others, cause=cause)
-    is_single = any(single.event == effect.event for single in singles.of())
     return Risk(
         effect,
         sum(rates) if rates else None,
         cause,
         consequence(design, effect, worst.cause),
-        remedy(worst.cause, is_single=is_single),
+        remedy(worst.cause, is_single=is_single_failure(design, worst.instants)),
     )
 
 
@@ -125,5 +149,4 @@ def _campus(design: Design, likelihood: Likelihood) -> Iterator[Risk]:
 def _weight(risk: Risk) -> tuple[float, ...]:
     effect = risk.effect
     outage_s = _REPAIR_S if effect.rto_s == inf else effect.rto_s
-    harmed = len(left_down(effect.verdict) or losing_writes(effect.verdict))
-    return effect.loses_data, (risk.per_year or 0.0) * harmed * outage_s, *effect.gravity
+    return effect.loses_data, (risk.per_year or 0.0) * len(_harmed(effect)) * outage_s, *effect.gravity

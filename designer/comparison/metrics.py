@@ -11,9 +11,10 @@ from designer.analysis.figures.memory import use_text
 from designer.analysis.headroom import verdict_text, worst_headroom
 from designer.assessment.blackout import worst_blackout
 from designer.assessment.downtime import SHIPPED, downtime_of
-from designer.assessment.effects import Effect
+from designer.assessment.effects import Effect, effect_of, is_single_failure
 from designer.assessment.hardware import hardware_of
 from designer.assessment.outcome_words import Judgement, impact_of
+from designer.assessment.targets import exceeds_rto
 from designer.base.texts import msg, msg_in, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds, percent_text, seconds
 from designer.comparison.criterion import Cell
@@ -130,15 +131,12 @@ def worst_recovery(design: Design, rows: Sequence[Row]) -> Cell:
     if cell.value:
         cell = replace(cell, reason=sentences(cell.reason, caveats_note(design, Result.RECOVERY)))
     short = max(_in_fixed_order(rows), key=lambda row: len(row.verdict.not_started), default=None)
-    if short is None or not short.verdict.not_started:
-        return with_target(cell, target)
-    incomplete = replace(
-        cell,
-        reason=sentences(not_started(design, short).reason, cell.reason),
-        judged=Judgement.BAD,
-        met=False,
-    )
-    return with_target(incomplete, target)
+    if short is not None and short.verdict.not_started:
+        reason = sentences(not_started(design, short).reason, cell.reason)
+        cell = replace(cell, reason=reason, judged=Judgement.BAD, met=False)
+    if target is not None and rows:
+        cell = replace(cell, met=not any(misses_rto(design, row.event, row.verdict) for row in rows))
+    return with_target(cell, target)
 
 
 def with_target(cell: Cell, target: float | None) -> Cell:
@@ -158,14 +156,9 @@ def blackout_target_s(design: Design) -> float | None:
 
 
 def misses_rto(design: Design, event: str, verdict: Verdict) -> bool:
-    """Whether a node or site failure misses the RTO target."""
-    target = design.cluster.targets.recovery_s
-    if target is None:
-        return False
-    loss = single_loss(design, event)
-    has_target = loss is not None and loss.kind in {LossKind.NODE, LossKind.SITE}
-    time = longest_outage_us(verdict)
-    return has_target and (time is None or seconds(time) > target or bool(verdict.not_started))
+    """Whether the event is a single failure that misses the RTO target."""
+    instants = parse_target(event, design)
+    return is_single_failure(design, instants) and exceeds_rto(design, effect_of(design, instants, verdict))
 
 
 def votes_left(design: Design, row: Row | None) -> Cell:

@@ -188,7 +188,7 @@ class Timings(Frozen):
 class Targets(Frozen):
     """Service targets of the design; None where no target is set.
 
-    ``data_loss_s`` is the RPO (0: no data loss), ``recovery_s`` the RTO of a VM after a node or site failure,
+    ``data_loss_s`` is the RPO (0: no data loss), ``recovery_s`` the RTO of a VM after any single failure,
     ``blackout_ms`` the longest pause of a planned migration, and ``write_ms`` the highest acceptable write latency.
     ``headroom_percent`` is the share of the surviving nodes' memory that must stay free after the worst failure.
     ``availability_percent`` is the least share of the year that the average VM must run.

@@ -36,15 +36,12 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "Targets.data_loss_s": Meaning(
         msg(
-            "Recovery point objective: the maximum acceptable data loss, as a time. Zero: no data loss. Empty: not "
-            "checked."
+            "Recovery point objective: the maximum acceptable data loss after any single failure, as a time. Zero: no "
+            "data loss. Empty: not checked."
         )
     ),
     "Targets.recovery_s": Meaning(
-        msg(
-            "Recovery time objective: the longest acceptable VM downtime after a node or site failure. Empty: not "
-            "checked."
-        )
+        msg("Recovery time objective: the longest acceptable VM downtime after any single failure. Empty: not checked.")
     ),
     "Targets.blackout_ms": Meaning(msg("The longest acceptable pause of a VM during a planned migration.")),
     "Targets.write_ms": Meaning(

@@ -1,0 +1,87 @@
+"""The risks that remain, their order and their frequency."""
+
+import pytest
+
+from designer.analysis.caveats import Result, caveats
+from designer.assessment.assess import assess
+from designer.assessment.downtime import downtime_of
+from designer.assessment.likelihood import Likelihood
+from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.model.project import Project
+from designer.model.reliability import PartKind, TypedFigures, TypedReliability
+from designer.resilience.cluster.fault_syntax import parse_target
+from tests.support.designs import changed_all
+from tests.support.pool_designs import campus
+from tests.support.replica import replicated
+
+SOUND = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))
+
+
+def risks(design):
+    return {risk.effect.event: risk for risk in assess(design, Project(designs=(design,))).risks}
+
+
+def per_year(design, event, kind, mttf_h, mttr_h):
+    typed = TypedReliability(parts=(TypedFigures(kind=kind, mttf_h=(mttf_h,) * 3, mttr_h=(mttr_h,) * 3),))
+    return Likelihood(downtime_of(design, typed).study.wiring).per_year(parse_target(event, design))
+
+
+def test_an_automatic_restart_is_no_risk_but_a_lost_quorum_is():
+    found = risks(SOUND)
+
+    assert not {"node:p1", "site:site-p", "node:p1+node:s1"} & set(found)
+    assert str(found["witness>site:site-p"].consequence) == "The cluster loses quorum. 6 VMs wait for an administrator."
+    assert "forced quorum" in str(found["witness>site:site-p"].remedy)
+
+
+def test_data_loss_comes_before_a_far_likelier_outage():
+    found = risks(build(Blueprint(2, 1)))
+    losing = [risk.effect.loses_data for risk in found.values()]
+
+    assert losing == sorted(losing, reverse=True)
+    assert found["site:site-p"].per_year > 1000 * next(iter(found.values())).per_year
+
+
+def test_one_link_that_loses_writes_is_the_first_risk():
+    assert next(iter(risks(replicated()))) == "link:link-lan"
+
+
+def test_a_combination_counts_only_if_it_adds_data_loss_to_a_risk():
+    found = risks(build(Blueprint(2, 1)))
+
+    assert not any(event.startswith("site:site-p>node") for event in found)
+    assert "since replication stopped" in str(found["link:link-replication>site:site-p"].consequence)
+
+
+def test_equal_failures_are_one_risk():
+    """Two nodes without a witness: either takes quorum with it."""
+    nodes = [risk for event, risk in risks(build(Blueprint(1, 1))).items() if event.startswith("node:")]
+
+    assert [str(risk.cause) for risk in nodes] == ["Failure of node P1 (or 1 similar case)"]
+
+
+def test_only_racks_risk_the_whole_campus_and_their_availability_says_so():
+    both = "site:site-p+site:site-s"
+
+    assert str(risks(campus())[both].cause) == "Loss of the whole campus"
+    assert "campus-loss" in {caveat.id for caveat in caveats(campus(), Result.AVAILABILITY)}
+    assert both not in risks(SOUND)
+
+
+@pytest.mark.parametrize(
+    ("event", "expected"),
+    [("array:array-p", 1), ("array:array-p>array:array-s", 0.001), ("array:array-p+array:array-s", 0.002)],
+)
+def test_a_second_failure_must_strike_during_the_repair_of_the_first(event, expected):
+    """Each array fails once a year and is down for a thousandth of it."""
+    assert per_year(SOUND, event, PartKind.ARRAY, 8751.24, 8.76) == pytest.approx(expected)
+
+
+def test_links_on_one_route_fail_together_as_often_as_its_cable():
+    """One kilometre of cable that is cut once a year."""
+    design = changed_all(SOUND, "network_links", route="duct", distance_km=1)
+    design = changed_all(design, "replication_links", route="duct", distance_km=1, paths=1)
+
+    found = per_year(design, "link:link-replication+link:link-lan", PartKind.CABLE, 8751.24, 8.76)
+
+    assert found == pytest.approx(1, rel=0.01)
