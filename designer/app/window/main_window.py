@@ -203,6 +203,7 @@ class MainWindow(QMainWindow):
         page.play_requested.connect(self._run.play_event)
         page.sweep_requested.connect(self._variant.sweep)
         page.baseline_asked.connect(self._variant.keep_baseline)
+        page.prices_asked.connect(self._variant.enter_prices)
         page.new_asked.connect(self._variant.ask_new)
         page.copy_asked.connect(self._variant.duplicate)
         page.player.playing_changed.connect(self.refresh)

@@ -13,6 +13,7 @@ from designer.app.modes.compare.joint_player import JointPlayer, JointScenarioDi
 from designer.app.modes.compare.parts.compare_parts import splitter
 from designer.app.modes.compare.parts.panel_tabs import PanelTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
+from designer.app.modes.compare.tabs.cost_panel import CostPanel
 from designer.app.modes.compare.tabs.criteria_panel import CriteriaPanel
 from designer.app.modes.compare.tabs.difference_panel import DifferencePanel
 from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
@@ -20,7 +21,6 @@ from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
 from designer.app.modes.compare.tabs.overview_panel import OverviewPanel
 from designer.app.modes.compare.tabs.reasons_panel import ReasonsPanel
-from designer.app.modes.compare.tabs.trade_off_panel import TradeOffPanel
 from designer.app.modes.compare.tabs.weights_panel import WeightsPanel
 from designer.app.modes.compare.variant_menu import MAX_VARIANTS, VariantMenu
 from designer.app.modes.compare.variant_pictures import VariantPictures
@@ -49,7 +49,7 @@ _CARD_WIDTH = 336
 _GAP = 8
 _DIFFERENCES_SHARE, _PLAYBACK_SHARE = 0.4, 0.68
 """The fraction of the height that the diagrams take."""
-_CRITERION_OF = {Topic.TARGETS: "rto-site-s", Topic.COST: "cost"}
+_CRITERION_OF = {Topic.TARGETS: "rto-site-s", Topic.SITE_THEN_NODE: "not-started-after-site-and-node"}
 _MANY_VMS = 150
 """Above this many VMs the comparison runs in a worker process, to keep the window responsive."""
 
@@ -168,6 +168,8 @@ class ComparePage(QWidget):
         left.addWidget(self.tabs.detail_bar)
         left.addWidget(self._down, 1)
         self.card = RecommendationCard(self._controller, self._context)
+        self.card.play_requested.connect(self.play_requested)
+        self.card.prices_asked.connect(self.prices_asked)
         self.card.setFixedWidth(_CARD_WIDTH)
         self._body, across = plain_area(vertical=False)
         across.addLayout(left, 1)
@@ -244,7 +246,8 @@ class ComparePage(QWidget):
         self.criteria = CriteriaPanel(controller, context)
         self.memory = MemoryPanel(context)
         self.year = DowntimePanel(controller, context)
-        self.trade = TradeOffPanel(context)
+        self.cost = CostPanel(context)
+        self.cost.prices_asked.connect(self.prices_asked)
         self.weights = WeightsPanel(controller, context)
         self.differences = DifferencePanel(controller, context)
         self.differences.signs_changed.connect(self.pictures.show_signs)
@@ -252,7 +255,7 @@ class ComparePage(QWidget):
         self.reasons = ReasonsPanel(controller, context)
         self.tabs = PanelTabs(
             context,
-            {self.overview: msg("Overview"), self.failures: msg("Failures"), self.trade: msg("Cost")},
+            {self.overview: msg("Overview"), self.failures: msg("Failures"), self.cost: msg("Cost")},
             {
                 self.criteria: msg("Criteria"),
                 self.memory: msg("Memory"),
@@ -269,14 +272,18 @@ class ComparePage(QWidget):
     def _open_details(self, name: str, design_id: str, event: str) -> None:
         """Open the tab that explains a row of the overview, at the same failure or criterion and variant."""
         topic = Topic(name)
-        if topic in _CRITERION_OF:
-            self.tabs.setCurrentWidget(self.criteria)
-            self.criteria.table.choose(_CRITERION_OF[topic], design_id)
-        else:
-            self.tabs.setCurrentWidget(
-                {Topic.DOWNTIME: self.year, Topic.HEADROOM: self.memory}.get(topic, self.failures)
-            )
-            self.failures.choose(event, design_id)
+        if topic is Topic.WARNINGS:  # findings are listed beside the variant's diagram
+            self._open_variant(design_id)
+            return
+        figures = {
+            Topic.HARDWARE: self.cost,
+            Topic.COST: self.cost,
+            Topic.DOWNTIME: self.year,
+            Topic.HEADROOM: self.memory,
+        }
+        self.tabs.setCurrentWidget(self.criteria if topic in _CRITERION_OF else figures.get(topic, self.failures))
+        self.criteria.table.choose(_CRITERION_OF.get(topic, ""), design_id)
+        self.failures.choose(event, design_id)
         (self._shown_table() or self.tabs.bar).setFocus()
 
     def _shown_table(self) -> FactTable | None:
@@ -313,7 +320,7 @@ class ComparePage(QWidget):
         self.criteria.show_comparison(comparison)
         self.year.show_years(outcome.value.years)
         self.weights.show_comparison(comparison)
-        self.trade.show_comparison(comparison)
+        self.cost.show_comparison(comparison)
         designs = [column.design for column in comparison.columns]
         self.differences.show_designs(designs)
         self.memory.show_memory(designs, outcome.value.memory)

@@ -1,31 +1,42 @@
-"""The recommendation card: the recommended variant, its reasons and its trade-offs."""
+"""The recommendation card: the variant that ranks first, why, where others are better, and the risks that remain."""
 
-from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QScrollArea, QVBoxLayout, QWidget
+from collections.abc import Callable, Iterable
+from functools import partial
 
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QScrollArea, QSizePolicy, QVBoxLayout, QWidget
+
+from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
-from designer.app.widgets.parts import PADDING, Panel, clear, plain_label, push_button, section_head
+from designer.app.widgets.parts import PADDING, UNIT, Scrolled, clear, plain_label, push_button, section_head
+from designer.assessment.risks import Risk
 from designer.assets.translations import translator
-from designer.base.texts import LANGUAGES, Message, msg, msg_in
-from designer.comparison.automatic_failover import FailoverAdvice
+from designer.base.texts import LANGUAGES, Message, msg, msg_n
 from designer.comparison.compare import Comparison
 from designer.comparison.decision import options_of, takeover_label, translations_of
-from designer.comparison.recommend import Recommendation
+from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, question_words
 from designer.comparison.weights import weigh
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.reshape import AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
 
 _POINTS = 9.75
-_MARK = 16
-"""The width of check boxes and bullets, so that all texts align."""
+_SHORT_LABEL = 16
+"""Names of up to this many characters are set large."""
+_FIRST_RISKS = 2
+_BUTTON_TEXT_WIDTH = 150
 
 
-class RecommendationCard(Panel):
-    """Lets the user dismiss reasons, adopt the recommendation, record a decision or add a suggested variant."""
+class RecommendationCard(QWidget):
+    """Lets the user adopt the recommendation, record a decision, play a risk or add a suggested variant."""
+
+    play_requested = Signal(str, str)
+    """The design id and the event to simulate."""
+
+    prices_asked = Signal()
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()
@@ -34,133 +45,175 @@ class RecommendationCard(Panel):
         self._comparison: Comparison | None = None
         self._recommendation: Recommendation | None = None
         self._label = ""
-        self.setMinimumWidth(220)
-        self.column.addWidget(plain_label(context, msg("Recommendation"), points=11, face=Face.SEMIBOLD))
-        self.name = plain_label(context, "", points=10.5, face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
-        self.column.addWidget(self.name)
-        inside = QWidget()
-        inside.setObjectName("scrolled")
+        self._head = section_head(context, msg("Recommendation"))
+        self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
+        self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
+        inside = Scrolled()
         self._texts = QVBoxLayout(inside)
-        self._texts.setContentsMargins(0, 0, 6, 0)
-        self._texts.setSpacing(7)
+        self._texts.setContentsMargins(0, 0, UNIT, 0)
+        self._texts.setSpacing(6)
         scroll = QScrollArea()
+        scroll.setAccessibleName(context.text(msg("Recommendation")))
         scroll.setWidgetResizable(True)
         scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         scroll.setWidget(inside)
-        self.column.addWidget(scroll, 1)
-        self._status = plain_label(context, "", points=9.25, role=Role.DIM, wrap=True)
-        self.column.addWidget(self._status)
-        self.adopt = push_button(context, msg("Set as recommended"), accent=True)
+        self.adopt = push_button(context, msg("Recommendation"), accent=True)
+        self.adopt.setToolTip(context.text(msg("Makes this variant the subject of the documents")))
         self.adopt.clicked.connect(self._adopt)
+        self._adopted = plain_label(context, msg("The project recommends this variant."), points=9.25, role=Role.DIM)
         self.record = push_button(context, msg("Record decision…"))
         self.record.setToolTip(
             context.text(msg("Adds the decision to the document, with its options, reasons and weights"))
         )
         self.record.clicked.connect(self._ask_decision)
-        for button in (self.adopt, self.record):
-            self.column.addWidget(button)
-        controller.document_changed.connect(self._show_state)
+        self.prices = push_button(context, msg("Enter prices…"))
+        self.prices.clicked.connect(self.prices_asked)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(16, 16, PADDING, PADDING)
+        column.setSpacing(6)
+        for widget in (self._head, self.name, scroll, self._adopted, self.adopt):
+            column.addWidget(widget, int(widget is scroll))
+        row = QHBoxLayout()
+        row.addWidget(self.record)
+        row.addWidget(self.prices)
+        column.addLayout(row)
 
     def show_comparison(self, comparison: Comparison) -> None:
         self._comparison = comparison
         found = self._recommendation = comparison.recommendation
         clear(self._texts)
         if found is None:
-            self.name.setText(self._context.text(msg("No recommendation")))
+            self._show_name(self._context.text(msg("No recommendation")))
             self._add(msg("No variant has nodes at both sites yet."), Role.DIM)
         else:
+            choice = architects_choice(self._controller.project, comparison)
             self._label = self._label_of(found.design)
-            self.name.setText(self._label)
-            self._show_reasons(found)
-            self._show_trade_offs(found)
-            self._show_weights(comparison, found)
+            self._show_name(self._label, is_overruled=choice is not None)
+            self._show_case(comparison, found)
+            if choice is not None:
+                self._show_choice(choice)
+            self._show_rivals(found, said=() if choice is None else choice.better)
+            self._show_risks(found, is_overruled=choice is not None)
         self._texts.addStretch(1)
-        self._show_state()
+        self._show_buttons()
 
     def clear(self) -> None:
         """Show no recommendation until the next comparison arrives."""
         self._comparison = self._recommendation = None
-        self.name.clear()
+        self._show_name("")
         clear(self._texts)
-        self._show_state()
+        self._show_buttons()
 
     def texts(self) -> tuple[str, ...]:
-        """Return the reasons and trade-offs as sentences."""
-        found = self._recommendation
-        return (
-            () if found is None else tuple(self._context.text(sentence) for sentence in (*found.reasons, *found.price))
-        )
+        """Return the headings and paragraphs below the name."""
+        widgets = (item.widget() for item in map(self._texts.itemAt, range(self._texts.count())) if item is not None)
+        return tuple(widget.text() for widget in widgets if isinstance(widget, QLabel))
 
     # Display
 
-    def _show_reasons(self, found: Recommendation) -> None:
-        for reason in found.reasons:
-            self._add(reason, Role.TEXT)
+    def _show_name(self, name: str, *, is_overruled: bool = False) -> None:
+        head = self._context.text(msg("Ranks first") if is_overruled else msg("Recommendation"))
+        self._head.setText(head.upper())
+        self._head.setAccessibleName(head)
+        self.name.setFont(interface_font(18.0 if len(name) <= _SHORT_LABEL else 12.0, Face.SEMIBOLD))
+        self.name.setText(name)
 
-    def _show_trade_offs(self, found: Recommendation) -> None:
-        if found.price:
-            self._texts.addWidget(section_head(self._context, msg_in("recommendation", "Trade-offs")))
-        for price in found.price:
-            self._add_bullet(plain_label(self._context, price, points=_POINTS, role=Role.DIM, wrap=True))
-            if found.takeover is not None and price == found.takeover.sentence:
-                self._add_takeover(found.takeover)
-
-    def _add_takeover(self, takeover: FailoverAdvice) -> None:
-        """Add a button that creates the variant suggested in the sentence above."""
-        make = push_button(self._context, msg("Add as a variant"), icon="plus")
-        make.setObjectName("makeTakeover")
-        tooltip = msg("Adds “{label}” to the project", label=takeover_label(self._label, takeover))
-        make.setToolTip(self._context.text(tooltip))
-        make.clicked.connect(self._make_takeover)
-        row = QHBoxLayout()
-        row.setContentsMargins(_MARK + PADDING // 2, 0, 0, 0)
-        row.addWidget(make)
-        row.addStretch(1)
-        self._texts.addLayout(row)
-
-    def _show_weights(self, comparison: Comparison, found: Recommendation) -> None:
-        """Add a note if the user's weights rank another variant first."""
+    def _show_case(self, comparison: Comparison, found: Recommendation) -> None:
+        """Add the paragraph, and say where the user's priorities have a part in it or lead elsewhere."""
+        if found.close_call:
+            self._add(msg("a close call with {labels}", labels=self._labels(found.close_call)), Role.DIM)
+        self._add(found.paragraph)
+        if found.dismissed:
+            self._add(msg("Dismissed: {what}", what=tuple(map(question_words, found.dismissed))), Role.PENDING)
         priorities = self._controller.project.priorities
-        if not priorities.weights:
-            return
-        order = weigh(comparison, priorities.by_criterion).order
-        if found.design not in order[0]:
-            labels = tuple(self._label_of(design_id) for design_id in order[0])
-            self._add(msg("With your weights, {labels} ranks first.", labels=labels), Role.PENDING)
+        if priorities.weights and found.design not in (first := weigh(comparison, priorities.by_criterion).order[0]):
+            self._add(msg("With your weights, {labels} ranks first.", labels=self._labels(first)), Role.PENDING)
 
-    def _add(self, text: Message, role: Role) -> None:
+    def _show_choice(self, choice: ArchitectsChoice) -> None:
+        self._add_head(msg("The architect's choice"))
+        name = plain_label(self._context, self._label_of(choice.design), points=12.0, face=Face.SEMIBOLD, wrap=True)
+        self._texts.addWidget(name)
+        self._add(choice.reason or choice.paragraph)
+        for sentence in (*choice.better, *choice.worse):
+            self._add(sentence, Role.DIM)
+
+    def _show_rivals(self, found: Recommendation, said: tuple[Message, ...]) -> None:
+        advice = None if found.takeover is None else found.takeover.sentence
+        if advantages := [sentence for sentence in found.price if sentence not in (*said, advice)]:
+            self._add_head(msg("Where others are better"))
+        for sentence in advantages:
+            self._add(sentence)
+        if found.takeover is not None:
+            self._add_head(msg("Automatic failover"))
+            self._add(found.takeover.sentence)
+            make = self._add_link(msg("Add as a variant"), self._make_takeover)
+            make.setObjectName("makeTakeover")
+            tooltip = msg("Adds “{label}” to the project", label=takeover_label(self._label, found.takeover))
+            make.setToolTip(self._context.text(tooltip))
+
+    def _show_risks(self, found: Recommendation, *, is_overruled: bool) -> None:
+        """List the gravest risks, and the others behind a link."""
+        if found.risks:
+            self._add_head(
+                msg("Risks that remain in {label}", label=self._label) if is_overruled else msg("Risks that remain")
+            )
+        for risk in found.risks[:_FIRST_RISKS]:
+            self._add_risk(found.design, risk)
+        if others := found.risks[_FIRST_RISKS:]:
+            text = msg_n("Show {n} more risk", "Show {n} more risks", len(others))
+            more = self._add_link(text, lambda: self._show_more(found.design, others, more))
+            more.setObjectName("moreRisks")
+
+    def _show_more(self, design_id: str, risks: Iterable[Risk], link: QPushButton) -> None:
+        self._texts.takeAt(self._texts.count() - 1)  # the stretch
+        links = [self._add_risk(design_id, risk) for risk in risks]
+        self._texts.addStretch(1)
+        links[0].show()
+        links[0].setFocus()
+        link.hide()
+
+    def _add_risk(self, design_id: str, risk: Risk) -> QPushButton:
+        self._add(risk.sentence)
+        play = self._add_link(msg("Play this failure"), partial(self.play_requested.emit, design_id, risk.effect.event))
+        play.setObjectName("playRisk")
+        play.setAccessibleDescription(self._context.text(risk.cause))
+        return play
+
+    def _add_head(self, text: Message) -> None:
+        self._texts.addSpacing(PADDING)
+        head = section_head(self._context, text)
+        head.setWordWrap(True)
+        self._texts.addWidget(head)
+
+    def _add(self, text: Message | str, role: Role = Role.TEXT) -> None:
         self._texts.addWidget(plain_label(self._context, text, points=_POINTS, role=role, wrap=True))
 
-    def _add_bullet(self, label: QLabel) -> None:
-        dot = plain_label(self._context, "•", role=Role.DIM)
-        dot.setFixedWidth(_MARK)
-        dot.setAlignment(Qt.AlignmentFlag.AlignHCenter)
-        self._add_row(dot, label)
+    def _add_link(self, text: Message, act: Callable[[], None]) -> QPushButton:
+        link = push_button(self._context, text)
+        link.setProperty("kind", "link")
+        link.setCursor(Qt.CursorShape.PointingHandCursor)
+        link.clicked.connect(lambda _checked: act())
+        self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
+        return link
 
-    def _add_row(self, first: QWidget, label: QLabel) -> None:
-        row = QHBoxLayout()
-        row.setSpacing(PADDING // 2)
-        row.addWidget(first, 0, Qt.AlignmentFlag.AlignTop)
-        row.addWidget(label, 1)
-        self._texts.addLayout(row)
+    def _labels(self, design_ids: Iterable[str]) -> tuple[str, ...]:
+        return tuple(map(self._label_of, design_ids))
 
     def _label_of(self, design_id: str) -> str:
         columns = () if self._comparison is None else self._comparison.columns
         return next((column.design.label for column in columns if column.design.id == design_id), design_id)
 
-    def _show_state(self) -> None:
-        found = self._recommendation
-        project = self._controller.project
-        present = next((design.label for design in project.designs if design.id == project.recommended), None)
-        is_adopted = found is not None and project.recommended == found.design
-        self.adopt.setEnabled(found is not None and not is_adopted)
-        self.record.setEnabled(found is not None)
-        if present is None:
-            self._status.setText(self._context.text(msg("The project has no recommended variant yet.")))
-        elif is_adopted:
-            self._status.setText(self._context.text(msg("The project recommends this variant.")))
-        else:
-            self._status.setText(self._context.text(msg("The project currently recommends {label}.", label=present)))
+    def _show_buttons(self) -> None:
+        """Offer to recommend the first variant and, once the project has a choice, to record the decision."""
+        found, recommended = self._recommendation, self._controller.project.recommended
+        label = self.fontMetrics().elidedText(self._label, Qt.TextElideMode.ElideMiddle, _BUTTON_TEXT_WIDTH)
+        self.adopt.setText(self._context.text(msg("Recommend {label}", label=label.replace("&", "&&"))))
+        self._adopted.setVisible(found is not None and recommended == found.design)
+        had_focus = self.adopt.hasFocus()
+        self.record.setVisible(found is not None and recommended is not None)
+        self.adopt.setVisible(found is not None and recommended != found.design)
+        if had_focus and self.adopt.isHidden():
+            self.record.setFocus()
 
     # User actions
 

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.modes.compare.decision_dialog import DecisionDialog
+from designer.app.modes.compare.prices.price_dialog import PriceDialog
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.widgets.fact_table import Cell, FactTable
 from designer.app.widgets.wrapped_text import wrap_text
@@ -117,17 +118,32 @@ def test_a_double_click_on_a_thumbnail_opens_its_variant(qtbot, page, controller
     assert (controller.mode, controller.design_id) == (Mode.DESIGN, "two-plus-two")
 
 
-def test_a_row_of_the_overview_leads_to_its_details(qtbot, page):
-    click(qtbot, page.overview.table, 1, 3)
+def test_a_row_of_the_overview_leads_to_its_details(qtbot, page, controller):
+    table = page.overview.table
+    click(qtbot, table, [row.key for row in table.facts.rows].index("site"), 3)
     assert page.failures.table.hasFocus()
     assert page.failures.table.chosen == ("site:site-p", "two-plus-one")
 
-    for row, panel in ((4, page.year), (5, page.memory), (3, page.criteria)):
+    panels = {"hardware": page.cost, "downtime": page.year, "headroom": page.memory, "site-then-node": page.criteria}
+    for topic, panel in panels.items():
         page.tabs.bar.setCurrentIndex(0)
-        page.overview.table.setCurrentIndex(page.overview.table.facts.index(row, 2))
-        qtbot.keyClick(page.overview.table, Qt.Key.Key_Return)
+        table.choose(topic, "two-plus-two")
+        qtbot.keyClick(table, Qt.Key.Key_Return)
         assert panel.isVisible()
-    assert page.criteria.table.chosen == ("rto-site-s", "two-plus-two")
+    assert page.criteria.table.chosen == ("not-started-after-site-and-node", "two-plus-two")
+    table.choose("warnings", "two-plus-two")
+    qtbot.keyClick(table, Qt.Key.Key_Return)
+    assert (controller.mode, controller.design_id) == (Mode.DESIGN, "two-plus-two")
+
+
+def test_the_card_and_the_cost_tab_open_the_price_table(qtbot, open_window, workspace):
+    window = open_window(Project(designs=(build(Blueprint(2, 1)),)))
+    workspace.controller.set_mode(Mode.COMPARE)
+
+    for button in (window.compare.card.prices, window.compare.cost.enter):
+        qtbot.mouseClick(button, Qt.MouseButton.LeftButton)
+        (dialog,) = (found for found in window.findChildren(PriceDialog) if found.isVisible())
+        dialog.reject()
 
 
 def test_of_five_variants_the_recommended_one_is_among_the_four_shown(page, controller):
@@ -206,7 +222,8 @@ def test_the_recommended_variant_is_adopted_by_a_command(qtbot, page, controller
     qtbot.mouseClick(page.card.adopt, Qt.MouseButton.LeftButton)
 
     assert controller.project.recommended == wanted
-    assert not page.card.adopt.isEnabled()
+    assert not page.card.adopt.isVisible()
+    assert page.overview.table.heads.starred == wanted
     controller.undo()
     assert controller.project.recommended == "one-plus-one"
 
@@ -433,15 +450,6 @@ def test_the_pictures_carry_signs_only_while_differences_are_looked_at(page):
     assert len(signed()) == 2
     tabs.setCurrentIndex(0)
     assert signed() == []
-
-
-def test_the_variants_stand_between_cost_and_downtime(qtbot, page):
-    """1+1 is cheapest, 2+1 stands still least: 2+2 takes a server more than it for nothing."""
-    assert page.trade.summary_label.text().startswith("2+1 dominates 2+2")
-    page.trade.choose("one-plus-one")
-
-    assert page.trade.summary_label.text().startswith("1+1 needs 2 nodes")
-    assert {"dot:one-plus-one", "dot:two-plus-two", "dot:two-plus-one"} <= page.trade.chart.value.by_key.keys()
 
 
 def test_the_keyboard_stays_on_the_reason_it_contested(qtbot, page):

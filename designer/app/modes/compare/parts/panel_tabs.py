@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QStackedWidget, QTabBar
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, UNIT, push_button
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_in
 
 
 class PanelTabs(QStackedWidget):
@@ -21,7 +21,7 @@ class PanelTabs(QStackedWidget):
         self.bar.setExpanding(False)
         self.bar.setUsesScrollButtons(False)
         self.bar.setAccessibleName(context.text(msg("Overview and details")))
-        for title in (*main.values(), msg("Details")):
+        for title in (*main.values(), msg_in("comparison", "Details")):
             self.bar.addTab(context.text(title))
         for panel in (*main, *details):
             self.addWidget(panel)

@@ -153,7 +153,7 @@ class _TwoLineDelegate(FactDelegate):
         font = interface_font(9.75 + more, Face.SEMIBOLD if cell.bold else Face.MEDIUM)
         small = interface_font(8.5 + more)
         high, low, room = QFontMetrics(font).height(), QFontMetrics(small).height() - 1, area.width() - indent
-        most = max(1, min(2, int((area.height() - high - 2) // low)))
+        most = max(1, min(2, int((area.height() - high - 4) // low)))
         notes = wrap_text(cell.note, small, room=room, most=most) if cell.note else ()
         top = area.center().y() - (high + low * len(notes)) / 2
         if cell.letter:

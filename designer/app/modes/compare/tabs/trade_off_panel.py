@@ -1,24 +1,22 @@
-"""The Cost tab: a chart of downtime against cost, and which variants are Pareto-dominated."""
+"""A chart of downtime against cost, and which variants are Pareto-dominated."""
 
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLayout, QSizePolicy, QVBoxLayout, QWidget
 
 from designer.analysis.availability.texts import minutes_text
 from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.sweep.sweep_rows import downtime_axes
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, plain_label
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.comparison.compare import Comparison
-from designer.comparison.trade_off import COST, PRICE_REASONS, TradeOff, TradeOffPoint, trade_of
+from designer.base.texts import Decimal, Message, msg, sentences
+from designer.comparison.trade_off import COST, TradeOff, TradeOffPoint
 from designer.drawing.charts.scatter import Dot, scatter
-from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.scene import Scene
 
 
 class TradeOffPanel(QWidget):
     """Clicking a variant shows its cost and annual downtime."""
 
-    def __init__(self, context: AppContext) -> None:
+    def __init__(self, context: AppContext, head: QLayout) -> None:
         super().__init__()
         self._context = context
         self._trade = TradeOff((), COST)
@@ -26,17 +24,17 @@ class TradeOffPanel(QWidget):
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 4, 0, 8)
         column.setSpacing(4)
+        column.addLayout(head)
         self.chart = ChartView(context, fills=True)
         self.chart.chosen.connect(self.choose)
         column.addWidget(self.chart, 1)
         self.summary_label = plain_label(context, "", points=9.5, wrap=True)
-        self.why = plain_label(context, "", points=9.0, role=Role.DIM, wrap=True)
-        for label in (self.summary_label, self.why):
-            label.setContentsMargins(PADDING, 0, PADDING, 0)
-            column.addWidget(label)
+        self.summary_label.setContentsMargins(PADDING, 0, PADDING, 0)
+        self.summary_label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
+        column.addWidget(self.summary_label)
 
-    def show_comparison(self, comparison: Comparison) -> None:
-        self._trade = trade_of(comparison)
+    def show_trade_off(self, trade: TradeOff) -> None:
+        self._trade = trade
         if self._chosen not in {point.design for point in self._trade.points}:
             self._chosen = ""
         self._show()
@@ -56,8 +54,7 @@ class TradeOffPanel(QWidget):
         summary = text(self._dominance_text(trade))
         self.chart.show_chart(build_scene, summary)
         found = next((point for point in trade.points if point.design == chosen), None)
-        self.summary_label.setText(summary if found is None else text(_figures(found, trade.price)))
-        self.why.setText(text(PRICE_REASONS[trade.price]))
+        self.summary_label.setText(summary if found is None else text(_figures(found)))
 
     def _dominance_text(self, trade: TradeOff) -> Message:
         """Describe which variants are dominated and by which, or say that none is."""
@@ -83,19 +80,10 @@ def _dot(point: TradeOffPoint, *, is_chosen: bool) -> Dot:
     return Dot(point.design, point.price, point.minutes, point.label, minutes, is_front, is_chosen, is_own=True)
 
 
-def _figures(point: TradeOffPoint, price: str) -> Message:
-    minutes = minutes_text(point.minutes)
-    if price == COST:
-        return msg(
-            "{label} costs {cost}; downtime per VM is {minutes} per year.",
-            label=point.label,
-            cost=Decimal(point.price, 0),
-            minutes=minutes,
-        )
-    return msg_n(
-        "{label} needs {n} node; downtime per VM is {minutes} per year.",
-        "{label} needs {n} nodes; downtime per VM is {minutes} per year.",
-        round(point.price),
+def _figures(point: TradeOffPoint) -> Message:
+    return msg(
+        "{label} costs {cost}; downtime per VM is {minutes} per year.",
         label=point.label,
-        minutes=minutes,
+        cost=Decimal(point.price, 0),
+        minutes=minutes_text(point.minutes),
     )

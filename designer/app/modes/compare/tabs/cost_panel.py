@@ -1,0 +1,85 @@
+"""The Cost tab: what each variant needs and costs, and its cost against its downtime."""
+
+from collections.abc import Iterator, Sequence
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+
+from designer.analysis.bom.costs import CostFigure, money_text
+from designer.app.modes.compare.parts.compare_parts import FullHeightTable
+from designer.app.modes.compare.tabs.trade_off_panel import TradeOffPanel
+from designer.app.services.context import AppContext
+from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.parts import PADDING, EmptyState, push_button, section_head
+from designer.assessment.assess import Assessment
+from designer.base.texts import Message, msg, msg_n
+from designer.comparison.compare import Comparison
+from designer.comparison.trade_off import trade_of
+
+_TITLE_WIDTH = 160
+_NO_PRICES = (
+    msg("No prices yet"),
+    msg("Enter one price for each kind of part; it applies to all variants."),
+)
+_SOME_PRICES = msg("Some prices are missing"), msg("Cost counts in the ranking once every part has a price.")
+
+
+class CostPanel(QWidget):
+    """The chart appears once the costs are complete; until then its place asks for prices."""
+
+    prices_asked = Signal()
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self.table = FullHeightTable(context, "costTable", least=_TITLE_WIDTH)
+        self.table.setAccessibleName(context.text(msg("Hardware and cost of every variant")))
+        self.empty = EmptyState(context, "coin", *_NO_PRICES)
+        self.enter = push_button(context, msg("Enter prices…"), accent=True)
+        self.empty.buttons.addWidget(self.enter)
+        change = push_button(context, msg("Enter prices…"))
+        for button in (self.enter, change):
+            button.clicked.connect(self.prices_asked)
+        head = QHBoxLayout()
+        head.setContentsMargins(PADDING, 0, 0, 0)
+        head.addWidget(section_head(context, msg("Cost against downtime")), 1)
+        head.addWidget(change)
+        self.trade = TradeOffPanel(context, head)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addWidget(self.table)
+        column.addWidget(self.empty, 1)
+        column.addWidget(self.trade, 1)
+
+    def show_comparison(self, comparison: Comparison) -> None:
+        assessments = [column.assessment for column in comparison.columns]
+        labels = [Cell(found.design.label, right=True, hint=found.design.label) for found in assessments]
+        self.table.show_rows([Cell(self._context.text(msg("Item"))), *labels], list(self._rows(assessments)))
+        is_priced = all(found.cost is not None and found.cost.is_complete for found in assessments)
+        self.empty.set_text(self._context, *(_SOME_PRICES if any(found.cost for found in assessments) else _NO_PRICES))
+        self.empty.setVisible(not is_priced)
+        self.trade.setVisible(is_priced)
+        if is_priced:
+            self.trade.show_trade_off(trade_of(comparison))
+
+    def _rows(self, assessments: Sequence[Assessment]) -> Iterator[Row]:
+        yield self._row(msg("Hardware"), [found.hardware.size_text for found in assessments])
+        yield self._row(msg("Windows Server"), [found.hardware.quantity_text for found in assessments])
+        figures = [found.cost for found in assessments]
+        priced = [figure for figure in figures if figure is not None]
+        for what in dict.fromkeys(line.what for figure in priced for line in figure.lines):
+            yield self._row(what, [_amount(figure, what) for figure in figures])
+        if priced:
+            title = msg_n("Cost over {n} year", "Cost over {n} years", priced[0].years)
+            yield self._row(title, [figure and figure.text for figure in figures], bold=True)
+
+    def _row(self, title: Message, values: Sequence[Message | None], *, bold: bool = False) -> Row:
+        name, *texts = (self._context.text(text or "–") for text in (title, *values))
+        cells = (Cell(text, right=True, bold=bold, hint=text, wraps=True) for text in texts)
+        return Row((Cell(name[:1].upper() + name[1:], bold=bold), *cells))
+
+
+def _amount(figure: CostFigure | None, what: Message) -> Message | None:
+    if figure is None:
+        return None
+    return next((money_text(line.amount, figure.currency) for line in figure.lines if line.what == what), None)

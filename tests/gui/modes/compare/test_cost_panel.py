@@ -1,0 +1,66 @@
+"""The Cost tab: hardware without prices, and a breakdown and a chart with them."""
+
+import pytest
+from PySide6.QtCore import Qt
+
+from designer.analysis.bom.parts import PartGroup, parts_of
+from designer.app.modes.compare.tabs.cost_panel import CostPanel
+from designer.comparison.compare import compare
+from designer.model.blueprint import Blueprint, build
+from designer.model.prices import Price, PriceList
+from designer.model.project import Project
+
+DESIGNS = tuple(build(Blueprint(*nodes, vms=2)) for nodes in ((1, 1), (2, 2), (2, 1)))
+UNIT_PRICES = {PartGroup.SERVERS: 100, PartGroup.ARRAYS: 50, PartGroup.LINKS: 0, PartGroup.LICENCES: 0}
+
+
+@pytest.fixture
+def priced(qtbot, context):
+    """Shows the designs with a price for each part of these groups."""
+
+    def shown(*groups: PartGroup) -> CostPanel:
+        prices = PriceList(currency="EUR", years=5)
+        for part in (part for design in DESIGNS for part in parts_of(design) if part.group in groups):
+            prices = prices.with_price(part.kind, Price(once=UNIT_PRICES[part.group]))
+        panel = CostPanel(context)
+        qtbot.addWidget(panel)
+        panel.show_comparison(compare(Project(designs=DESIGNS, prices=prices), [design.id for design in DESIGNS]))
+        panel.show()
+        return panel
+
+    return shown
+
+
+def rows(panel: CostPanel) -> dict[str, list[str]]:
+    texts = ([cell.text.replace("\u00a0", " ") for cell in row.cells] for row in panel.table.facts.rows)
+    return {title: values for title, *values in texts}
+
+
+def test_without_prices_it_shows_the_hardware_and_asks_for_them(qtbot, priced):
+    panel = priced()
+
+    assert [text.split(" × ")[0] for text in rows(panel)["Hardware"]] == ["2 nodes", "4 nodes", "3 nodes"]
+    assert not panel.trade.isVisible()
+    with qtbot.waitSignal(panel.prices_asked):
+        qtbot.mouseClick(panel.enter, Qt.MouseButton.LeftButton)
+
+
+def test_an_incomplete_total_says_so_and_is_not_charted(priced):
+    panel = priced(PartGroup.SERVERS)
+
+    assert rows(panel)["Cost over 5 years"][0] == "200 EUR (prices missing)"
+    assert panel.empty.title.text() == "Some prices are missing"
+    assert not panel.trade.isVisible()
+
+
+def test_complete_prices_are_broken_down_and_charted(priced):
+    panel = priced(*UNIT_PRICES)
+
+    assert rows(panel)["Servers"] == ["200 EUR", "400 EUR", "300 EUR"]
+    assert rows(panel)["Arrays"] == ["100 EUR"] * 3
+    assert rows(panel)["Cost over 5 years"] == ["300 EUR", "500 EUR", "400 EUR"]
+    assert not panel.empty.isVisible()
+    assert panel.trade.summary_label.text().startswith("2+1 dominates 2+2")
+    assert {f"dot:{design.id}" for design in DESIGNS} <= panel.trade.chart.value.by_key.keys()
+    panel.trade.choose("one-plus-one")
+    assert panel.trade.summary_label.text().startswith("1+1 costs 300")

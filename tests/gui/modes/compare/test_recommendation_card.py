@@ -1,0 +1,61 @@
+"""The card shows the comparison's conclusions and draws none of its own."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QPushButton
+
+from designer.app.document.document_controller import DocumentController
+from designer.app.modes.compare.recommendation_card import RecommendationCard
+from designer.comparison.compare import Comparison, compare
+from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.model.project import Project
+
+SMALL, EVEN = build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 2, WitnessPlace.THIRD, vms=2))
+
+
+@pytest.fixture(scope="module")
+def comparison() -> Comparison:
+    return compare(Project(designs=(SMALL, EVEN)), [SMALL.id, EVEN.id])
+
+
+@pytest.fixture
+def card_of(qtbot, context, comparison):
+    def shown(**choice: str) -> RecommendationCard:
+        card = RecommendationCard(DocumentController(Project(designs=(SMALL, EVEN), **choice)), context)
+        qtbot.addWidget(card)
+        card.show_comparison(comparison)
+        with qtbot.waitExposed(card):
+            card.show()
+        return card
+
+    return shown
+
+
+def test_it_gives_the_paragraph_and_every_advantage_of_a_rival(card_of, context, comparison):
+    card, found = card_of(), comparison.recommendation
+
+    assert card.name.text() == EVEN.label
+    assert card.adopt.text() == f"Recommend {EVEN.label}"
+    assert {"WHERE OTHERS ARE BETTER", *map(context.text, (found.paragraph, *found.price))} <= set(card.texts())
+    assert "THE ARCHITECT'S CHOICE" not in card.texts()
+
+
+def test_a_different_choice_of_the_architect_stands_beside_the_ranking_with_its_reason(card_of):
+    card = card_of(recommended=SMALL.id, recommendation_reason="The racks are full.")
+
+    start = card.texts().index("THE ARCHITECT'S CHOICE")
+    assert card.texts()[start + 1 : start + 3] == (SMALL.label, "The racks are full.")
+    assert card.name.text() == EVEN.label
+
+
+def test_every_risk_can_be_reached_and_played_by_keyboard(qtbot, card_of, comparison):
+    card, played = card_of(), []
+    card.play_requested.connect(lambda *run: played.append(run))
+
+    qtbot.keyClick(card.findChild(QPushButton, "moreRisks"), Qt.Key.Key_Space)
+    links = card.findChildren(QPushButton, "playRisk")
+    for link in links:
+        qtbot.keyClick(link, Qt.Key.Key_Space)
+
+    assert card.focusWidget() is links[2]
+    assert played == [(EVEN.id, risk.effect.event) for risk in comparison.recommendation.risks]
