@@ -67,6 +67,11 @@ def exceeds_rto(design: Design, effect: Effect) -> bool:
     return target is not None and effect.rto_s > target
 
 
+def exceeds_rpo(design: Design, effect: Effect) -> bool:
+    target = design.cluster.targets.data_loss_s
+    return target is not None and effect.rpo_s > target
+
+
 def rto_text(effect: Effect) -> Message:
     return msg("until repair") if effect.rto_s == inf else _time_text(effect.rto_s)
 
@@ -114,7 +119,7 @@ def _recovery_point(design: Design, effects: tuple[Effect, ...]) -> TargetCheck:
         msg("Data loss (RPO)"),
         None if target is None else _time_text(target),
         rpo_text(worst),
-        None if target is None else worst.rpo_s <= target,
+        None if target is None else not exceeds_rpo(design, worst),
         _ANY_FAILURE,
         worst,
     )

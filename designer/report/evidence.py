@@ -1,10 +1,12 @@
 """Compute the results that the document reports: findings, failure verdicts, a migration run and diagrams."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from designer.analysis.finding import Finding
 from designer.analysis.run import analyse
+from designer.assessment.assess import Assessment, assess
 from designer.base.errors import ReportFailed, SimulationRefused
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg
@@ -42,6 +44,12 @@ class AnalysedDesign:
     migration_refused: Message | None
     scene: Scene
     scene_with_legend: Scene
+    assessed: Assessment | None = None
+
+    @property
+    def assessment(self) -> Assessment:
+        """The comparison's assessment; for a design that was not compared, one with the default figures."""
+        return self.assessed or assess(self.design, Project(designs=(self.design,)), self.failures)
 
     def verdict(self, event: str) -> Verdict | None:
         """Return the verdict for a failure event, or None if the event does not apply to this design."""
@@ -97,7 +105,7 @@ def gather(
     )
     studied, on = [], project.document.date or today
     for number, column in enumerate(comparison.columns, start=1):
-        studied.append(study(column.design, column.rows, translator, ruler, on=on))
+        studied.append(replace(study(column.design, column.rows, translator, ruler, on=on), assessed=column.assessment))
         tell((2 + number / len(designs)) / 3)
     chosen = next(result for result in studied if result.design.id == main.id)
     return Evidence(project, tuple(studied), chosen, comparison, translator, ruler, on)

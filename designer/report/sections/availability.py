@@ -49,7 +49,7 @@ from designer.report.content import (
 )
 from designer.report.evidence import Evidence
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
-from designer.report.sections.requirements import availability_caveat, availability_target
+from designer.report.sections.requirements import availability_caveat
 from designer.report.terms import OUTCOME
 
 _MOST_PARTS = 10
@@ -90,12 +90,12 @@ def availability_section(evidence: Evidence, *, with_figures: bool) -> Section |
 
 def _intro(evidence: Evidence, found: Availability, spread: Range) -> Message:
     minutes = found.solution.minutes
-    target, is_met = availability_target(evidence.chosen.design, minutes)
+    check = evidence.chosen.assessment.target("availability")
     judged = None
-    if target is not None:
+    if check is not None and (target := check.target) is not None:
         judged = (
             msg("The target of {target} is met.", target=target)
-            if is_met
+            if check.is_met
             else msg("The target of {target} is missed.", target=target)
         )
     return sentences(

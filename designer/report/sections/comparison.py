@@ -1,7 +1,6 @@
 """The comparison of variants: criteria, recommendation and failure matrix."""
 
 from designer.analysis.availability.texts import minutes_text
-from designer.analysis.headroom import missed_headroom
 from designer.assessment.outcome_words import outcome_impact
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
@@ -9,7 +8,7 @@ from designer.comparison.annual_downtime import yearly
 from designer.comparison.compare import Comparison, criterion_title
 from designer.comparison.criterion import HEADROOM, Criterion, figure_text
 from designer.comparison.criterion import Cell as Value
-from designer.comparison.recommend import question_words
+from designer.comparison.recommend import architects_choice, question_words
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.comparison.summary.key_rows import Answer, key_caveats, key_rows
 from designer.comparison.weights import order_text, range_text, weigh
@@ -64,7 +63,7 @@ def compared_failures_section(evidence: Evidence) -> Section:
 def against_figures(evidence: Evidence) -> str | None:
     """Return the label of the variant that ranks first, if the architect recommends another."""
     first = evidence.comparison.recommendation
-    if first is None or not evidence.project.recommended == evidence.chosen.design.id != first.design:
+    if first is None or architects_choice(evidence.project, evidence.comparison) is None:
         return None
     return evidence.project.design(first.design).label
 
@@ -73,14 +72,14 @@ def recommendation_reasons(comparison: Comparison, design_id: str) -> tuple[Mess
     """Return the reasons why this design ranks first; empty if it does not."""
     if comparison.recommendation is None or comparison.recommendation.design != design_id:
         return ()
-    return comparison.recommendation.reasons
+    return (comparison.recommendation.paragraph,)
 
 
 def _overview(comparison: Comparison) -> Table:
     columns = (Column(msg("Criterion"), share=0.8), *(Column(column.design.label) for column in comparison.columns))
     rows = tuple((Cell(row.title, strong=True), *map(_answer, row.answers)) for row in key_rows(comparison))
     caveats = key_caveats(comparison)
-    note = sentences(msg("Each row shows the worst case; times are estimates."), *caveats)
+    note = sentences(msg("Each row shows the worst of the failures that it names; times are estimates."), *caveats)
     return Table(msg("The variants at a glance"), columns, rows, note)
 
 
@@ -158,26 +157,28 @@ def _value_text(criterion: Criterion, figure: Value, value: float) -> Message:
 
 
 def _recommendation(evidence: Evidence, comparison: Comparison) -> list[Block]:
+    """The ranking's result, then the architect's choice if that differs."""
     found = comparison.recommendation
     if found is None:
         return []
-    first = evidence.project.design(found.design)
-    chosen = evidence.chosen.design
-    blocks: list[Block] = []
-    title = msg("Variant {label} ranks first in the comparison", label=first.label)
-    text = evidence.translator.render
-    tone = Tone.GOOD if missed_headroom(first) is None else Tone.CAUTION
-    blocks.append(Callout(title, " ".join(text(reason) for reason in found.reasons), tone))
-    if found.price:
-        blocks += [Paragraph(msg("Trade-offs and limitations:")), Bullets(found.price)]
+    first = next(studied for studied in evidence.designs if studied.design.id == found.design)
+    title = msg("Variant {label} ranks first in the comparison", label=first.design.label)
+    blocks: list[Block] = [
+        Callout(title, found.paragraph, Tone.CAUTION if first.assessment.missed_targets else Tone.GOOD)
+    ]
     if found.dismissed:
         what = tuple(question_words(question) for question in found.dismissed)
         blocks.append(Paragraph(msg("Excluded from the ranking: {what}.", what=what)))
-    if against_figures(evidence) is not None:
-        instead = msg("This document nevertheless recommends variant {chosen}.", chosen=chosen.label)
-        reason = evidence.project.recommendation_reason
-        blocks.append(Paragraph(reason, label=instead) if reason else Paragraph(instead))
+    blocks += _listed(msg("Where others are better"), found.price)
+    if (choice := architects_choice(evidence.project, comparison)) is not None:
+        instead = msg("This document nevertheless recommends variant {chosen}.", chosen=evidence.chosen.design.label)
+        blocks.append(Paragraph(choice.reason, label=instead))
+        blocks += _listed(msg("What this choice gives up"), choice.worse)
     return blocks
+
+
+def _listed(title: Message, items: tuple[Message, ...]) -> list[Block]:
+    return [Paragraph("", label=msg("{title}:", title=title)), Bullets(items)] if items else []
 
 
 def _weights(evidence: Evidence, comparison: Comparison) -> list[Block]:

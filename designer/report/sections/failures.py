@@ -3,11 +3,11 @@
 from dataclasses import replace
 
 from designer.analysis.caveats import Result, caveats_note
-from designer.assessment.effects import single_effects
+from designer.assessment.effects import Effect, effect_of
 from designer.assessment.outcome_words import impact_of, outcome_impact
+from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text
-from designer.comparison.metrics import longest_outage_us, misses_rto
 from designer.comparison.summary.failure_groups import FailureGroup, failure_groups
 from designer.model.design import Design
 from designer.report.content import (
@@ -25,6 +25,7 @@ from designer.report.content import (
 )
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.terms import DATA_LOSS, JUDGEMENT, outage_text
+from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import affected
 from designer.resilience.evaluation.matrix import Row as FailureRow
 from designer.resilience.evaluation.name_lists import named
@@ -41,7 +42,7 @@ def failures_section(
     opening: tuple[Block, ...] = (),
 ) -> Landscape:
     """The failures of one design, most important first. Outcomes are in words, so ``with_codes`` has no effect."""
-    leaves_off = any(row.verdict.not_started for row in studied.failures)
+    leaves_off = any(worse_ending(row.verdict).not_started for row in studied.failures)
     table = Table(
         msg("Failure modes of variant {label}", label=studied.design.label),
         (
@@ -58,11 +59,11 @@ def failures_section(
             if (row := group.rows[0]) is not None
         ),
     )
-    outage = msg(
-        "Outage is the time until the last affected VM is running again. Equivalent failures share a row, and a race "
-        "shows its worse ending."
+    outage = msg("Outage is the time until the last affected VM is running again.")
+    rows = msg(
+        "Equivalent failures share a row, a race shows its worse ending, and the targets apply to single failures."
     )
-    intro = Paragraph(sentences(outage, _resiliency_wait(studied), caveats_note(studied.design, Result.RECOVERY)))
+    intro = Paragraph(sentences(outage, _resiliency_wait(studied), rows, caveats_note(studied.design, Result.RECOVERY)))
     return Landscape((Section(msg("Failure modes and effects"), (*opening, intro, table)),))
 
 
@@ -70,7 +71,7 @@ def single_points_section(evidence: Evidence) -> Section:
     """Components, including whole sites, whose failure alone needs a repair or an administrator, or loses data."""
     studied = evidence.chosen
     column = [variant.design.id for variant in evidence.comparison.columns].index(studied.design.id)
-    lossy = tuple(e.title for e in single_effects(studied.design).of() if e.verdict.data_loss is not DataLoss.NONE)
+    lossy = tuple(e.title for e in studied.assessment.singles.of() if e.verdict.data_loss is not DataLoss.NONE)
     text = sentences(
         evidence.comparison.criterion("single-points").cells[column].reason,
         msg("Single failures that can lose data: {failures}.", failures=lossy) if lossy else None,
@@ -90,13 +91,14 @@ def _resiliency_wait(studied: AnalysedDesign) -> Message | None:
 
 def _row(studied: AnalysedDesign, group: FailureGroup, row: FailureRow, *, leaves_off: bool) -> Row:
     verdict = row.verdict
-    losses = (verdict.data_loss, *(branch.data_loss for _, branch in verdict.branches))
-    left_off, explanation = verdict.not_started, _explanation(studied.design, verdict)
+    effect = effect_of(studied.design, parse_target(row.event, studied.design), verdict)
+    has_target = any(single.event == row.event for single in studied.assessment.singles.of())
+    left_off, explanation = effect.verdict.not_started, _explanation(studied.design, verdict)
     return (
         Cell(group.title, capital=True, strong=True),
         outcome_cell(verdict, studied.design, with_notes=True),
-        _outage(studied.design, row),
-        DATA_LOSS[max(losses, key=LOSS_RANK.__getitem__)],
+        _outage(studied.design, effect, has_target=has_target),
+        _data_lost(studied.design, row, effect, has_target=has_target),
         *((msg("{vms}", vms=named(studied.design, left_off)),) if leaves_off else ()),
         explanation
         if len(group.events) == 1
@@ -104,13 +106,20 @@ def _row(studied: AnalysedDesign, group: FailureGroup, row: FailureRow, *, leave
     )
 
 
-def _outage(design: Design, row: FailureRow) -> Cell:
-    """The outage duration, of the worse ending in a race, flagged if it misses the RTO target."""
-    time = longest_outage_us(row.verdict)
+def _outage(design: Design, effect: Effect, *, has_target: bool) -> Cell:
+    time = effect.verdict.outage_us
     origin = Origin.ASSUMED if time else Origin.COMPUTED
-    if misses_rto(design, row.event, row.verdict):
+    if has_target and exceeds_rto(design, effect):
         return Cell(msg("{value}, target missed", value=outage_text(time)), Tone.BAD, origin)
     return Cell(outage_text(time), origin=origin)
+
+
+def _data_lost(design: Design, row: FailureRow, effect: Effect, *, has_target: bool) -> Cell:
+    losses = (row.verdict.data_loss, *(branch.data_loss for _, branch in row.verdict.branches))
+    loss = max(losses, key=LOSS_RANK.__getitem__)
+    if has_target and loss is not DataLoss.NONE and exceeds_rpo(design, effect):
+        return Cell(msg("{value}, target missed", value=DATA_LOSS[loss]), Tone.BAD)
+    return Cell(DATA_LOSS[loss])
 
 
 def _explanation(design: Design, verdict: Verdict) -> Message:

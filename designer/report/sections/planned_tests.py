@@ -76,7 +76,9 @@ def brief_plan_section(studied: AnalysedDesign) -> Section | None:
     if not tests:
         return None
     rows: tuple[Row, ...] = tuple(_cells(test) for test in tests if not test.repeats)
-    note = msg("The low-level design repeats the node test for every node.") if len(rows) < len(tests) else ""
+    note = (
+        msg("The low-level design adds the tests that repeat these on further nodes.") if len(rows) < len(tests) else ""
+    )
     return Section(msg("Test plan"), (_intro(), Table(msg("Acceptance tests"), _columns(), rows, note)))
 
 

@@ -1,9 +1,10 @@
-"""The registers chapter: requirements, constraints, assumptions, risks and decisions, as entered."""
+"""The registers chapter: the architect's entries, with the assessment's targets and remaining risks."""
 
-from designer.base.texts import Message, msg
+from designer.assessment.risks import Risk
+from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.comparison.compare import criterion_title
 from designer.model.register import REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
-from designer.report.content import Cell, Column, Row, Section, Table, Text, Tone
+from designer.report.content import Align, Cell, Column, Origin, Row, Section, Table, Text, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.requirements import requirements_table
 
@@ -11,7 +12,7 @@ _CAPTIONS: dict[RegisterKind, Message] = {
     RegisterKind.REQUIREMENT: msg("Requirements"),
     RegisterKind.CONSTRAINT: msg("Constraints"),
     RegisterKind.ASSUMPTION: msg("Assumptions"),
-    RegisterKind.RISK: msg("Risks"),
+    RegisterKind.RISK: msg("Risk register"),
     RegisterKind.DECISION: msg("Decisions"),
 }
 _TEXT_TITLES: dict[RegisterKind, Message] = {
@@ -31,21 +32,46 @@ _FIELDS: dict[str, Message] = {
     "status": msg("Status"),
 }
 _WIDE = frozenset({"reason", "mitigation"})
+_LONGEST_YEARS = 1000
 
 
 def registers_section(evidence: Evidence) -> Section | None:
-    """One table per non-empty register, plus the compliance table; None if there are no entries."""
-    project = evidence.project
-    tables: list[Table | None] = [
-        _table(kind, entries)
-        for kind in RegisterKind
-        if (entries := tuple(entry for entry in project.registers if entry.kind is kind))
-    ]
-    tables += [_options(entry) for entry in project.registers if entry.options]
-    if any(entry.kind is RegisterKind.REQUIREMENT for entry in project.registers):
-        tables.insert(1, requirements_table(evidence))
+    """One table per non-empty register. Compliance follows the requirements; the remaining risks precede the risks."""
+    registers = evidence.project.registers
+    tables: list[Table | None] = []
+    for kind in RegisterKind:
+        if kind is RegisterKind.RISK:
+            tables.append(_remaining_risks(evidence.chosen.assessment.risks))
+        if entries := tuple(entry for entry in registers if entry.kind is kind):
+            tables.append(_table(kind, entries))
+        if kind is RegisterKind.REQUIREMENT:
+            tables.append(requirements_table(evidence))
+    tables += [_options(entry) for entry in registers if entry.options]
     shown = tuple(table for table in tables if table is not None)
     return Section(msg("Requirements, assumptions and risks"), shown) if shown else None
+
+
+def _remaining_risks(risks: tuple[Risk, ...]) -> Table | None:
+    if not risks:
+        return None
+    columns = (
+        Column(msg("Cause"), share=3),
+        Column(msg_in("risk", "Effect"), share=4),
+        Column(msg("Remedy"), share=4),
+        Column(msg("Expected once in"), Align.RIGHT, share=1.5),
+    )
+    rows = tuple((Cell(risk.cause, strong=True), risk.consequence, risk.remedy, _interval(risk)) for risk in risks)
+    note = msg("Risks that lose data come first; the others follow by likelihood and effect.")
+    return Table(msg("Risks that remain"), columns, rows, note)
+
+
+def _interval(risk: Risk) -> Cell:
+    """The mean time between such events, to one significant digit."""
+    if not risk.per_year:
+        return Cell("–", Tone.FAINT)
+    years = max(1, round(float(f"{1 / risk.per_year:.0e}")))
+    text = msg_n("{n} year", "{n} years", min(years, _LONGEST_YEARS))
+    return Cell(msg("over {time}", time=text) if years > _LONGEST_YEARS else text, origin=Origin.ASSUMED)
 
 
 def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...]) -> Table:

@@ -1,18 +1,19 @@
 """The management summary, on one page: the need, the design, its figures against the targets, risks and decision."""
 
 from dataclasses import replace
+from itertools import islice
+from math import inf
 
-from designer.analysis.availability.texts import minutes_text, nines_text
-from designer.analysis.bom.costs import costs
+from designer.analysis.availability.texts import minutes_text
 from designer.analysis.finding import Severity
+from designer.assessment.assess import Assessment
+from designer.assessment.effects import Effect, FailureKind
+from designer.assessment.targets import TargetCheck, rto_text
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import US_PER_S, duration_text, exact_duration_text, seconds
-from designer.comparison.metrics import longest_outage_us, of_kind, slowest
 from designer.model.design import Design
-from designer.model.help.role_texts import has_only_vms, role_counts
+from designer.model.help.role_texts import role_counts
 from designer.model.register import RegisterKind
-from designer.model.site import SiteRole
 from designer.report.content import (
     Block,
     Bullets,
@@ -35,30 +36,27 @@ from designer.report.paper import sheets_of
 from designer.report.sections.comparison import against_figures
 from designer.report.sections.hld.architecture import has_racks, layout_text
 from designer.report.sections.inventory.products import product_names
-from designer.report.sections.requirements import (
-    annual_downtime,
-    availability_caveat,
-    availability_target,
-    recovery_point,
-)
+from designer.report.sections.requirements import availability_caveat, result_text
 from designer.report.sections.variants import alt_text
-from designer.resilience.cluster.fault_syntax import LossKind
-from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.verdict import Verdict
 
-_RISKS = 3
+_ASSESSED_RISKS, _ENTERED_RISKS, _ALTERNATIVES = 3, 2, 4
 _HEADING, _AROUND_DIAGRAM, _MARGIN = 32.0, 32.0, 14.0
 _SMALLEST_DIAGRAM = 100.0
+_RANKING = msg("By the figures alone.")
 _LINE_LIMITS = (12, 8, 6, 4, 3, 2, 1)
 """The lengths to which long texts are cut in turn, until the page holds them."""
 
 
 @record
 class _Texts:
-    """The texts whose length depends on the architect. ``why`` justifies the recommendation."""
+    """The texts whose length depends on the architect. ``why`` justifies the recommendation.
+
+    ``ranking`` describes the variant that ranks first, if the architect recommends another.
+    """
 
     need: Text
     why: Text
+    ranking: Text
     decision: Text
     risks: tuple[Text, ...]
 
@@ -82,8 +80,11 @@ def summary_pages(evidence: Evidence, reasons: tuple[Text, ...]) -> tuple[Sectio
         free = room - sum(map(ruler.height, (*above, *below)))
         if free >= _SMALLEST_DIAGRAM or not lines:
             break
-        need, why, decision = (ruler.shortened(text, lines) for text in (whole.need, whole.why, whole.decision))
-        texts = _Texts(need, why, decision, tuple(ruler.shortened(risk, max(1, lines // 2)) for risk in whole.risks))
+        need, why, ranking, decision = (
+            ruler.shortened(text, lines) for text in (whole.need, whole.why, whole.ranking, whole.decision)
+        )
+        risks = tuple(ruler.shortened(risk, max(1, lines // 2)) for risk in whole.risks)
+        texts = _Texts(need, why, ranking, decision, risks)
     diagram = _diagram(evidence.chosen, sheet.room_width, max(free, _SMALLEST_DIAGRAM))
     return Section(msg("Management summary"), (*above, *diagram, *below)), _in_full(whole, texts)
 
@@ -96,17 +97,17 @@ def summary_blocks(evidence: Evidence, reasons: tuple[Text, ...]) -> tuple[Block
 
 def _texts(evidence: Evidence, reasons: tuple[Text, ...]) -> _Texts:
     project, design = evidence.project, evidence.chosen.design
-    why: Text = design.description
-    if (first := against_figures(evidence)) is not None:
-        why = sentences(
-            msg("The figures alone favour variant {label}.", label=first), _message(project.recommendation_reason)
-        )
-    elif reasons:
-        why = sentences(*map(_message, reasons))
+    why: Text = sentences(*map(_message, reasons)) if reasons else ""
+    ranking: Text = ""
+    if against_figures(evidence) is not None and evidence.comparison.recommendation is not None:
+        why, ranking = project.recommendation_reason, evidence.comparison.recommendation.paragraph
     decision = project.document.decision_asked or msg(
         "Approve variant {label} as the basis for the low-level design.", label=design.label
     )
-    return _Texts(project.document.summary.strip() or _objective(design), why, decision, _risks(evidence))
+    entered = tuple(entry.text for entry in project.registers if entry.kind is RegisterKind.RISK)
+    return _Texts(
+        project.document.summary.strip() or _objective(design), why, ranking, decision, entered[:_ENTERED_RISKS]
+    )
 
 
 def _message(text: Text) -> Message | None:
@@ -114,10 +115,11 @@ def _message(text: Text) -> Message | None:
 
 
 def _in_full(whole: _Texts, shown: _Texts) -> Section | None:
-    """Risks need no repeating: their register or the findings list them."""
+    """Risks need no repeating: their register lists them."""
     pairs = (
         (msg("The need."), whole.need, shown.need),
         (msg("Rationale:"), whole.why, shown.why),
+        (_RANKING, whole.ranking, shown.ranking),
         (msg("{title}.", title=msg("Decision requested")), whole.decision, shown.decision),
     )
     cut = tuple(Paragraph(text, label=label) for label, text, short in pairs if text != short)
@@ -133,8 +135,12 @@ def _introduction(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
     )
     products = product_names(design)
     storage = msg("Storage: {products}.", products=products) if products else None
-    text = sentences(layout_text(design), storage, _message(texts.why))
-    return Paragraph(texts.need, label=msg("The need.")), Paragraph(text, label=msg("{title}.", title=title))
+    text = sentences(msg("The cluster has {layout}", layout=layout_text(design)), storage, _message(texts.why))
+    return (
+        Paragraph(texts.need, label=msg("The need.")),
+        Paragraph(text, label=msg("{title}.", title=title)),
+        *((Paragraph(texts.ranking, label=_RANKING),) if texts.ranking else ()),
+    )
 
 
 def _diagram(studied: AnalysedDesign, width: float, height: float) -> tuple[Block, ...]:
@@ -146,16 +152,29 @@ def _diagram(studied: AnalysedDesign, width: float, height: float) -> tuple[Bloc
 
 
 def _results(evidence: Evidence) -> tuple[Block, ...]:
-    design = evidence.chosen.design
-    figures = (*_recovery_times(evidence.chosen), *_data_loss(evidence.chosen), *_availability(evidence))
-    cost = Paragraph(_cost(design), label=msg("{title}.", title=msg("Cost")))
-    if not figures:
-        return (cost,)
-    return KeyFigures(figures), Paragraph(sentences(availability_caveat(evidence), assumed_note()), Look.NOTE), cost
+    assessment, caveat = evidence.chosen.assessment, availability_caveat(evidence)
+    figures = _key_figures(assessment, is_doubtful=caveat is not None)
+    note = Paragraph(sentences(caveat, _changed_wait(assessment), assumed_note()), Look.NOTE)
+    return (*((KeyFigures(figures), note) if figures else ()), *_missed_targets(assessment), _hardware(evidence))
+
+
+def _missed_targets(assessment: Assessment) -> tuple[Block, ...]:
+    missed = [
+        msg("{title}: {result} (target: {target}).", title=check.title, result=result_text(check), target=check.target)
+        for check in assessment.missed_targets
+        if check.target is not None
+    ]
+    return (Paragraph(sentences(*missed), label=msg("Targets missed.")),) if missed else ()
 
 
 def _conclusion(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
-    risks = (Paragraph("", label=msg("Key risks:")), Bullets(texts.risks, numbered=True)) if texts.risks else ()
+    """The assessment's worst risks come first and are never cut; the architect's follow."""
+    assessed = (
+        msg("{title}: {value}", title=risk.cause, value=risk.consequence)
+        for risk in evidence.chosen.assessment.risks[:_ASSESSED_RISKS]
+    )
+    items = (*assessed, *texts.risks)
+    risks = (Paragraph("", label=msg("Key risks:")), Bullets(items, numbered=True)) if items else ()
     return (*risks, *_open_findings(evidence.chosen), Callout(msg("Decision requested"), texts.decision))
 
 
@@ -170,7 +189,7 @@ def _open_findings(studied: AnalysedDesign) -> tuple[Block, ...]:
     found = tuple(text for count, text in counts if count)
     if not found:
         return ()
-    text = msg("The design check reports {findings} without a waiver; see the Findings chapter.", findings=found)
+    text = msg("Still open, and listed under Findings: {findings}.", findings=found)
     return (Paragraph(text, label=msg("{title}.", title=msg("Open design errors")) if errors else ""),)
 
 
@@ -183,105 +202,81 @@ def _objective(design: Design) -> Message:
     )
 
 
-def _cost(design: Design) -> Message:
-    figure, servers = costs(design), msg_n("{n} server", "{n} servers", len(design.nodes))
-    if figure is None:
-        return msg(
-            "This document gives no prices. The design needs {servers}, with storage, links and licences.",
-            servers=servers,
-        )
-    total = msg("{value}\u00a0{unit}", value=Decimal(figure.total, 0), unit=figure.currency)
-    return sentences(
-        msg(
-            "{total} {period}, for a design with {servers}.",
-            total=total,
-            period=msg_n("over {n} year", "over {n} years", figure.years),
-            servers=servers,
-        ),
-        msg_n("{n} item has no price yet.", "{n} items have no price yet.", len(figure.unpriced))
-        if figure.unpriced
-        else None,
+def _hardware(evidence: Evidence) -> Paragraph:
+    """The servers, licences and cost of the chosen design, then those of the alternatives."""
+    chosen = evidence.chosen.assessment
+    others = (
+        msg("Variant {label}: {purchase}", label=other.design.label, purchase=_purchase(other.assessment))
+        for other in evidence.designs
+        if other is not evidence.chosen
+    )
+    unpriced = len(chosen.cost.unpriced) if chosen.cost else 0
+    text = sentences(
+        _purchase(chosen),
+        msg_n("{n} item has no price yet.", "{n} items have no price yet.", unpriced) if unpriced else None,
+        *islice(others, _ALTERNATIVES),
+    )
+    return Paragraph(text, label=msg("Hardware and cost.") if chosen.cost else msg("Hardware."))
+
+
+def _purchase(assessment: Assessment) -> Message:
+    hardware, cost = assessment.hardware, assessment.cost
+    if cost is None:
+        return msg("{size}; {licences}.", size=hardware.size_text, licences=hardware.licence_text)
+    return msg(
+        "{size}; {licences}; {total} {period}.",
+        size=hardware.size_text,
+        licences=hardware.licence_text,
+        total=msg("{value}\u00a0{unit}", value=Decimal(cost.total, 0), unit=cost.currency),
+        period=msg_n("over {n} year", "over {n} years", cost.years),
     )
 
 
-def _recovery_times(studied: AnalysedDesign) -> tuple[KeyFigure, ...]:
-    design = studied.design
-    found = []
-    node, site = (slowest(of_kind(design, studied.failures, kind)) for kind in (LossKind.NODE, LossKind.SITE))
-    if node is not None:
-        found.append(_checked_outage(design, node.verdict, msg("RTO when one node fails")))
-    if site is not None:
-        is_primary = design.site(site.event.removeprefix("site:")).role is SiteRole.PRIMARY
-        label = msg("RTO when the primary site fails") if is_primary else msg("RTO when the secondary site fails")
-        found.append(
-            _checked_outage(design, site.verdict, msg("RTO when a rack fails") if has_racks(design) else label)
-        )
-    return tuple(found)
+def _changed_wait(assessment: Assessment) -> Message | None:
+    """Name the changed setting on which every recovery time depends."""
+    wait = next((setting for setting in assessment.settings if setting.name.startswith("Resiliency")), None)
+    if wait is None:
+        return None
+    return msg(
+        "The recovery times require {name} set to {value}; the Windows default is {default}.",
+        name=wait.name,
+        value=wait.value,
+        default=wait.default,
+    )
 
 
-def _data_loss(studied: AnalysedDesign) -> tuple[KeyFigure, ...]:
-    point = recovery_point(studied)
-    if point is None:
-        return ()
-    label = msg("RPO when a rack fails") if has_racks(studied.design) else msg("RPO when a site fails")
-    return (_against(KeyFigure(point.text, label), point.target, is_met=point.is_met),)
+def _key_figures(assessment: Assessment, *, is_doubtful: bool) -> tuple[KeyFigure, ...]:
+    figures = []
+    if (rto := assessment.target("rto")) is not None:
+        if (node := assessment.singles.worst(FailureKind.NODE)) is not None:
+            label = _with_intervention(msg("RTO when one node fails"), node)
+            figures.append(KeyFigure(rto_text(node), label, Origin.ASSUMED if node.rto_s < inf else Origin.COMPUTED))
+        figures.append(_against(rto, _with_intervention(msg("RTO in the worst single failure"), rto.effect)))
+    if (rpo := assessment.target("rpo")) is not None:
+        figures.append(_against(rpo, msg("RPO in the worst single failure")))
+    if (availability := assessment.target("availability")) is not None and assessment.downtime is not None:
+        minutes = minutes_text(assessment.downtime.total)
+        figure = _against(availability, msg("availability; {minutes} of downtime per VM and year", minutes=minutes))
+        if is_doubtful and figure.tone is not Tone.BAD:
+            figure = replace(figure, label=msg("{label}; see the caveat below", label=figure.label), tone=Tone.CAUTION)
+        figures.append(figure)
+    return tuple(figures)
 
 
-def _availability(evidence: Evidence) -> tuple[KeyFigure, ...]:
-    minutes = annual_downtime(evidence)
-    if minutes is None:
-        return ()
-    label = msg("availability; {minutes} of downtime per VM and year", minutes=minutes_text(minutes.total))
-    figure = KeyFigure(nines_text(minutes.unavailability), label, Origin.ASSUMED)
-    target, is_met = availability_target(evidence.chosen.design, minutes)
-    figure = _against(figure, target, is_met=is_met)
-    if availability_caveat(evidence) is None or figure.tone is Tone.BAD:
-        return (figure,)
-    return (replace(figure, label=msg("{label}; see the caveat below", label=figure.label), tone=Tone.CAUTION),)
+def _with_intervention(label: Message, effect: Effect | None) -> Message:
+    if effect is None or effect.rto_s == inf:
+        return label
+    if effect.is_automatic:
+        return msg("{label}; automatic", label=label)
+    return msg("{label}; manual intervention required", label=label)
 
 
-def _against(figure: KeyFigure, target: Message | None, *, is_met: bool | None) -> KeyFigure:
-    """Add the target and whether it is met."""
-    if target is None:
-        return replace(figure, label=msg("{label}; no target set", label=figure.label))
-    if is_met:
-        return replace(figure, label=msg("{label}; target of {target} met", label=figure.label, target=target))
-    label = msg("{label}; target of {target} missed", label=figure.label, target=target)
-    return replace(figure, label=label, tone=Tone.BAD)
-
-
-def _checked_outage(design: Design, verdict: Verdict, label: Message) -> KeyFigure:
-    """The outage against the RTO target, which it misses if VMs stay off."""
-    limit, time = design.cluster.targets.recovery_s, longest_outage_us(verdict)
-    target = None if limit is None else exact_duration_text(limit * US_PER_S)
-    if time is None:
-        return _against(KeyFigure(msg("until repair"), label, tone=Tone.BAD), target, is_met=False)
-    figure = _outage(verdict, time, label)
-    if count := len(verdict.not_started):
-        off = (
-            msg_n("{label}; {n} VM stays off", "{label}; {n} VMs stay off", count, label=figure.label)
-            if has_only_vms(design)
-            else msg_n("{label}; {n} role stays off", "{label}; {n} roles stay off", count, label=figure.label)
-        )
-        return _against(replace(figure, label=off, tone=Tone.BAD), target, is_met=False)
-    return _against(figure, target, is_met=limit is not None and seconds(time) <= limit)
-
-
-def _outage(verdict: Verdict, time_us: int, label: Message) -> KeyFigure:
-    time = duration_text(time_us)
-    if verdict.is_manual:
-        return KeyFigure(time, msg("{label}; manual intervention required", label=label), Origin.ASSUMED, Tone.BAD)
-    if verdict.outcome is Outcome.R:
-        return KeyFigure(time, msg("{label}; race for the witness, worst case", label=label), Origin.ASSUMED)
-    return KeyFigure(time, msg("{label}; automatic", label=label), Origin.ASSUMED)
-
-
-def _risks(evidence: Evidence) -> tuple[Text, ...]:
-    """Return the first three entered risks or, if there are none, the most severe open findings."""
-    entered: list[Text] = [entry.text for entry in evidence.project.registers if entry.kind is RegisterKind.RISK]
-    found: list[Text] = [
-        finding.message
-        for finding in evidence.chosen.findings
-        if not finding.waived and finding.severity in {Severity.ERROR, Severity.WARNING}
-    ]
-    return tuple((entered or found)[:_RISKS])
+def _against(check: TargetCheck, label: Message) -> KeyFigure:
+    """The result, with its target and whether that is met."""
+    origin = Origin.ASSUMED if check.is_estimate else Origin.COMPUTED
+    if check.target is None:
+        return KeyFigure(check.result, msg("{label}; no target set", label=label), origin)
+    if check.is_met:
+        return KeyFigure(check.result, msg("{label}; target of {target} met", label=label, target=check.target), origin)
+    label = msg("{label}; target of {target} missed", label=label, target=check.target)
+    return KeyFigure(check.result, label, origin, Tone.BAD)

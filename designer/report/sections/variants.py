@@ -1,9 +1,8 @@
 """The options and architecture chapters: each variant's diagram, key figures and failure behaviour."""
 
-from designer.assessment.outcome_words import impact_of
+from designer.assessment.effects import Effect, FailureKind
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
-from designer.comparison.metrics import of_kind, slowest
 from designer.model.design import Design
 from designer.model.help.role_texts import role_counts
 from designer.model.site import SiteRole
@@ -26,8 +25,6 @@ from designer.report.sections.comparison import overview_section
 from designer.report.sections.hld.architecture import layout_text
 from designer.report.sections.inventory.products import explained_products, product_names
 from designer.report.terms import QUORUM_MODE, outage_text
-from designer.resilience.cluster.fault_syntax import LossKind
-from designer.resilience.evaluation.verdict import Verdict
 
 _TEXT_ROOM, _BRIEF_ROOM = 205.0, 85.0
 _USUAL_TEXT = 11.0
@@ -125,26 +122,22 @@ def _variant(studied: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Blo
         caption = msg("{value} ({origin})", value=caption, origin=product_names(design))
     if studied.scene.items:
         parts.append(Figure(studied.scene_with_legend, caption, alt_text(design), scale))
-    behaviour = () if brief else _behaviour(studied)
+    behaviour = () if brief or not studied.failures else _behaviour(studied)
     if behaviour:
         parts.append(Facts(behaviour))
     return tuple(parts)
 
 
 def _behaviour(studied: AnalysedDesign) -> tuple[tuple[Text, Text], ...]:
-    """The node loss and the site loss with the longest outage, and the LAN cut."""
-    design = studied.design
-    lines = "+".join(f"link:{link.id}" for link in design.network_links)
-    worst = (slowest(of_kind(design, studied.failures, kind)) for kind in (LossKind.NODE, LossKind.SITE))
-    rows = [*filter(None, worst), *(row for row in studied.failures if row.event == lines)]
-    return tuple((msg("Failure: {event}", event=row.title), _effect(design, row.verdict)) for row in rows)
+    """The worst failure of a node, of a site and of a link between the sites."""
+    worst = map(studied.assessment.singles.worst, (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK))
+    return tuple((msg("Failure: {event}", event=effect.title), _effect(effect)) for effect in worst if effect)
 
 
-def _effect(design: Design, verdict: Verdict) -> Message:
-    text = impact_of(design, verdict).text
-    if not verdict.outage_us:
-        return text
-    return msg("{meaning}; outage {outage}", meaning=text, outage=outage_text(verdict.outage_us))
+def _effect(effect: Effect) -> Message:
+    if not effect.verdict.outage_us:
+        return effect.impact.text
+    return msg("{meaning}; outage {outage}", meaning=effect.impact.text, outage=outage_text(effect.verdict.outage_us))
 
 
 def _figures(design: Design) -> tuple[KeyFigure, ...]:
