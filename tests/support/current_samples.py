@@ -22,6 +22,7 @@ _Text = tuple[str, str]
 _SITE_LOSS = ("Loss of the primary site", "Ztráta primární lokality")
 _NODE_LOSS = ("Loss of P1", "Ztráta P1")
 _LINKS_CUT = ("All links between the sites cut", "Přerušení všech linek mezi lokalitami")
+_MIRRORED = ("Every write is mirrored synchronously.", "Každý zápis se synchronně zrcadlí.")
 _MIGRATION = ("Live migration to the secondary site", "Živá migrace do sekundární lokality")
 
 
@@ -65,7 +66,7 @@ class _Sample:
         fields = {"text": self.text(text), "mitigation": self.text(mitigation), "status": "open"}
         self._entries.append(RegisterEntry(id=entry_id, kind=RegisterKind.RISK, **fields))
 
-    def requirements(self, site_loss: _Text, tests: str = "") -> None:
+    def requirements(self, site_loss: _Text, tests: str = "", *, data_loss: _Text = _MIRRORED) -> None:
         if tests:
             self.text((tests, tests))
         self.entry(
@@ -82,8 +83,11 @@ class _Sample:
         self.entry(
             "req-02",
             RegisterKind.REQUIREMENT,
-            ("No acknowledged write is lost (RPO 0).", "Neztratí se žádný potvrzený zápis (RPO 0)."),
-            ("Every write is mirrored synchronously.", "Každý zápis se synchronně zrcadlí."),
+            (
+                "No single failure loses an acknowledged write (RPO 0).",
+                "Žádná jednotlivá porucha nezpůsobí ztrátu potvrzeného zápisu (RPO 0).",
+            ),
+            data_loss,
             priority="must",
             verified_by=tests,
         )
@@ -176,8 +180,8 @@ def active_active() -> Project:
     made.risk(
         "risk-02",
         (
-            "If all links fail and the cluster and the arrays choose different sites, failover is manual.",
-            "Selžou-li všechny linky a cluster zvolí jinou lokalitu než pole, je failover ruční.",
+            "The preferred sites of the cluster and of the arrays are set separately, and can come to differ.",
+            "Preferovaná lokalita clusteru a polí se nastavuje zvlášť, a může se tak časem rozejít.",
         ),
         ("Keep the same preferred site for both.", "Udržovat pro cluster i pole stejnou preferovanou lokalitu."),
     )
@@ -217,7 +221,16 @@ def storage_replica() -> Project:
     )
     made.failure("site-loss", _SITE_LOSS, "site:site-p")
     made.failure("nodes-loss", ("Both secondary nodes lost", "Ztráta obou sekundárních nodů"), "nodes:site-s")
-    made.requirements(_SITE_REQUIREMENT)
+    made.requirements(
+        _SITE_REQUIREMENT,
+        data_loss=(
+            "Not met while the LAN has one route: a cut can lose the last writes. No other single failure loses any.",
+            (
+                "Nesplněno, dokud má LAN jedinou trasu: její přerušení může vést ke ztrátě posledních zápisů. Při "
+                "žádné jiné jednotlivé poruše se zápisy neztratí."
+            ),
+        ),
+    )
     return made.project(
         "two-plus-two",
         ("Storage Replica instead of array replication.", "Storage Replica místo replikace polí."),
@@ -272,7 +285,7 @@ def s2d_campus() -> Project:
             "Se stejnými servery 1+1 nesplní cílovou rezervu paměti a při aktualizaci zbývá jediná kopie dat.",
         ),
         (
-            "22 VMs run in two racks on one campus, on the drives of the nodes. 2+2 is recommended.",
-            "22 VM běží ve dvou raccích jednoho areálu na discích nodů. Doporučeno je 2+2.",
+            "22 VMs run in two racks on one campus, on the drives of the nodes, and must survive the loss of a rack.",
+            "22 VM běží ve dvou raccích jednoho areálu na discích nodů a musí přežít ztrátu racku.",
         ),
     )

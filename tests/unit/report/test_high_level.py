@@ -57,8 +57,10 @@ def overruled() -> Evidence:
 
 def test_a_recommendation_against_the_figures_gives_the_reason(overruled: Evidence):
     text = text_of(*assemble(overruled, Profile.HLD, "").blocks)
+    summary = text_of(summary_section(overruled, ()))
 
-    assert "The figures alone favour variant 2+1. Only two rack slots are free." in text
+    assert "Only two rack slots are free." in summary
+    assert "2+1" in summary.partition("By the figures alone.")[2].splitlines()[1]
     assert "nevertheless recommends variant 1+1.\nOnly two rack slots are free." in text
 
 
@@ -111,7 +113,7 @@ def test_the_summary_fills_one_page_and_loses_no_text(paper: Paper, words: int):
     ) as pdf:
         pages = [page.get_textpage().get_text_range() for page in pdf]
 
-    (summary,) = (page for page in pages if "RPO when a site" in page)
+    (summary,) = (page for page in pages if "RPO in the worst" in page)
     assert all(part in summary for part in ("Management summary", "at a glance", "Key risks", "Decision requested"))
     assert all(any(end in page for page in pages) for end in ("need-end", "ask-end"))
 
@@ -123,7 +125,7 @@ def test_the_test_plan_begins_with_a_live_migration_and_requirements_name_their_
     traced = {ENGLISH.render(row[0]): tests[row[-2].text].event for row in table.rows if row[-2] != "–"}
 
     assert tests["T-01"].event == traced["Cross-site live migration blackout"] == MIGRATION
-    assert traced["RTO after site failure"] == "site:site-p"
+    assert traced["Recovery time (RTO)"] == "site:site-p"
     assert [test.event for test in tests.values() if test.repeats] == [list(tests.values())[-1].event]
 
 

@@ -26,7 +26,7 @@ def gathered(targets):
 
 
 def tables(targets):
-    return registers_section(gathered(targets)).blocks
+    return registers_section(gathered(targets)).blocks[:2]
 
 
 def texts(row):
@@ -38,12 +38,10 @@ def test_what_is_promised_is_met_or_not_and_the_rest_is_not_judged():
     _, asked = tables(Targets(recovery_s=120, data_loss_s=0))
     judged = {row[0]: row[-1] for row in map(texts, asked.rows)}
 
-    assert judged["Automatic VM recovery after a single-node failure"] == "met"
-    assert judged["Automatic VM recovery after a site failure"] == "not met"
-    assert judged["RTO after node failure"] == "met"
-    assert judged["RTO after site failure"] == "not met"
-    assert judged["Data loss after a site failure (RPO)"] == "met"
-    assert judged["Cross-site live migration blackout"] == "not assessed"
+    assert judged["Automatic recovery"] == "not met"
+    assert judged["Recovery time (RTO)"] == "not met"
+    assert judged["Data loss (RPO)"] == "met"
+    assert judged["Cross-site live migration blackout"] == "no target"
 
 
 def test_every_outage_that_is_longer_than_promised_says_so():

@@ -28,9 +28,9 @@ def test_the_summary_gives_the_slowest_node_of_either_site():
     sites = primary.evolve(role=secondary.role), secondary.evolve(role=primary.role), third
     evidence = gathered(design.evolve(sites=sites))
 
-    node, site, *_ = first(summary_section(evidence, ()), KeyFigures).items
+    node, *_ = first(summary_section(evidence, ()), KeyFigures).items
     assert node.value == duration_text(evidence.chosen.verdict("node:p1").outage_us)
-    assert "secondary site" in ENGLISH.render(site.label)
+    assert evidence.chosen.verdict("node:s1").outage_us == 0
 
 
 def test_static_memory_shows_no_pressure():
