@@ -10,7 +10,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effects import Effect, FailureKind
 from designer.assessment.targets import TargetCheck, rto_text
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.model.help.role_texts import role_counts
 from designer.model.register import RegisterKind
@@ -227,7 +227,7 @@ def _purchase(assessment: Assessment) -> Message:
         "{size}; {licences}; {total} {period}.",
         size=hardware.size_text,
         licences=hardware.licence_text,
-        total=msg("{value}\u00a0{unit}", value=Decimal(cost.total, 0), unit=cost.currency),
+        total=cost.text,
         period=msg_n("over {n} year", "over {n} years", cost.years),
     )
 

@@ -1,0 +1,64 @@
+"""Compare, its JSON, the PDF and the Word document state the same figures and conclusions."""
+
+import json
+import re
+from pathlib import Path
+
+import docx
+import pypdfium2
+import pytest
+
+from designer.assets.loader import sample_bytes
+from designer.base.texts import ENGLISH
+from designer.cli.main import main
+from designer.comparison.compare import compare
+from designer.comparison.summary.key_rows import key_rows
+from designer.model.register import DocumentStatus
+from designer.persistence.codec import decode, encode
+
+pytestmark = pytest.mark.slow
+
+
+def squeezed(text: object) -> str:
+    """Drop what typesetting changes: spaces, line breaks, hyphens and footnote marks."""
+    return re.sub(r"[\s\u2060\u00ad\ufffe\x02†‑-]", "", ENGLISH.render(text or ""))
+
+
+def word_text(path: Path) -> str:
+    return squeezed("".join(run.text or "" for run in docx.Document(str(path)).element.xpath("//w:t")))
+
+
+def pdf_text(path: Path) -> str:
+    with pypdfium2.PdfDocument(path) as document:
+        return squeezed("".join(page.get_textpage().get_text_range() for page in document))
+
+
+@pytest.mark.parametrize("name", ["active-active", "article", "s2d-campus", "storage-replica"])
+def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]):
+    project = decode(sample_bytes(name), name)
+    project = project.evolve(document=project.document.evolve(status=DocumentStatus.FINAL))  # no watermark in the text
+    file, pdf, word = (tmp_path / f"design.{suffix}" for suffix in ("geocluster", "pdf", "docx"))
+    file.write_bytes(encode(project))
+    comparison = compare(project)
+    ids = [column.design.id for column in comparison.columns]
+    rows = key_rows(comparison)
+    assessment = comparison.columns[ids.index(project.recommended)].assessment
+
+    assert main(["compare", str(file), "--json"]) == 0
+    printed = json.loads(capsys.readouterr().out)
+    assert [main(["report", str(file), "-o", str(output)]) for output in (pdf, word)] == [0, 0]
+
+    in_compare = [[squeezed(answer.text) + squeezed(answer.note) for answer in row.answers] for row in rows]
+    in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in printed["overview"]]
+    assert in_json == in_compare
+    expected = [squeezed(risk.cause) + squeezed(risk.consequence) + squeezed(risk.remedy) for risk in assessment.risks]
+    expected += [
+        "".join(map(squeezed, (check.title, check.covers, check.target or "–", check.result)))
+        for check in assessment.targets
+    ]
+    expected.append(squeezed(assessment.hardware.size_text))
+    if len(ids) > 1:
+        expected += ["".join(cells) for cells in in_json]
+        expected.append(squeezed(printed["recommendation"]["paragraph"]))
+    for text in (pdf_text(pdf), word_text(word)):
+        assert [part for part in expected if part not in text] == []

@@ -1,0 +1,96 @@
+"""The document shows the assessment: every missed target, the remaining risks, and tests that can fail."""
+
+import pytest
+
+from designer.assets.loader import sample_bytes
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.blueprint import Blueprint, build
+from designer.model.policy import Targets
+from designer.model.project import Project
+from designer.model.register import RegisterEntry, RegisterKind
+from designer.persistence.codec import decode
+from designer.report.content import Block, Bullets, Cell, Table, texts_in, walk
+from designer.report.evidence import Evidence, gather
+from designer.report.sections.failures import failures_section
+from designer.report.sections.planned_tests import planned_tests
+from designer.report.sections.registers import registers_section
+from designer.report.sections.summary import summary_section
+
+
+def plain(text: object) -> str:
+    return ENGLISH.render(text.text if isinstance(text, Cell) else text).replace("\u00a0", " ")
+
+
+def text_of(block: Block) -> str:
+    return "\n".join(map(plain, texts_in((block,))))
+
+
+def rows_of(block: Block, caption: str) -> list[list[str]]:
+    (table,) = (found for found in walk((block,)) if isinstance(found, Table) and caption in plain(found.caption))
+    return [list(map(plain, row)) for row in table.rows]
+
+
+def sample(name: str) -> Project:
+    return decode(sample_bytes(name), name)
+
+
+def gathered(project: Project) -> Evidence:
+    return gather(project, ENGLISH, BundledRuler())
+
+
+@pytest.fixture(scope="module")
+def replica() -> Evidence:
+    """Storage Replica with an RPO target of 0, where a cut of the only LAN loses writes, and a risk entered by hand."""
+    project = sample("storage-replica")
+    entered = RegisterEntry(id="r-1", kind=RegisterKind.RISK, text="The servers arrive late.")
+    return gathered(project.evolve(registers=(entered, *project.registers)))
+
+
+def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidence):
+    (rpo,) = (row for row in rows_of(registers_section(replica), "Compliance") if "RPO" in row[0])
+    (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "link LAN")
+    (test,) = (test for test in planned_tests(replica.chosen) if test.event == "link:link-lan")
+
+    assert "Targets missed.\nData loss (RPO)" in text_of(summary_section(replica, ()))
+    assert rpo[-2:] == [test.id, "not met"]
+    assert cut[3].endswith("target missed")
+    assert plain(test.limit).endswith("No write is lost. The design is expected to miss this limit.")
+
+
+def test_data_loss_comes_before_the_risks_that_the_architect_entered(replica: Evidence):
+    (risks,) = (block for block in summary_section(replica, ()).blocks if isinstance(block, Bullets))
+    cause, effect, remedy, _ = rows_of(registers_section(replica), "Risks that remain")[0]
+
+    assert plain(risks.items[0]) == f"{cause}: {effect}"
+    assert "LAN" in cause
+    assert "writes are lost" in effect
+    assert remedy
+    assert risks.items[-1] == "The servers arrive late."
+
+
+def test_the_resiliency_wait_is_stated_once_among_the_failures(replica: Evidence):
+    assert text_of(failures_section(replica.chosen)).count("10 s of waiting") == 1
+
+
+def test_the_summary_names_a_missed_memory_headroom():
+    """Six VMs take 24.3 of 92.8 GiB, which leaves less than 80 % free."""
+    design = build(Blueprint(1, 1))
+    design = design.evolve(cluster=design.cluster.evolve(targets=Targets(headroom_percent=80)))
+
+    assert "(target: at least 80 %)" in text_of(summary_section(gathered(Project(designs=(design,))), ()))
+
+
+def test_a_campus_cluster_states_that_it_does_not_survive_the_campus():
+    assert "Loss of the whole campus" in text_of(summary_section(gathered(sample("s2d-campus")), ()))
+
+
+@pytest.mark.parametrize(("target_s", "limit"), [(600, "within 10 min"), (None, "within 110 s")])
+def test_a_test_passes_within_the_target_or_else_one_and_a_half_estimates(target_s: int | None, limit: str):
+    """A neighbour takes a server over in 75 s."""
+    design = build(Blueprint(2, 1, vms=2))
+    design = design.evolve(cluster=design.cluster.evolve(targets=Targets(recovery_s=target_s)))
+    test = next(test for test in planned_tests(gathered(Project(designs=(design,))).chosen) if test.event == "node:p1")
+
+    assert "Power the server off" in plain(test.step)
+    assert limit in plain(test.limit)
