@@ -212,7 +212,7 @@ def _failures(comparison: Comparison) -> Table:
         (
             Cell(group.title, capital=True),
             *(
-                outcome_cell(row.verdict if row else None, design)
+                outcome_cell(row.verdict if row else None, design, with_notes=bool(row and row.verdict.branches))
                 for design, row in zip(designs, group.rows, strict=True)
             ),
         )

@@ -68,7 +68,7 @@ def _remaining_risks(risks: tuple[Risk, ...]) -> Table | None:
 def _interval(risk: Risk) -> Cell:
     """The mean time between such events, to one significant digit."""
     if not risk.per_year:
-        return Cell("–", Tone.FAINT)
+        return Cell(msg("no estimate"), Tone.FAINT)
     years = max(1, round(float(f"{1 / risk.per_year:.0e}")))
     text = msg_n("{n} year", "{n} years", min(years, _LONGEST_YEARS))
     return Cell(msg("over {time}", time=text) if years > _LONGEST_YEARS else text, origin=Origin.ASSUMED)

@@ -6,6 +6,7 @@ from math import inf
 
 from designer.analysis.availability.texts import minutes_text
 from designer.analysis.finding import Severity
+from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import Effect, FailureKind
 from designer.assessment.targets import TargetCheck, rto_text
@@ -39,7 +40,7 @@ from designer.report.sections.inventory.products import product_names
 from designer.report.sections.requirements import availability_caveat, result_text
 from designer.report.sections.variants import alt_text
 
-_ASSESSED_RISKS, _ENTERED_RISKS, _ALTERNATIVES = 3, 2, 4
+_RISKS, _ASSESSED_RISKS, _ALTERNATIVES = 4, 3, 4
 _HEADING, _AROUND_DIAGRAM, _MARGIN = 32.0, 32.0, 14.0
 _SMALLEST_DIAGRAM = 100.0
 _RANKING = msg("By the figures alone.")
@@ -105,9 +106,7 @@ def _texts(evidence: Evidence, reasons: tuple[Text, ...]) -> _Texts:
         "Approve variant {label} as the basis for the low-level design.", label=design.label
     )
     entered = tuple(entry.text for entry in project.registers if entry.kind is RegisterKind.RISK)
-    return _Texts(
-        project.document.summary.strip() or _objective(design), why, ranking, decision, entered[:_ENTERED_RISKS]
-    )
+    return _Texts(project.document.summary.strip() or _objective(design), why, ranking, decision, entered[:_RISKS])
 
 
 def _message(text: Text) -> Message | None:
@@ -134,8 +133,10 @@ def _introduction(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
         else msg("Variant {label}", label=design.label)
     )
     products = product_names(design)
-    storage = msg("Storage: {products}.", products=products) if products else None
-    text = sentences(msg("The cluster has {layout}", layout=layout_text(design)), storage, _message(texts.why))
+    storage = msg("Storage: {products}.", products=products) if products and figures_note(design) is None else None
+    is_described = bool(texts.why and not texts.ranking)  # by the recommendation's paragraph
+    layout = None if is_described else msg("The cluster has {layout}", layout=layout_text(design))
+    text = sentences(layout, _message(texts.why), storage)
     return (
         Paragraph(texts.need, label=msg("The need.")),
         Paragraph(text, label=msg("{title}.", title=title)),
@@ -173,7 +174,7 @@ def _conclusion(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
         msg("{title}: {value}", title=risk.cause, value=risk.consequence)
         for risk in evidence.chosen.assessment.risks[:_ASSESSED_RISKS]
     )
-    items = (*assessed, *texts.risks)
+    items = (*assessed, *texts.risks)[:_RISKS]
     risks = (Paragraph("", label=msg("Key risks:")), Bullets(items, numbered=True)) if items else ()
     return (*risks, *_open_findings(evidence.chosen), Callout(msg("Decision requested"), texts.decision))
 

@@ -299,7 +299,7 @@ def test_registers_show_only_the_columns_somebody_filled() -> None:
 
     document = assemble(small(registers=(entry,)), Profile.HLD, "")
 
-    table = tables(document)["Risks"]
+    table = tables(document)["Risk register"]
     assert [shown(column.title) for column in table.columns] == ["ID", "Risk", "Owner"]
     assert "Requirements" not in tables(document)
 

@@ -49,7 +49,7 @@ def replica() -> Evidence:
 
 def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidence):
     (rpo,) = (row for row in rows_of(registers_section(replica), "Compliance") if "RPO" in row[0])
-    (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "link LAN")
+    (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "LAN link")
     (test,) = (test for test in planned_tests(replica.chosen) if test.event == "link:link-lan")
 
     assert "Targets missed.\nData loss (RPO)" in text_of(summary_section(replica, ()))
@@ -85,9 +85,9 @@ def test_a_campus_cluster_states_that_it_does_not_survive_the_campus():
     assert "Loss of the whole campus" in text_of(summary_section(gathered(sample("s2d-campus")), ()))
 
 
-@pytest.mark.parametrize(("target_s", "limit"), [(600, "within 10 min"), (None, "within 110 s")])
+@pytest.mark.parametrize(("target_s", "limit"), [(600, "within 10 min"), (None, "within 1.8 min")])
 def test_a_test_passes_within_the_target_or_else_one_and_a_half_estimates(target_s: int | None, limit: str):
-    """A neighbour takes a server over in 75 s."""
+    """A neighbour takes a server over in about 75 s."""
     design = build(Blueprint(2, 1, vms=2))
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(recovery_s=target_s)))
     test = next(test for test in planned_tests(gathered(Project(designs=(design,))).chosen) if test.event == "node:p1")

@@ -45,14 +45,14 @@ def test_what_is_promised_is_met_or_not_and_the_rest_is_not_judged():
 
 
 def test_every_outage_that_is_longer_than_promised_says_so():
-    """Of what the promise speaks of, the loss of one server or site, only that of the primary site takes so long."""
+    """The target covers every single failure; only those of the primary site and its array take so long."""
     evidence = gathered(Targets(recovery_s=120))
     table = next(
         node for node in walk((failures_section(evidence.chosen, with_codes=False),)) if isinstance(node, Table)
     )
     (figures,) = (block for block in summary_section(evidence, ()).blocks if isinstance(block, KeyFigures))
 
-    assert [texts(row)[0] for row in table.rows if "target missed" in texts(row)[2]] == ["Primary site"]
+    assert [texts(row)[0] for row in table.rows if "target missed" in texts(row)[2]] == ["Primary site", "Array P"]
     marked = ["missed" in ENGLISH.render(item.label) for item in figures.items]
     assert marked == [False, True, False, False]
 
