@@ -8,6 +8,7 @@ from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import memory_text, percent_text
 from designer.cli.console import Console
 from designer.model.design import Design
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 
 EASE: dict[PressureLevel, Message] = {
@@ -25,9 +26,9 @@ METRICS: dict[Metric, Message] = {
 }
 
 
-def figure_facts(design: Design, console: Console) -> dict[str, object]:
+def figure_facts(design: Design, console: Console, prices: PriceList = NO_PRICES) -> dict[str, object]:
     """Return the figures for JSON: memory in MiB, bandwidth in Mbit/s, times in the unit of the key's suffix."""
-    processors, cost = processor_count(design), costs(design)
+    processors, cost = processor_count(design), costs(design, prices)
     return {
         "memory": [_memory_facts(state, console) for state in memory_figures(design)],
         "writes": [
@@ -117,7 +118,7 @@ def _link_facts(load: LinkLoad, console: Console) -> dict[str, object]:
     }
 
 
-def print_figures(design: Design, console: Console) -> None:
+def print_figures(design: Design, console: Console, prices: PriceList = NO_PRICES) -> None:
     """Print the figures as tables and sentences."""
     rows = [
         row for state in memory_figures(design) for row in (_memory_row(design, state, node) for node in state.nodes)
@@ -145,7 +146,7 @@ def print_figures(design: Design, console: Console) -> None:
                 )
             )
         console.say(full_copy_text(design, load))
-    _print_licences(design, console)
+    _print_licences(design, console, prices)
 
 
 def _memory_row(design: Design, state: MemoryAfter, node: NodeMemory) -> tuple[Message | str, ...]:
@@ -159,7 +160,7 @@ def _memory_row(design: Design, state: MemoryAfter, node: NodeMemory) -> tuple[M
     )
 
 
-def _print_licences(design: Design, console: Console) -> None:
+def _print_licences(design: Design, console: Console, prices: PriceList) -> None:
     processors = processor_count(design)
     console.line("")
     console.say(
@@ -176,8 +177,7 @@ def _print_licences(design: Design, console: Console) -> None:
     ]
     if rows:
         console.table((msg("licence"), msg("count"), msg("licensed by"), msg("reason")), rows)
-    figure = costs(design)
+    figure = costs(design, prices)
     if figure is not None:
-        total = Decimal(figure.total, 0)
-        console.say(msg("Costs: {total} {currency}.", total=total, currency=figure.currency))
+        console.say(msg("Costs: {total}.", total=figure.text))
     console.say(cost_reason(design, figure))

@@ -196,7 +196,7 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.CAPACITY: lambda evidence: capacity_section(
         evidence.chosen, Lettering(evidence.ruler, evidence.translator)
     ),
-    Chapter.MATERIALS: lambda evidence: materials_section(evidence.chosen),
+    Chapter.MATERIALS: lambda evidence: materials_section(evidence.chosen, evidence.project.prices),
     Chapter.SINGLE_POINTS: single_points_section,
     Chapter.ASSUMPTIONS: lambda evidence: assumptions_section(evidence.chosen),
     Chapter.INSTALLED_STATE: _installed_state,

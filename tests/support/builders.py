@@ -35,6 +35,7 @@ from designer.editing.commands.placement import (
     SetWaypoints,
     Spread,
 )
+from designer.editing.commands.prices import PriceChange, SetCostPeriod, SetCurrency, SetPrices
 from designer.editing.commands.properties import (
     MoveVms,
     SetClusterSetting,
@@ -85,6 +86,7 @@ from designer.model.estate import ClusterSummary, Count, EstateSummary, HostSumm
 from designer.model.layout import Route, Waypoint
 from designer.model.note import Note, Waiver
 from designer.model.policy import FailoverPolicy, MigrationTransport
+from designer.model.prices import Price, PriceList, StoredPrice
 from designer.model.priorities import Priorities, Weight
 from designer.model.project import Project
 from designer.model.register import (
@@ -223,6 +225,7 @@ def full_project() -> Project:
             outlines=(Outline(profile="hld", order=("own-1", "summary"), omitted=("runbook",)),),
             template=Template(company="Acme", footer="acme.example", accent_colour="#aa3300", paper=Paper.LETTER),
         ),
+        prices=PriceList(currency="EUR", years=3).with_price("other", Price(once=500.0, yearly=20.0)),
         reliability=TypedReliability(
             parts=(
                 TypedFigures(
@@ -365,6 +368,9 @@ PROJECT_COMMANDS = (
     "ResetPartFigures",
     "SetAssumption",
     "ResetAssumption",
+    "SetPrices",
+    "SetCurrency",
+    "SetCostPeriod",
     "KeepBaseline",
     "RemoveBaseline",
     "RestoreDesign",
@@ -511,6 +517,19 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
             st.builds(TypedAssumption, kind=st.sampled_from(AssumptionKind), value=st.just((0.1, 0.5, 0.9))),
         ),
         "ResetAssumption": st.builds(ResetAssumption, st.sampled_from(AssumptionKind)),
+        "SetPrices": st.builds(
+            SetPrices,
+            st.tuples(
+                st.builds(
+                    PriceChange,
+                    st.sampled_from(["other", ""]),
+                    st.sampled_from([Price(), Price(once=10.0, yearly=2.0)]),
+                    st.sampled_from([(), *((StoredPrice(design.id, ("p1",)),) for design in project.designs)]),
+                )
+            ),
+        ),
+        "SetCurrency": st.builds(SetCurrency, words),
+        "SetCostPeriod": st.builds(SetCostPeriod, st.integers(0, 51)),
         "KeepBaseline": st.builds(KeepBaseline, words, st.sampled_from(["", "2026-01-31", "soon"])),
         "RemoveBaseline": st.builds(RemoveBaseline, _mostly([baseline.id for baseline in project.kept_baselines])),
         "RestoreDesign": st.builds(

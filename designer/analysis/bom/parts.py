@@ -15,7 +15,7 @@ from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.prices import NO_PRICE, Price
 from designer.model.site import SiteRole
-from designer.model.witness import WitnessKind
+from designer.model.witness import Witness, WitnessKind
 
 FABRIC, MEDIATOR, OTHER = "fabric", "mediator", "other"
 
@@ -70,6 +70,18 @@ def server_text(node: Node) -> Message:
         memory=memory_text(node.memory_mib),
         adapters=tuple(adapters) or msg("no adapters"),
     )
+
+
+def witness_text(witness: Witness) -> Message | None:
+    """Name what the witness needs; None for a disk, which is part of an array."""
+    return {WitnessKind.CLOUD: msg("Cloud witness"), WitnessKind.FILE_SHARE: msg("File share witness")}.get(
+        witness.kind
+    )
+
+
+def licence_sum_kind(design: Design) -> str:
+    """Return the kind of the part that stands for all the design's licences."""
+    return _kind("all-licences", design.id)
 
 
 def _listed(whole: Message, *details: Message | None) -> Message:
@@ -141,7 +153,7 @@ def _licences(design: Design) -> Iterator[Part]:
     """Yield each product by the unit that it is sold in, unless the design has one sum for all its licences."""
     if (lump_sum := design.cluster.costs.licences) is not None:
         title = msg("All licences of {variant}", variant=design.label)
-        yield Part(_kind("all-licences", design.id), PartGroup.LICENCES, title, 1, (), Price(once=lump_sum), "licences")
+        yield Part(licence_sum_kind(design), PartGroup.LICENCES, title, 1, (), Price(once=lump_sum), "licences")
         return
     for licence in licence_counts(design):
         title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
@@ -153,8 +165,7 @@ def _others(design: Design) -> Iterator[Part]:
     if fabrics := sum(site.fabrics for site in fabric_sites(design)):
         yield Part(FABRIC, PartGroup.OTHER, msg("Storage fabric"), fabrics)
     if design.mediator is not None:
-        yield Part(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1, (design.mediator.id,))
-    if (witness := design.witness) is not None and witness.kind is not WitnessKind.DISK:
-        title = msg("Cloud witness") if witness.kind is WitnessKind.CLOUD else msg("File share witness")
+        yield Part(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1)
+    if (witness := design.witness) is not None and (title := witness_text(witness)) is not None:
         yield Part(_kind("witness", witness.kind.value), PartGroup.OTHER, title, 1, (witness.id,))
     yield Part(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")

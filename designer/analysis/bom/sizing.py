@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.analysis.bom.costs import cost_reason, costs
-from designer.analysis.bom.licences import licence_counts, processor_count
+from designer.analysis.bom.licences import licence_counts, processor_count, quantity_text
 from designer.analysis.bom.materials import drives, mediator_host
 from designer.analysis.figures.replication_link import (
     LinkLoad,
@@ -18,6 +18,7 @@ from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import duration_text, microseconds
 from designer.model.default_names import link_text
 from designer.model.design import Design
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.resilience.evaluation.name_lists import named
 
@@ -42,9 +43,14 @@ def line_sizes(design: Design) -> tuple[SizingRow, ...]:
     return (*_writes(design), *(row for load in loads for row in _load(design, load)))
 
 
-def purchase_sizes(design: Design) -> tuple[SizingRow, ...]:
-    """Return the rows for CPUs, drives, mediator, licences and cost; none without nodes."""
-    return (*_processors(design), *_storage_parts(design), *_licences(design), _cost(design)) if design.nodes else ()
+def equipment_sizes(design: Design) -> tuple[SizingRow, ...]:
+    """Return the rows for CPUs, drives, mediator and licences; none without nodes."""
+    return (*_processors(design), *_storage_parts(design), *_licences(design)) if design.nodes else ()
+
+
+def purchase_sizes(design: Design, prices: PriceList = NO_PRICES) -> tuple[SizingRow, ...]:
+    """Return the equipment rows and the cost; none without nodes."""
+    return (*equipment_sizes(design), _cost(design, prices)) if design.nodes else ()
 
 
 def _writes(design: Design) -> Iterator[SizingRow]:
@@ -114,12 +120,9 @@ def _storage_parts(design: Design) -> Iterator[SizingRow]:
 
 def _licences(design: Design) -> Iterator[SizingRow]:
     for licence in licence_counts(design):
-        yield SizingRow(licence.product, msg_n("{n} licence", "{n} licences", licence.count), licence.reason)
+        yield SizingRow(licence.product, quantity_text(licence.metric, licence.count), licence.reason)
 
 
-def _cost(design: Design) -> SizingRow:
-    figure = costs(design)
-    total = None
-    if figure is not None:
-        total = msg("{total}\u00a0{currency}", total=Decimal(figure.total, 0), currency=figure.currency)
-    return SizingRow(msg("Cost"), total, cost_reason(design, figure))
+def _cost(design: Design, prices: PriceList) -> SizingRow:
+    figure = costs(design, prices)
+    return SizingRow(msg("Cost"), None if figure is None else figure.text, cost_reason(design, figure))

@@ -66,7 +66,7 @@ class CapacityTable(QWidget):
         rows = () if design is None else tuple(self._row(design, node) for node in design.nodes)
         self.table.facts.change(rows)
         self._fit_columns()
-        self.sizes.show_design(design)
+        self.sizes.show_design(design, self._controller.project.prices)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)

@@ -9,6 +9,7 @@ from designer.app.widgets.fact_table import Cell, FactTable, Row
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
+from designer.model.prices import NO_PRICES, PriceList
 
 _SHARES = (30, 19)
 """The widths of the name and value columns in per cent; the derivation takes the rest."""
@@ -26,8 +27,8 @@ class SizingTable(FactTable):
         self.facts.show(tuple(Cell(context.text(name)) for name in names), ())
         self._fit()
 
-    def show_design(self, design: Design | None) -> None:
-        found = () if design is None else (*line_sizes(design), *purchase_sizes(design))
+    def show_design(self, design: Design | None, prices: PriceList = NO_PRICES) -> None:
+        found = () if design is None else (*line_sizes(design), *purchase_sizes(design, prices))
         self.facts.change([self._row(sized) for sized in found])
         self._fit()
 

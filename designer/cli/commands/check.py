@@ -38,7 +38,7 @@ def add_options(options: Options) -> None:
 
 def run(arguments: Namespace, console: Console) -> int:
     """Print the findings. Return 1 if any error has no waiver; ``--if-era`` does not affect the exit code."""
-    _, design = open_design(arguments.file, arguments.design)
+    project, design = open_design(arguments.file, arguments.design)
     today = datetime.now().astimezone().date().isoformat()
     findings = analyse(design, today)
     other = None if arguments.if_era is None else version_change_effects(design, Era(arguments.if_era), today)
@@ -51,14 +51,14 @@ def run(arguments: Namespace, console: Console) -> int:
             "findings": [_facts(finding, console) for finding in findings],
         }
         if arguments.figures:
-            answer["figures"] = figure_facts(design, console)
+            answer["figures"] = figure_facts(design, console, project.prices)
         if other is not None:
             answer["flips"] = _flip_facts(other, console)
         console.json(answer)
     else:
         _print_findings(design, findings, console)
         if arguments.figures:
-            print_figures(design, console)
+            print_figures(design, console, project.prices)
         if other is not None:
             _print_flips(other, console)
     return int(any(finding.severity is Severity.ERROR and not finding.waived for finding in findings))

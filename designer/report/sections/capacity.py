@@ -2,7 +2,7 @@
 
 from collections.abc import Container
 
-from designer.analysis.bom.sizing import purchase_sizes
+from designer.analysis.bom.sizing import equipment_sizes
 from designer.analysis.figures.memory import node_memory
 from designer.analysis.headroom import missed_headroom, verdict_text, worst_headroom
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
@@ -81,8 +81,8 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
         )
     )
     chart = () if lettering is None else _chart(design, states, lettering)
-    sizes = purchase_sizes(design)
-    bought = (sizing_table(msg("CPUs, licences and costs"), sizes),) if sizes else ()
+    sizes = equipment_sizes(design)
+    bought = (sizing_table(msg("CPUs and licences"), sizes),) if sizes else ()
     return Section(msg("Capacity"), (intro, *chart, table, *_headroom(design), *bought))
 
 

@@ -141,12 +141,12 @@ def test_new_rows_are_typed_one_after_the_other(editor: TableEditor, controller)
 
 
 def test_delete_clears_cells_that_may_be_empty_and_nothing_else(editor: TableEditor, controller, context) -> None:
-    _stand(editor, 0, "cost")
-    _type("9000", Qt.Key.Key_Return, Qt.Key.Key_Up)
-    assert controller.design.nodes[0].cost == 9000
+    _stand(editor, 0, "reserve_mib")
+    _type("9 GiB", Qt.Key.Key_Return, Qt.Key.Key_Up)
+    assert controller.design.nodes[0].reserve_mib == 9 * 1024
 
     _type(Qt.Key.Key_Delete)
-    assert controller.design.nodes[0].cost is None
+    assert controller.design.nodes[0].reserve_mib is None
 
     before, told = controller.project, []
     controller.noticed.connect(told.append)
@@ -225,12 +225,12 @@ def test_the_keys_of_a_spreadsheet_stay_in_the_table_and_do_not_reach_the_pictur
     canvas.zoom_by(0.5)
     before = canvas.current_scale
     editor.table.setFocus()
-    _stand(editor, 1, "cost")
-    _type("9000", Qt.Key.Key_Return, Qt.Key.Key_Up)
+    _stand(editor, 1, "reserve_mib")
+    _type("9 GiB", Qt.Key.Key_Return, Qt.Key.Key_Up)
 
     _type(Qt.Key.Key_X, modifier=_CONTROL)
-    assert [node.cost for node in controller.design.nodes] == [None, None, None]
-    assert QGuiApplication.clipboard().text().replace("\u00a0", "") == "9,000\n"
+    assert [node.reserve_mib for node in controller.design.nodes] == [None, None, None]
+    assert QGuiApplication.clipboard().text().replace("\u00a0", "") == "9GiB\n"
 
     _type(Qt.Key.Key_Home, modifier=_CONTROL)
     assert (editor.table.currentIndex().row(), editor.table.currentIndex().column()) == (0, 0)

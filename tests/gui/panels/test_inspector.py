@@ -177,7 +177,6 @@ def test_several_elements_show_a_dash_and_take_a_value_together(
         "cpu_family",
         "edition",
         "processor_compatibility",
-        "cost",
     ],
 )
 def test_different_values_show_as_mixed_in_every_kind_of_field(
@@ -185,7 +184,7 @@ def test_different_values_show_as_mixed_in_every_kind_of_field(
 ) -> None:
     design = controller.project.design(DESIGN)
     other = design.node("s1").evolve(
-        memory_mib=1 << 20, cpu_family="Xeon", edition=Edition.DATACENTER, processor_compatibility=True, cost=9000.0
+        memory_mib=1 << 20, cpu_family="Xeon", edition=Edition.DATACENTER, processor_compatibility=True
     )
     nodes = tuple(other if node.id == "s1" else node for node in design.nodes)
     controller.adopt(Project(designs=(design.evolve(nodes=nodes),)), None)

@@ -447,7 +447,7 @@ def test_bill_of_materials_has_prices_where_somebody_entered_them():
     listed = rows(tables(assemble(evidence, Profile.LLD, ""))["Equipment, links and licences"])
 
     assert listed[0][-1] == "30,000\u00a0EUR"
-    assert listed[-1] == ["", "Total", "", "30,500\u00a0EUR"]
+    assert listed[-1] == ["", "Total of the priced items", "", "30,500\u00a0EUR"]
 
 
 @pytest.mark.slow

@@ -94,7 +94,6 @@ _SHORT: dict[str, Message] = {
     "timings.disk_online_ms": msg_in("field", "Disk online, restart"),
     "timings.parallel_starts": msg_in("field", "Concurrent starts"),
     "timings.storage_per_group_ms": msg_in("field", "Storage per group"),
-    "costs.years": msg_in("field", "Period (years)"),
 }
 """Short labels, keyed by path or its last part. Help and screen readers use the full label."""
 
@@ -439,7 +438,6 @@ def _node_sections(design: Design, node: Node) -> tuple[SectionSpec, ...]:
             _STORAGE,
             (_amount("hbas"), _amount("hba_rate_mbit", q.RATE), _amount("drives"), _amount("drive_gib", q.SPACE)),
         ),
-        _PRICE,
     )
 
 
@@ -496,12 +494,6 @@ def _lun_sections(design: Design, lun: LunPair) -> tuple[SectionSpec, ...]:
 
 
 _DISK_SIZE = _amount("disk_gib", q.SPACE, optional=True)
-_PRICE = SectionSpec(msg("Costs"), (_amount("cost", q.MONEY, optional=True),), is_open=False)
-_PRICES = SectionSpec(
-    msg("Costs"),
-    (_amount("cost", q.MONEY, optional=True), _amount("cost_per_year", q.MONEY, optional=True)),
-    is_open=False,
-)
 
 
 def _resource_section(of: str, title: Message) -> SectionSpec:
@@ -535,7 +527,6 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
             msg("Replication"),
             (FieldSpec("licences", EditorKind.SEVERAL, choices=ReplicationLicence), _flag("write_intent_log")),
         ),
-        _PRICE,
     ),
     StoragePool: (
         SectionSpec(_IDENTITY, (_text("name"), _choice("platform", PoolPlatform))),
@@ -657,7 +648,6 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
             ),
             is_open=False,
         ),
-        _PRICES,
     ),
     NetworkLink: (
         SectionSpec(_IDENTITY, (_text("name"), _references("networks", _networks))),
@@ -672,7 +662,6 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
                 FieldSpec("open_ports", EditorKind.SEVERAL, choices=PortUse),
             ),
         ),
-        _PRICES,
     ),
     SanLink: (
         SectionSpec(_CAPACITY, (_amount("paths"), _amount("rate_mbit", q.RATE))),
@@ -792,16 +781,6 @@ _CLUSTER: tuple[SectionSpec, ...] = (
             _amount("access_point.host_record_ttl_s", q.SECONDS),
             _flag("access_point.register_all_addresses"),
             _flag("access_point.clients_try_all_addresses"),
-        ),
-        is_open=False,
-    ),
-    SectionSpec(
-        msg("Costs"),
-        (
-            _text("costs.currency"),
-            _amount("costs.licences", q.MONEY, optional=True, label=msg("Licences")),
-            _amount("costs.other", q.MONEY, optional=True),
-            _amount("costs.years", q.YEARS),
         ),
         is_open=False,
     ),

@@ -47,7 +47,6 @@ _PATHS: dict[Rows, tuple[str, ...]] = {
         "cpu_family",
         "votes",
         "hbas",
-        "cost",
     ),
     Rows.VMS: (
         "name",

@@ -3,18 +3,19 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from designer.analysis.bom.costs import costs
+from designer.analysis.bom.costs import CostFigure, costs, missing_prices, money_text
 from designer.analysis.bom.licences import licence_counts
-from designer.analysis.bom.materials import arrays, drives, lines, mediator_host, needed_gib, servers
+from designer.analysis.bom.materials import arrays, drives, fabric_sites, lines, mediator_host, needed_gib, servers
+from designer.analysis.bom.parts import FABRIC, MEDIATOR, OTHER, licence_sum_kind, server_text, witness_text
 from designer.analysis.figures.replication_link import paths_text
-from designer.analysis.rules.products import PRODUCT_LABELS, fitting_product
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import memory_text, rate_text
 from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.workload import WorkloadKind
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
@@ -24,95 +25,76 @@ _MIB_PER_GIB = 1024
 
 @record
 class _Item:
-    """One row of the bill. ``amount`` is the total cost, or None if no price was entered."""
+    """One row of the bill. ``subject`` finds its cost: an element id, a licensed product or a kind of part."""
 
     count: int
     what: Text
     where: Text
-    amount: float | None = None
+    subject: str | None = None
 
 
-def materials_section(studied: AnalysedDesign) -> Section | None:
+def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) -> Section | None:
     """Servers, arrays, fabrics, links and licences; None if the variant has no nodes and no arrays."""
     design = studied.design
     if not design.nodes and not design.arrays:
         return None
-    priced = costs(design)
-    years = design.cluster.costs.years
+    cost = costs(design, prices)
     groups = (
-        (msg("Servers"), tuple(_servers(design, years))),
-        (msg("Storage"), (*_arrays(design, years), *_fabrics(design), *_drives(design), *_mediator(design))),
-        (msg("Links"), tuple(_links(design, years))),
+        (msg("Servers"), (*_servers(design), *_witness(design))),
+        (msg("Storage"), (*_arrays(design), *_fabrics(design), *_drives(design), *_mediator(design))),
+        (msg("Links"), tuple(_links(design))),
         (msg("Licences"), tuple(_licences(design))),
-        (msg("Other costs"), tuple(_other(design))),
+        (msg("Other costs"), () if _amount(cost, OTHER) is None else (_Item(0, msg("Lump sum"), "", OTHER),)),
     )
-    currency = "" if priced is None else priced.currency
     rows: list[Row] = []
     for title, items in groups:
         if items:
-            rows.append(GroupRow(title))
-            rows += [_row(item, currency, is_priced=priced is not None) for item in items]
+            rows += [GroupRow(title), *(_row(item, cost) for item in items)]
     columns = [Column(msg("Quantity"), Align.RIGHT), Column(msg("Item"), share=5), Column(msg("Location"), share=2)]
-    if priced is not None:
+    if cost is not None:
         columns.append(Column(msg("Cost"), Align.RIGHT))
-        rows.append(("", Cell(msg("Total"), strong=True), "", Cell(_money(priced.total, currency), strong=True)))
-    table = Table(
-        msg("Equipment, links and licences"), tuple(columns), tuple(rows), _note(design, is_priced=bool(priced))
-    )
+        total = msg("Total") if cost.is_complete else msg("Total of the priced items")
+        rows.append(("", Cell(total, strong=True), "", Cell(money_text(cost.total, cost.currency), strong=True)))
+    table = Table(msg("Equipment, links and licences"), tuple(columns), tuple(rows), _note(design, cost))
     return Section(msg("Bill of materials"), (table,))
 
 
-def _note(design: Design, *, is_priced: bool) -> Message:
-    years = design.cluster.costs.years
+def _note(design: Design, cost: CostFigure | None) -> Message:
     return sentences(
         msg("Racks, cabling, network switches and guest licences are not included."),
         msg("SQL Server licences are not included either; the client provides them.")
         if any(role.kind is WorkloadKind.SQL_SERVER for role in design.vms)
         else None,
-        msg_n(
-            "Prices are as entered; annual costs cover {n} year.",
-            "Prices are as entered; annual costs cover {n} years.",
-            years,
-        )
-        if is_priced
-        else None,
+        None if cost is None else msg_n("Annual costs cover {n} year.", "Annual costs cover {n} years.", cost.years),
+        None if cost is None else missing_prices(design, cost),
     )
 
 
-def _row(item: _Item, currency: str, *, is_priced: bool) -> Row:
+def _row(item: _Item, cost: CostFigure | None) -> Row:
     cells: tuple[Cell | Text, ...] = (str(item.count) if item.count else "", item.what, item.where)
-    if not is_priced:
+    if cost is None:
         return cells
-    return (*cells, Cell("–") if item.amount is None else _money(item.amount, currency))
+    amount = _amount(cost, item.subject)
+    return (*cells, Cell("–") if amount is None else money_text(amount, cost.currency))
 
 
-def _money(amount: float, currency: str) -> Message:
-    return msg("{total}\u00a0{currency}", total=Decimal(amount, 0), currency=currency)
+def _amount(cost: CostFigure | None, subject: str | None) -> float | None:
+    parts = () if cost is None else cost.parts
+    return next((item.amount for item in parts if subject in (item.part.subjects or (item.part.kind,))), None)
 
 
-def _servers(design: Design, years: int) -> Iterator[_Item]:
+def _servers(design: Design) -> Iterator[_Item]:
     for lot in servers(design):
-        node = lot.example
-        what = msg(
-            "Server with {sockets} × {cores} cores ({family}), {memory}, {adapters}",
-            sockets=node.sockets,
-            cores=node.cores_per_socket,
-            family=node.cpu_family or "–",
-            memory=memory_text(node.memory_mib),
-            adapters=_adapters(node),
-        )
-        yield _Item(len(lot.parts), what, _places(design, lot.parts), lot.amount(years))
+        yield _Item(len(lot.parts), server_text(lot.example), _places(design, lot.parts), lot.example.id)
 
 
-def _adapters(node: Node) -> Message:
-    """List the HBAs, then the network adapters by speed, fastest first."""
-    kinds = [msg("{n} × HBA {rate}", n=node.hbas, rate=rate_text(node.hba_rate_mbit))] if node.hbas else []
-    rates = Counter(nic.rate_mbit for nic in node.nics)
-    kinds += [msg("{n} × NIC {rate}", n=rates[rate], rate=rate_text(rate)) for rate in sorted(rates, reverse=True)]
-    return msg("{adapters}", adapters=tuple(kinds)) if kinds else msg("no adapters")
+def _witness(design: Design) -> Iterator[_Item]:
+    witness = design.witness
+    if witness is not None and (what := witness_text(witness)) is not None:
+        yield _Item(1, what, "" if witness.site is None else _place_of(design, witness.site), witness.id)
 
 
-def _arrays(design: Design, years: int) -> Iterator[_Item]:
+def _arrays(design: Design) -> Iterator[_Item]:
     for lot in arrays(design):
         array = lot.example
         needed = max(needed_gib(design, member) for member in lot.parts) * _MIB_PER_GIB
@@ -131,7 +113,7 @@ def _arrays(design: Design, years: int) -> Iterator[_Item]:
             processors=msg_n("{n} storage processor", "{n} storage processors", array.storage_processors),
             size=size,
         )
-        yield _Item(len(lot.parts), what, _places(design, lot.parts), lot.amount(years))
+        yield _Item(len(lot.parts), what, _places(design, lot.parts), array.id)
 
 
 def _drives(design: Design) -> Iterator[_Item]:
@@ -143,21 +125,20 @@ def _drives(design: Design) -> Iterator[_Item]:
 
 def _mediator(design: Design) -> Iterator[_Item]:
     if (host := mediator_host(design)) is not None:
-        yield _Item(1, msg("Mediator"), host)
+        yield _Item(1, msg("Mediator"), host, MEDIATOR)
 
 
 def _fabrics(design: Design) -> Iterator[_Item]:
-    sites = [site for site in design.sites if site.fabrics and design.arrays_in(site.id)]
-    if sites:
+    if sites := fabric_sites(design):
         where = tuple(msg("{n}\u00a0×\u00a0{site}", n=site.fabrics, site=site.place or site.name) for site in sites)
-        yield _Item(sum(site.fabrics for site in sites), msg("Storage fabric"), msg("{places}", places=where))
+        yield _Item(sum(site.fabrics for site in sites), msg("Storage fabric"), msg("{places}", places=where), FABRIC)
 
 
-def _links(design: Design, years: int) -> Iterator[_Item]:
+def _links(design: Design) -> Iterator[_Item]:
     for lot in lines(design):
         link = lot.example
         where = msg("{first} – {second}", first=_place_of(design, link.a), second=_place_of(design, link.b))
-        yield _Item(1, _link_text(link), where, lot.amount(years))
+        yield _Item(1, _link_text(link), where, link.id)
 
 
 def _link_text(link: ReplicationLink | NetworkLink) -> Message:
@@ -177,19 +158,11 @@ def _place_of(design: Design, end: str) -> str:
 
 
 def _licences(design: Design) -> Iterator[_Item]:
-    fitting = fitting_product(design)
     for licence in licence_counts(design):
-        why = licence.reason
-        if fitting is not None and licence.product == PRODUCT_LABELS[design.cluster.enabler.product]:
-            why = sentences(why, msg("It is not compatible with these arrays; {fitting} is required.", fitting=fitting))
-        yield _Item(licence.count, msg("{product}. {why}", product=licence.product, why=why), "")
+        what = msg("{product}. {why}", product=licence.product, why=licence.reason)
+        yield _Item(licence.count, what, "", licence.product)
     if design.cluster.costs.licences is not None:
-        yield _Item(0, msg("All licences"), "", design.cluster.costs.licences)
-
-
-def _other(design: Design) -> Iterator[_Item]:
-    if design.cluster.costs.other is not None:
-        yield _Item(0, msg("As entered"), "", design.cluster.costs.other)
+        yield _Item(0, msg("All licences"), "", licence_sum_kind(design))
 
 
 def _places(design: Design, parts: Iterable[Node | Array]) -> Message:

@@ -4,15 +4,19 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QLineEdit
 
-from designer.app.modes.compare.prices.price_dialog import PriceDialog, enter_prices
+from designer.app.modes.compare.prices.price_dialog import PriceDialog
 from designer.app.modes.compare.prices.price_entry import parse_amount
 from designer.app.modes.compare.prices.price_table import FIRST_PRICE, FIRST_VARIANT
 from designer.base.errors import EditRefused
+from designer.model.blueprint import Blueprint, build
+from designer.model.project import Project
 
 
 @pytest.fixture
 def dialog(qtbot, context, controller) -> PriceDialog:
-    """The article's variants, with 2, 4 and 3 equal servers."""
+    """Variants with 2, 4 and 3 equal servers."""
+    shapes = ((1, 1), (2, 2), (2, 1))
+    controller.adopt(Project(designs=tuple(build(Blueprint(*shape)) for shape in shapes)), None)
     dialog = PriceDialog(controller, context)
     qtbot.addWidget(dialog)
     with qtbot.waitExposed(dialog):
@@ -106,9 +110,11 @@ def test_a_block_with_a_bad_cell_changes_nothing_and_names_it(dialog, controller
     assert not controller.project.prices.items
 
 
-def test_the_window_has_one_dialog(window, controller, context):
+def test_the_window_has_one_dialog(workspace, project):
+    window = workspace.window
+    workspace.controller.adopt(project, None)
     for _ in range(2):
-        enter_prices(controller, context, window)
+        window.actions_set["variant.enter_prices"].trigger()
 
     (dialog,) = window.findChildren(PriceDialog)
     assert dialog.isVisible()

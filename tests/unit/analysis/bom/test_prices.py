@@ -1,0 +1,108 @@
+"""One price for each kind of part applies to all variants; prices stored in designs keep their totals."""
+
+from designer.analysis.bom.costs import costs
+from designer.analysis.bom.price_rows import PriceRow, price_rows
+from designer.comparison.sweep import evaluate_shape, sweep_of
+from designer.editing.commands.prices import PriceChange, SetPrices
+from designer.model.blueprint import Blueprint, build
+from designer.model.era import Era
+from designer.model.prices import Price
+from designer.model.project import Project
+from designer.model.reshape import Shape
+from tests.support.designs import changed_all, with_settings
+
+
+def variants() -> Project:
+    """2+2 and 3+3 with equal servers of 2 × 12 cores, which need 12 core packs each."""
+    designs = (build(Blueprint(nodes, nodes, era=Era.W2022)) for nodes in (2, 3))
+    return Project(designs=tuple(changed_all(design, "nodes", sockets=2, cores_per_socket=12) for design in designs))
+
+
+def row(project: Project, kind: str) -> PriceRow:
+    return next(found for found in price_rows(project) if found.kind.startswith(kind))
+
+
+def enter(project: Project, kind: str, once: float | None, yearly: float | None = None) -> Project:
+    found = row(project, kind)
+    change = PriceChange(found.kind, Price(once=once, yearly=yearly), found.stored, found.is_licence_sum)
+    return SetPrices((change,)).apply(project)
+
+
+def totals(project: Project) -> list[float]:
+    return [costs(design, project.prices).total for design in project.designs]
+
+
+def complete() -> Project:
+    project = variants()
+    for needed in price_rows(project):
+        if needed.needs_price:
+            project = enter(project, needed.kind, 0.0)
+    return enter(enter(project, "server", 10_000.0), "licence/Windows", 800.0)
+
+
+def stored() -> Project:
+    """Prices as files before format 8 hold them."""
+    small, large = variants().designs
+    return Project(
+        designs=tuple(
+            with_settings(changed_all(design, "nodes", cost=server), "costs", currency="EUR", licences=licences)
+            for design, server, licences in ((small, 10_000.0, 5000.0), (large, 9000.0, 7000.0))
+        )
+    )
+
+
+def test_a_kind_has_one_row_with_its_quantity_in_each_variant():
+    assert row(variants(), "server").counts == (4, 6)
+    assert row(variants(), "licence/Windows").counts == (48, 72)
+
+
+def test_stored_kinds_keep_their_spelling():
+    assert row(variants(), "licence/Windows").kind == "licence/Windows Server 2022 Datacenter/core-pack"
+    assert row(variants(), "server").kind == "server/KIND"
+
+
+def test_totals_are_quantities_times_unit_prices():
+    """Each server is 10,000 + 12 × 800; the link adds 1,000 + 5 × 200."""
+    assert totals(enter(complete(), "network-link", 1000.0, 200.0)) == [4 * 19_600 + 2000, 6 * 19_600 + 2000]
+
+
+def test_a_total_is_incomplete_without_the_licences():
+    project = enter(complete(), "licence/Windows", None)
+
+    assert costs(project.designs[0], complete().prices).is_complete
+    assert costs(project.designs[0], project.prices).unpriced == ("Windows Server 2022 Datacenter",)
+
+
+def test_a_sweep_prices_servers_and_licences_for_each_size():
+    project = complete()
+    point = evaluate_shape(project.designs[0], Shape(1, 1), prices=project.prices)
+
+    assert point.value("cost") == 2 * 19_600
+    assert sweep_of([point]).price == "cost"
+
+
+def test_a_sweep_does_not_rank_by_an_incomplete_total():
+    project = enter(variants(), "server", 10_000.0)
+
+    assert sweep_of([evaluate_shape(project.designs[0], Shape(1, 1), prices=project.prices)]).price == "nodes"
+
+
+def test_stored_prices_keep_their_totals_and_show_in_the_rows():
+    assert totals(stored()) == [45_000, 61_000]
+    assert {price.once for price in row(stored(), "server").prices} == {9000, 10_000}
+
+
+def test_a_new_price_replaces_the_stored_ones():
+    project = enter(stored(), "server", 8000.0)
+
+    assert totals(project) == [37_000, 55_000]
+    assert {node.cost for design in project.designs for node in design.nodes} == {None}
+    assert project.prices.currency == "EUR"
+
+
+def test_a_sum_for_all_licences_stands_in_for_the_unit_prices_until_it_is_deleted():
+    assert totals(enter(stored(), "all-licences", 6000.0)) == [46_000, 61_000]
+
+    project = enter(enter(stored(), "all-licences", None), "licence/Windows", 100.0)
+
+    assert totals(project) == [40_000 + 48 * 100, 61_000]
