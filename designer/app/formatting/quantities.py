@@ -86,7 +86,6 @@ DURATION = Quantity((("ms", 1), ("s", 1000), ("min", 60_000), ("h", 3_600_000)),
 SECONDS = Quantity((("s", 1), ("min", 60), ("h", 3600), ("d", 86_400)), "5\u00a0min", digits=1)
 WRITE_TIME = Quantity((("ms", 1), ("s", 1000)), "5\u00a0ms", is_whole=False)
 RATIO = Quantity((("", 1),), "1.5", is_whole=False)
-YEARS = Quantity((("", 1),), "5", digits=0)
 CALENDAR_YEAR = Quantity((("", 1),), "2023", digits=0, groups_digits=False)
 HOURS = Quantity((("h", 1),), "6\u00a0h", digits=0)
 DISTANCE = Quantity((("km", 1),), "40\u00a0km", digits=0)

@@ -10,7 +10,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QScrollArea, QVBoxLayout, QWidget
 
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
-from designer.app.document.document_controller import CheckResult, DocumentController
+from designer.app.document.document_controller import Change, CheckResult, DocumentController
 from designer.app.panels.sizing_table import SizingTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, FactTable, Row
@@ -56,6 +56,7 @@ class CapacityTable(QWidget):
             table.clicked.connect(self._select)
         self._when_seen = LazyRefresh(self)
         self._when_seen.due.connect(self.refresh)
+        controller.document_changed.connect(self._on_document_changed)
         controller.findings_changed.connect(self._on_findings_changed)
         for signal in (controller.document_opened, controller.design_shown):
             signal.connect(self._when_seen.ask)
@@ -110,6 +111,10 @@ class CapacityTable(QWidget):
         layout = QVBoxLayout(self)
         layout.setContentsMargins(0, 0, 0, 0)
         layout.addWidget(scroll)
+
+    def _on_document_changed(self, change: Change) -> None:
+        if change.before.prices != change.after.prices:
+            self._when_seen.ask()
 
     def _on_findings_changed(self, judgement: CheckResult) -> None:
         """Refresh once the findings are current; their background job has already computed the VM placement."""

@@ -198,10 +198,6 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     "AccessPoint.clients_try_all_addresses": Meaning(
         msg("The clients try all addresses of a name, as with MultiSubnetFailover."), ("S50",), JUDGEMENT
     ),
-    "Costs.currency": Meaning(msg("The currency of all prices in the design.")),
-    "Costs.licences": Meaning(msg("The total cost of all licences.")),
-    "Costs.other": Meaning(msg("Any other one-time costs.")),
-    "Costs.years": Meaning(msg("The number of years over which annual costs are totalled."), standing=JUDGEMENT),
     "MigrationSettings.efficiency_percent": Meaning(
         msg("Goodput as a share of the link's bandwidth. On 1 Gbit/s Ethernet, 94 % was measured."), standing=PUBLISHED
     ),

@@ -12,15 +12,6 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "name": Meaning(
         msg("The element's name in the diagram, findings and documents. Names must be unique within a design.")
     ),
-    "cost": Meaning(
-        msg("The one-time cost. The program has no built-in prices; the comparison totals what you enter.")
-    ),
-    "cost_per_year": Meaning(
-        msg(
-            "The recurring annual cost, such as link rental. It is counted for the number of years in the cluster "
-            "settings."
-        )
-    ),
     "Site.place": Meaning(msg("The town or building, shown beside the site name in the diagram.")),
     "Site.fabrics": Meaning(
         msg("Independent SAN fabrics at the site. With two, storage stays accessible if one fails."),

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.bom.licences import replication_label
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import exact_duration_text, memory_text, milliseconds_text, rate_text
 from designer.model.array import Array, LunPair, ReplicationMode
@@ -207,7 +208,11 @@ def _replication(design: Design, lun: LunPair) -> Message:
         return msg("not replicated.")
     has_cycles = lun.mode is ReplicationMode.ASYNC and not is_replica(lun)
     return sentences(
-        msg("Replication: {product}, {mode}.", product=product_of(design, lun).label, mode=name_of_choice(lun.mode)),
+        msg(
+            "Replication: {product}, {mode}.",
+            product=replication_label(product_of(design, lun), lun.mode),
+            mode=name_of_choice(lun.mode),
+        ),
         msg("Cycle time: {time}.", time=exact_duration_text(lun.cycle_s * 1_000_000)) if has_cycles else None,
         msg("Domino mode is on.") if lun.domino else None,
         msg("Link limbo: {time}.", time=exact_duration_text(lun.link_limbo_ms * 1000)) if lun.link_limbo_ms else None,

@@ -12,6 +12,7 @@ from designer.model.storage.logs import log_volumes
 from designer.model.storage.product import Switching
 from designer.model.witness import WitnessKind
 from designer.report.content import Cell, Column, Paragraph, Section, Table
+from designer.report.sections.inventory.products import replication_names
 from designer.resilience.cluster.isolation import supports_resiliency
 
 _Topic = tuple[Message, Message]
@@ -137,7 +138,7 @@ def _cluster_checks(design: Design) -> Iterator[_Topic]:
 def _storage_checks(design: Design) -> Iterator[_Topic]:
     products = products_of(design)
     for product in products:
-        name = msg("{name}", name=product.label) if product.sources else msg("Replication")
+        name = msg("{name}", name=replication_names(design, product)) if product.sources else msg("Replication")
         if product.switching is Switching.POOL:
             yield name, msg("A drive or volume is not healthy, or a repair job does not finish.")
         else:

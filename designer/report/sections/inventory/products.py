@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.bom.licences import replication_label
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import (
     MIB_PER_GIB,
@@ -39,7 +40,15 @@ def explained_products(design: Design) -> tuple[StorageProduct, ...]:
 
 def product_names(design: Design) -> tuple[str, ...]:
     """Return the names of the design's products, omitting replication of an unknown kind."""
-    return tuple(product.label for product in products_of(design) if product.sources)
+    return tuple(
+        name for product in products_of(design) if product.sources for name in replication_names(design, product)
+    )
+
+
+def replication_names(design: Design, product: StorageProduct) -> tuple[str, ...]:
+    """Name what replicates: under a Cluster Enabler the array feature, as the design may name another Enabler."""
+    modes = (lun.mode for lun in design.luns if lun.r2 is not None and product_of(design, lun) is product)
+    return tuple(dict.fromkeys(replication_label(product, mode) for mode in modes)) or (product.label,)
 
 
 def principle(product: StorageProduct) -> Message:

@@ -114,7 +114,7 @@ def test_the_window_has_one_dialog(workspace, project):
     window = workspace.window
     workspace.controller.adopt(project, None)
     for _ in range(2):
-        window.actions_set["variant.enter_prices"].trigger()
+        window.actions_set.action("variant.enter_prices").trigger()
 
     (dialog,) = window.findChildren(PriceDialog)
     assert dialog.isVisible()

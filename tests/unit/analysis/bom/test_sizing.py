@@ -39,7 +39,7 @@ def test_what_is_bought_ends_with_the_cost_that_somebody_entered():
     free, priced = sound(), with_settings(sound(), "costs", currency="EUR", licences=20_000.0)
 
     assert purchase_sizes(free)[-1].value is None
-    assert str(purchase_sizes(priced)[-1].value) == "20,000\u00a0EUR"
+    assert str(purchase_sizes(priced)[-1].value) == "20,000\u00a0EUR (prices missing)"
 
 
 def test_nothing_is_bought_without_servers():
