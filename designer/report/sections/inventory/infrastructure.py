@@ -143,7 +143,7 @@ def _changed_settings(changed: tuple[ChangedSetting, ...]) -> Table:
     columns = (
         Column(msg("Setting"), share=3),
         Column(msg("In this design"), share=2),
-        Column(msg("Windows default"), share=2),
+        Column(msg_in("column", "Windows default"), share=2),
         Column(msg("With the default"), share=4),
     )
     rows = tuple(

@@ -12,7 +12,7 @@ from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.resilience.storage.failover_table import CopyAge
 from tests.support.designs import changed
-from tests.support.scripts import design, fails, moves, ran, repairs, running_on, with_share
+from tests.support.scripts import design, fails, moves, ran, repairs, running_on, with_share, writing
 
 HOUR_US = 3_600_000_000
 OUTAGE = (fails("node:p1"), repairs("node:p1", 600))
@@ -216,7 +216,7 @@ def test_two_returns_share_the_line_and_each_goes_on_when_its_own_copy_is_whole(
 
 def test_a_return_that_waits_for_its_copy_can_be_cancelled():
     cancels = Action(kind=ActionKind.CANCEL, target="vm-01", at_ms=1_010_000)
-    timeline = ran(returning(), None, fails("site:site-p"), repairs("site:site-p", 1000), cancels)
+    timeline = ran(writing(returning()), None, fails("site:site-p"), repairs("site:site-p", 1000), cancels)
 
     assert timeline.end.moved[0].outcome == "cancelled"
     assert timeline.end.vms[0].outage_us < 100_000_000

@@ -10,13 +10,14 @@ from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.support.agreement import started
+from tests.support.scripts import writing
 
 LINE_MIB_S = 4_000_000_000 / 8 / 1024**2
 """4000 Mbit/s."""
 
 
 def judged(vms: int, stale_s: int):
-    of = build(Blueprint(1, 1, witness=WitnessPlace.THIRD, vms=vms))
+    of = writing(build(Blueprint(1, 1, witness=WitnessPlace.THIRD, vms=vms)))
     return row(started(of, state=PairState.SYNC_IN_PROGRESS, stale_s=stale_s), "node:p1").verdict
 
 
