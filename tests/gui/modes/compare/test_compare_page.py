@@ -16,6 +16,7 @@ from designer.app.widgets.fact_table import Cell, FactTable
 from designer.app.widgets.wrapped_text import wrap_text
 from designer.assessment.outcome_words import impact_of
 from designer.base.texts import msg
+from designer.comparison.summary.key_rows import Topic
 from designer.editing.commands.comparison import SetWeight
 from designer.editing.commands.properties import SetVote
 from designer.model.blueprint import Blueprint, build
@@ -50,6 +51,11 @@ def words(page: ComparePage, column: int) -> dict[str, str]:
     return {event: row.cells[column].text for row in rows for event in row.cells[0].hint.split("\n")[1:]}
 
 
+def overview_row(page: ComparePage, topic: str) -> list[str]:
+    row = next(row for row in page.overview.table.facts.rows if row.key == topic)
+    return [cell.text.replace("\u00a0", " ") for cell in row.cells]
+
+
 def click(qtbot, table, row: int, column: int) -> None:
     spot = table.visualRect(table.facts.index(row, column)).center()
     qtbot.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=spot)
@@ -67,12 +73,8 @@ def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling
     table = page.overview.table
 
     assert table.isVisible()
-    assert [cell.text for cell in table.facts.rows[0].cells] == [
-        "A node fails",
-        "Manual failover",
-        *["Restarts on site"] * 2,
-    ]
-    assert len(table.facts.rows) == 7
+    assert overview_row(page, "node") == ["A node fails", "Manual failover", *["3 VMs restart on site"] * 2]
+    assert [row.key for row in table.facts.rows] == [topic.value for topic in Topic]
     assert table.verticalScrollBar().maximum() == 0
     assert [design.label for design in table.heads.designs] == ["1+1", "2+2", "2+1"]
     assert table.heads.designs[table.heads.marked_column - 1].id == page.comparison.recommendation.design
@@ -136,6 +138,7 @@ def test_a_row_of_the_overview_leads_to_its_details(qtbot, page, controller):
     assert (controller.mode, controller.design_id) == (Mode.DESIGN, "two-plus-two")
 
 
+@pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)
 def test_the_card_and_the_cost_tab_open_the_price_table(qtbot, open_window, workspace):
     window = open_window(Project(designs=(build(Blueprint(2, 1)),)))
     workspace.controller.set_mode(Mode.COMPARE)
@@ -242,7 +245,7 @@ def test_a_decision_is_recorded_with_options_reasons_weights_and_date(qtbot, pag
     assert entry.date == QDate.currentDate().toString(Qt.DateFormat.ISODate)
     assert [option.label for option in entry.options] == ["1+1", "2+2", "2+1"]
     assert [option.chosen for option in entry.options] == [True, False, False]  # what the project recommends
-    assert "Annual downtime per VM: 12\u00a0min" in entry.options[2].speaks_for
+    assert "has less annual downtime (12\u00a0min against" in entry.options[2].speaks_for
     assert entry.weights == controller.project.priorities.weights
 
 
@@ -256,7 +259,7 @@ def test_a_recorded_decision_is_printed_in_the_language_of_the_document(qtbot, p
     entry, czech = controller.project.registers[-1], controller.project.document.own_words("cs")
     _chosen, typed, proposed = entry.options
     assert czech[entry.text] == "Zvolena je varianta 1+1."
-    assert "Výpadek LAN mezi lokalitami: bez dopadu." in czech[proposed.speaks_for]
+    assert "při přerušení linky udrží všechny VM v chodu" in czech[proposed.speaks_for]
     assert typed.speaks_for == "We like it"
     assert "We like it" not in czech
 
@@ -271,7 +274,8 @@ def test_a_reason_can_be_contested_and_accepted_again(qtbot, page, controller):
     answer("node-loss")
     answer("lan-cut")
 
-    assert page.card.name.text() == "1+1"
+    assert page.card.name.text() == "2+2"  # the only one without a site that has a single node
+    assert any(text.startswith("Dismissed: ") for text in page.card.texts())
     assert not page.reasons.answers["lan-cut"].isChecked()
     assert next(iter(page.reasons.answers)) == "node-loss", "it keeps its place, so that a second click brings it back"
     answer("lan-cut")
@@ -378,7 +382,7 @@ def test_one_variant_alone_has_its_overview(qtbot, controller, context):
     page = ComparePage(controller, context)
     qtbot.addWidget(page)
 
-    assert [cell.text for cell in page.overview.table.facts.rows[0].cells] == ["A node fails", "Restarts on site"]
+    assert overview_row(page, "node") == ["A node fails", "3 VMs restart on site"]
 
 
 def test_no_criterion_is_cut_as_long_as_its_row_can_grow(page):
