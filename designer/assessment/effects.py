@@ -19,10 +19,19 @@ from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Condition, at_start
-from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing, format_target, subjects
+from designer.resilience.cluster.fault_syntax import (
+    Instant,
+    Loss,
+    LossKind,
+    describe,
+    failing,
+    format_target,
+    parse_target,
+    subjects,
+)
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.single_failures import failing_elements, left_down, worse_ending
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_next
 from designer.resilience.storage.failover_table import DataLoss
 from designer.resilience.storage.pool import is_pool_data_lost
 
@@ -108,14 +117,14 @@ def single_effects(design: Design) -> SingleEffects:
 @cached_per_design
 def site_then_node_effects(design: Design) -> tuple[Effect, ...]:
     """Evaluate the loss of each of the two sites, followed by that of each node that it leaves."""
-    start = at_start(design)
-    return tuple(
-        evaluated(design, (failing((site,)), failing((node,))), start)
-        for site in design.sites
-        if site.role is not SiteRole.THIRD
-        for node in design.nodes
-        if node.site != site.id
-    )
+    effects = []
+    for lost in single_effects(design).of(FailureKind.SITE):
+        (first,) = parse_target(lost.event, design)
+        for node in design.nodes:
+            if node.site != first[0].id:
+                second = failing((node,))
+                effects.append(effect_of(design, (first, second), evaluate_next(design, lost.verdict, second)))
+    return tuple(effects)
 
 
 def site_then_node(design: Design) -> Effect | None:

@@ -132,6 +132,11 @@ def evaluate(design: Design, instants: Sequence[Instant], condition: Condition |
     return _evaluate_from(design, at_start(design) if condition is None else condition, tuple(instants), ())
 
 
+def evaluate_next(design: Design, earlier: Verdict, instant: Instant) -> Verdict:
+    """Continue an evaluation that was no race with one more instant, without repeating it."""
+    return _evaluate_from(design, earlier.after, (instant,), earlier.vms)
+
+
 def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, Prospect]:
     """Return each VM's options after a node or site failure, ignoring memory. A race goes to the default winner.
 

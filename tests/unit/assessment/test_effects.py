@@ -2,7 +2,7 @@
 
 from math import inf
 
-from designer.assessment.effects import FailureKind, evaluated, single_effects, site_then_node
+from designer.assessment.effects import FailureKind, evaluated, single_effects, site_then_node, site_then_node_effects
 from designer.model.array import PairState, ReplicationMode
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.reference import limits
@@ -107,3 +107,11 @@ def test_after_a_site_and_a_node_the_vms_stay_off_that_do_not_fit_on_the_last_no
 
 def test_after_a_site_and_the_only_other_node_every_vm_stays_off():
     assert len(site_then_node(build(Blueprint(2, 1, witness=THIRD))).left_off) == 6
+
+
+def test_a_site_and_then_a_node_have_the_effect_that_playing_the_event_has():
+    design = build(Blueprint(2, 2, witness=THIRD, secondary_memory_mib=12 * GIB))
+
+    for found in site_then_node_effects(design):
+        assert found.verdict.vms == effect(design, found.event).verdict.vms
+    assert len(site_then_node_effects(design)) == 4
