@@ -282,14 +282,18 @@ _MEASURES: tuple[_Measure, ...] = (
         msg("RTO after node failure"),
         "s",
         "lower",
-        lambda column: metrics.worst_recovery(column.design, _node_losses(column)),
+        lambda column: metrics.worst_recovery(
+            column.design, _node_losses(column), msg("This figure covers node failures only.")
+        ),
     ),
     (
         "rto-site-s",
         msg("RTO after site failure"),
         "s",
         "lower",
-        lambda column: metrics.worst_recovery(column.design, _site_losses(column)),
+        lambda column: metrics.worst_recovery(
+            column.design, _site_losses(column), msg("This figure covers site failures only.")
+        ),
     ),
     (
         "minutes-per-year",

@@ -15,7 +15,7 @@ from designer.assessment.effects import Effect, effect_of, is_single_failure
 from designer.assessment.hardware import hardware_of
 from designer.assessment.outcome_words import Judgement, impact_of
 from designer.assessment.targets import exceeds_rto
-from designer.base.texts import msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds, percent_text, seconds
 from designer.comparison.criterion import Cell
 from designer.comparison.memory_left import Fit, fullest, memory_left, shortage, squeezed
@@ -124,12 +124,12 @@ def recovery_time(row: Row | None) -> Cell:
     )
 
 
-def worst_recovery(design: Design, rows: Sequence[Row]) -> Cell:
+def worst_recovery(design: Design, rows: Sequence[Row], coverage: Message) -> Cell:
     """Check the longest recovery time against the RTO target; a VM that stays off also misses it."""
     target = design.cluster.targets.recovery_s
     cell = recovery_time(slowest(rows))
     if cell.value:
-        cell = replace(cell, reason=sentences(cell.reason, caveats_note(design, Result.RECOVERY)))
+        cell = replace(cell, reason=sentences(cell.reason, coverage, caveats_note(design, Result.RECOVERY)))
     short = max(_in_fixed_order(rows), key=lambda row: len(row.verdict.not_started), default=None)
     if short is not None and short.verdict.not_started:
         reason = sentences(not_started(design, short).reason, cell.reason)
