@@ -16,14 +16,8 @@ from designer.comparison.criterion import HEADROOM
 from designer.comparison.memory_left import Fit
 from designer.comparison.ranking.measures import Topic, downtime_s, free_percent, time_text
 from designer.comparison.ranking.scorecard import Failure, Recovery, Scorecard
-from designer.model.array import ReplicationMode
-from designer.model.design import Design
-from designer.model.reference import limits
-from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.matrix import Row
-from designer.resilience.storage.failover_table import LOSS_RANK, DataLoss
 
-__all__ = ["Answer", "KeyRow", "Topic", "key_caveats", "key_rows", "site_data_loss"]
+__all__ = ["Answer", "KeyRow", "Topic", "key_caveats", "key_rows"]
 
 
 @record
@@ -71,19 +65,6 @@ def key_caveats(comparison: Comparison) -> tuple[Message, ...]:
     """Return the sentences that must stand below the rows: design errors that the figures assume to be corrected."""
     notes = (figures_note(column.design) for column in comparison.columns)
     return tuple(dict.fromkeys(note for note in notes if note is not None))
-
-
-def site_data_loss(design: Design, sites: list[Row]) -> tuple[Message, float]:
-    """Return the RPO in words and in seconds; it has no bound unless the replica is current or lags by its cycles."""
-    verdicts = [verdict for row in sites for verdict in (row.verdict, *(side for _, side in row.verdict.branches))]
-    loss = max((verdict.data_loss for verdict in verdicts), key=LOSS_RANK.__getitem__)
-    cycles = [lun.cycle_s for lun in design.luns if lun.mode is ReplicationMode.ASYNC]
-    lag_s = limits.ASYNC_CYCLES.value * max(cycles, default=0)
-    if loss is DataLoss.NONE and all(verdict.outcome is not Outcome.O for verdict in verdicts):
-        return msg("{value}", value=0), 0
-    if loss is DataLoss.SECONDS and lag_s:
-        return time_text(lag_s), lag_s
-    return msg("not guaranteed"), inf
 
 
 def _answers(comparison: Comparison, answer: Callable[[Scorecard], Answer], criterion_id: str | None) -> list[Answer]:
