@@ -110,6 +110,7 @@ def test_a_block_with_a_bad_cell_changes_nothing_and_names_it(dialog, controller
     assert not controller.project.prices.items
 
 
+@pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)  # the offscreen platform
 def test_the_window_has_one_dialog(workspace, project):
     window = workspace.window
     workspace.controller.adopt(project, None)

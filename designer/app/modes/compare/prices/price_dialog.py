@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QSignalBlocker
 from PySide6.QtGui import QKeySequence, QShortcut
-from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QSpinBox, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QSizePolicy, QSpinBox, QWidget
 
 from designer.analysis.bom.costs import cost_terms
 from designer.app.document.document_controller import DocumentController
@@ -37,7 +37,7 @@ class PriceDialog(Dialog):
         self._context = context
         self.setObjectName("prices")
         self.setWindowTitle(context.text(msg("Prices")))
-        self.resize(1100, 620)
+        self.resize(1100, 690)
         self.table = PriceTable(context)
         self.currency = QLineEdit()
         self.currency.setMaxLength(MOST_CURRENCY_LENGTH)
@@ -56,6 +56,8 @@ class PriceDialog(Dialog):
             "Enter 0 for what you already own. You can paste a column from a spreadsheet."
         )
         note = plain_label(context, hint, points=9.0, role=Role.DIM, wrap=True)
+        for label in (self.error_label, note):
+            label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.lay_out(self._terms(), self.table, self.error_label, note, acting=[self.undo_button], ending=[close])
         close.clicked.connect(self.reject)
         self._connect()
