@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from designer.assessment.settings import ChangedSetting, changed_settings, is_site_aware
+from designer.assessment.settings import ChangedSetting, is_site_aware
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import (
     US_PER_S,
@@ -128,7 +128,7 @@ def _owners(design: Design, group: ResourceGroup) -> Text:
 
 def settings_section(studied: AnalysedDesign, *, briefly: bool = False) -> Section | None:
     """The settings that differ from Windows' defaults and, unless ``briefly``, the others; None if that is nothing."""
-    changed = changed_settings(studied.design)
+    changed = studied.assessment.settings
     blocks: list[Block] = [] if briefly else [Facts(tuple(_settings(studied.design)))]
     if changed:
         intro = msg(

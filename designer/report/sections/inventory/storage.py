@@ -5,7 +5,7 @@ from collections import defaultdict
 from designer.analysis.bom.sizing import line_sizes
 from designer.analysis.figures.replication_link import full_copy_text, paths_text
 from designer.analysis.rules.products import figures_note
-from designer.assessment.demand import Demand, StorageDemand, demand_of
+from designer.assessment.demand import Demand, StorageDemand
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.model.array import Array, LunPair, PairState
@@ -30,7 +30,7 @@ _TYPED = Origin.TYPED
 
 def storage_section(studied: AnalysedDesign, *, briefly: bool = False) -> Section:
     """``briefly`` groups similar LUNs if there are many."""
-    design, demand = studied.design, demand_of(studied.design)
+    design, demand = studied.design, studied.assessment.demand
     blocks: list[Block] = [*product_blocks(design)]
     intro = Paragraph(_intro(design))
     is_explained = bool(blocks)
