@@ -167,7 +167,7 @@ def _writes(demand: Demand) -> tuple[Paragraph, ...]:
 
 def _arrays(design: Design, demand: Demand) -> Table:
     needs = {need.store: need for need in demand.storage}
-    rows: tuple[Row, ...] = tuple(
+    rows: tuple[tuple[Cell | Text, ...], ...] = tuple(
         (
             Cell(array.name, strong=True),
             design.name_of(array.site),
