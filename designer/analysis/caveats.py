@@ -1,6 +1,6 @@
 """Simplifications that flatter a design's figures, and cautious assumptions where the vendors leave a result open.
 
-Each is shown beside the figures that it affects and in the document's assumptions, but only for designs it applies to.
+Each is shown beside the figures that it affects, once in a document, and only for designs it applies to.
 """
 
 from collections.abc import Callable

@@ -278,7 +278,7 @@ def test_an_acceptance_that_has_run_out_is_told_with_the_finding() -> None:
     document = assemble(small(designs=(waived,), document=details), Profile.HLD, "")
 
     told = [row[2] for row in rows(tables(document)["Open findings"]) if row[0] == rule]
-    assert told[0].endswith("The waiver was valid until 31\u00a0December 2012.")
+    assert told[0].endswith("It was accepted until 31\u00a0December 2012.")
     assert "Accepted findings" not in tables(document)
 
 

@@ -1,0 +1,96 @@
+"""A document speaks for the architect, about this design only, and says a thing once."""
+
+import re
+from collections import Counter
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from designer.analysis.caveats import caveats
+from designer.base.texts import ENGLISH, msg, sentences
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.persistence.codec import decode
+from designer.report.assemble import assemble
+from designer.report.content import Bullets, Column, Paragraph, Section, Storyboard, Table, texts_in, texts_of, walk
+from designer.report.evidence import Evidence, gather
+from designer.report.profile import Profile
+from designer.report.repetition import without_repetition
+
+SAMPLES = ("article", "active-active", "storage-replica", "s2d-campus")
+SHOP_TALK = re.compile(
+    r"waive|in the project|too many cases|unverified|design check|regenerated|(been|is) entered|prices entered"
+    r"|\blink (Replication|LAN|Path)|over Replication\b(?! link)|\(2016 and later\)",
+    re.IGNORECASE,
+)
+MOST_REPEATS = 6
+
+
+@cache
+def evidence(sample: str) -> Evidence:
+    path = Path(__file__).parents[3] / "samples" / f"{sample}.geocluster"
+    return gather(decode(path.read_bytes(), path.name), ENGLISH, BundledRuler())
+
+
+@cache
+def document(sample: str, profile: Profile = Profile.HLD):
+    return assemble(evidence(sample), profile, "")
+
+
+def text(sample: str, profile: Profile = Profile.HLD) -> str:
+    return "\n".join(map(ENGLISH.render, texts_of(document(sample, profile))))
+
+
+@pytest.mark.parametrize("profile", [Profile.HLD, pytest.param(Profile.LLD, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("sample", SAMPLES)
+def test_the_program_does_not_talk_to_the_client(sample: str, profile: Profile):
+    assert [line for line in text(sample, profile).splitlines() if SHOP_TALK.search(line)] == []
+
+
+@pytest.mark.parametrize("sample", SAMPLES)
+def test_no_long_sentence_is_repeated_many_times(sample: str):
+    found = Counter(re.split(r"(?<=\.) |\n", text(sample)))
+
+    assert {s: n for s, n in found.items() if n > MOST_REPEATS and s.endswith(".") and len(s.split()) > 9} == {}
+
+
+@pytest.mark.parametrize("sample", SAMPLES)
+def test_every_caveat_stands_once(sample: str):
+    counts = {caveat.id: text(sample).count(str(caveat.text)) for caveat in caveats(evidence(sample).chosen.design)}
+
+    assert counts == dict.fromkeys(counts, 1)
+
+
+@pytest.mark.parametrize(
+    ("sample", "foreign"),
+    [
+        ("article", "Witness arbitration|A race for the witness is assumed"),
+        ("active-active", "Dependency tree"),
+        ("s2d-campus", "HBA|LUN map"),
+    ],
+)
+def test_text_for_other_designs_is_left_out(sample: str, foreign: str):
+    assert re.findall(foreign, text(sample)) == []
+
+
+@pytest.mark.parametrize(("sample", "expected"), [("article", True), ("active-active", False)])
+def test_only_a_migration_that_moves_storage_gets_a_storyboard(sample: str, expected):
+    assert any(isinstance(block, Storyboard) for block in walk(document(sample).blocks)) is expected
+
+
+def test_a_section_of_repeated_caveats_disappears():
+    caveat = msg("Caveat.")
+    first = Paragraph(sentences(msg("Result."), caveat))
+
+    assert without_repetition((first, Section("Limits", (Bullets((caveat,)),))), {caveat}) == (first,)
+
+
+def test_only_the_rows_that_had_a_shared_sentence_refer_to_its_note():
+    rows = [sentences(msg("Row {n}.", n=n), msg("Shared.") if n else None) for n in range(6)]
+    rows[1] = msg("Quoted: {row}", row=rows[1])
+
+    blocks = without_repetition((Table("T", (Column("C"),), tuple((row,) for row in rows), "Own note."),), ())
+
+    found = set(map(ENGLISH.render, texts_in(blocks)))
+    assert {"Row 0.", "Quoted: Row 1. See (a) below the table.", "Row 5. See (a) below the table."} < found
+    assert "(a) Shared. Own note." in found
