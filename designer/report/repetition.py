@@ -8,7 +8,7 @@ from string import ascii_lowercase
 from designer.base.texts import Message, msg, sentences, sentences_in
 from designer.report.content import Block, Bullets, Landscape, Paragraph, Section, Table, Text
 
-_SHARED_FROM_ROWS = 5
+_SHARED_FROM_ROWS = 7
 
 
 def without_repetition(blocks: tuple[Block, ...], caveats: Collection[Message]) -> tuple[Block, ...]:
@@ -36,7 +36,7 @@ def _shortened(blocks: tuple[Block, ...], is_new: Callable[[Message], bool]) -> 
                 if (text := _kept(block.text, is_new)) or not block.text:
                     yield replace(block, text=text)
             case Bullets():
-                if items := tuple(filter(None, (_kept(item, is_new) for item in block.items))):
+                if items := tuple(kept for item in block.items if (kept := _kept(item, is_new))):
                     yield replace(block, items=items)
             case Table():
                 yield _with_notes(replace(block, note=_kept(block.note, is_new)))

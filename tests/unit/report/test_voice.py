@@ -86,7 +86,7 @@ def test_a_section_of_repeated_caveats_disappears():
 
 
 def test_only_the_rows_that_had_a_shared_sentence_refer_to_its_note():
-    rows = [sentences(msg("Row {n}.", n=n), msg("Shared.") if n else None) for n in range(6)]
+    rows = [sentences(msg("Row {n}.", n=n), msg("Shared.") if n else None) for n in range(8)]
     rows[1] = msg("Quoted: {row}", row=rows[1])
 
     blocks = without_repetition((Table("T", (Column("C"),), tuple((row,) for row in rows), "Own note."),), ())
