@@ -13,6 +13,7 @@ from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import duration_text, microseconds, milliseconds_text, percent_text
 from designer.model.array import ReplicationMode
+from designer.model.default_names import link_text
 from designer.model.design import Design
 from designer.model.policy import Targets
 from designer.model.products import product_of, products_of
@@ -177,7 +178,7 @@ def _write_latency(design: Design) -> Iterator[TargetCheck]:
             None if target_ms is None else _milliseconds_text(target_ms),
             _milliseconds_text(budget.total_ms),
             None if target_ms is None else budget.left_ms >= 0,
-            msg("link {name}", name=link.name),
+            link_text(link.name),
             is_estimate=True,
         )
 
@@ -199,7 +200,7 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
                 milliseconds_text(limit.value),
                 milliseconds_text(rtt_us),
                 rtt_us <= limit.value,
-                msg("link {name}", name=name),
+                link_text(name),
                 is_target_assumed=is_assumed,
             )
 

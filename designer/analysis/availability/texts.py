@@ -257,9 +257,10 @@ def _votes_text(availability: Availability) -> Message:
     design = availability.study.structure.judge.design
     if design.witness is None:
         return votes
+    era = oldest_era(design)
     race = (
         msg("A race for the witness is assumed to be won by the preferred site.")
-        if design.cluster.quorum.preferred_site is not None and facts(oldest_era(design)).preferred_site
+        if design.cluster.quorum.preferred_site is not None and era is not None and facts(era).preferred_site
         else msg("A race for the witness is assumed to be won by the side that owns the core group.")
     )
     return sentences(votes, race)
