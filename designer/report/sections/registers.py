@@ -60,7 +60,9 @@ def _remaining_risks(risks: tuple[Risk, ...]) -> Table | None:
         Column(msg("Remedy"), share=4),
         Column(msg("Expected once in"), Align.RIGHT, share=1.5),
     )
-    rows = tuple((Cell(risk.cause, strong=True), risk.consequence, risk.remedy, _interval(risk)) for risk in risks)
+    rows = tuple(
+        (Cell(risk.cause, strong=True), Cell(risk.consequence), risk.remedy, _interval(risk)) for risk in risks
+    )
     note = msg("Risks that lose data come first; the others follow by likelihood and effect.")
     return Table(msg("Risks that remain"), columns, rows, note)
 

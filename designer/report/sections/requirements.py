@@ -36,13 +36,6 @@ def requirements_table(evidence: Evidence) -> Table | None:
     return Table(caption, columns, rows, _blackout_note(studied) or "")
 
 
-def result_text(check: TargetCheck) -> Message:
-    """The result, with the failure that decides it if the result is a recovery time or misses the target."""
-    if check.effect is None or not (check.is_met is False or check.is_estimate):
-        return check.result
-    return msg("{result} after the failure of {event}", result=check.result, event=check.effect.title)
-
-
 def availability_caveat(evidence: Evidence) -> Message | None:
     """Warn that open errors undermine the availability and recovery figures; None without such errors."""
     chosen = evidence.chosen
@@ -62,10 +55,17 @@ def _row(check: TargetCheck, tests: dict[str, str]) -> Row:
         check.title,
         check.covers,
         Cell(check.target or _NOTHING, origin=Origin.ASSUMED if check.is_target_assumed else Origin.COMPUTED),
-        Cell(result_text(check), origin=Origin.ASSUMED if check.is_estimate else Origin.COMPUTED),
+        Cell(_result(check), origin=Origin.ASSUMED if check.is_estimate else Origin.COMPUTED),
         Cell(tests[event], mono=True) if event in tests else _NOTHING,
         _STATUSES[check.is_met],
     )
+
+
+def _result(check: TargetCheck) -> Message:
+    """The result, with the failure that decides it if the result is a recovery time or misses the target."""
+    if check.effect is None or not (check.is_met is False or check.is_estimate):
+        return check.result
+    return msg("Failure of {event}: {why}", event=check.effect.title, why=check.result)
 
 
 def _blackout_note(studied: AnalysedDesign) -> Message | None:

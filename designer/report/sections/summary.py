@@ -37,14 +37,14 @@ from designer.report.paper import sheets_of
 from designer.report.sections.comparison import against_figures
 from designer.report.sections.hld.architecture import has_racks, layout_text
 from designer.report.sections.inventory.products import product_names
-from designer.report.sections.requirements import availability_caveat, result_text
+from designer.report.sections.requirements import availability_caveat
 from designer.report.sections.variants import alt_text
 
 _RISKS, _ASSESSED_RISKS, _ALTERNATIVES = 4, 3, 4
 _HEADING, _AROUND_DIAGRAM, _MARGIN = 32.0, 32.0, 14.0
 _SMALLEST_DIAGRAM = 100.0
 _RANKING = msg("By the figures alone.")
-_LINE_LIMITS = (12, 8, 6, 4, 3, 2, 1)
+_LINE_LIMITS = (12, 8, 6, 5, 4, 3, 2, 1)
 """The lengths to which long texts are cut in turn, until the page holds them."""
 
 
@@ -84,8 +84,7 @@ def summary_pages(evidence: Evidence, reasons: tuple[Text, ...]) -> tuple[Sectio
         need, why, ranking, decision = (
             ruler.shortened(text, lines) for text in (whole.need, whole.why, whole.ranking, whole.decision)
         )
-        risks = tuple(ruler.shortened(risk, max(1, lines // 2)) for risk in whole.risks)
-        texts = _Texts(need, why, ranking, decision, risks)
+        texts = _Texts(need, why, ranking, decision, risks=())  # the architect's risks give way first
     diagram = _diagram(evidence.chosen, sheet.room_width, max(free, _SMALLEST_DIAGRAM))
     return Section(msg("Management summary"), (*above, *diagram, *below)), _in_full(whole, texts)
 
@@ -127,14 +126,13 @@ def _in_full(whole: _Texts, shown: _Texts) -> Section | None:
 
 def _introduction(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
     design = evidence.chosen.design
-    title = (
-        msg("Recommended: variant {label}", label=design.label)
-        if evidence.project.recommended == design.id
-        else msg("Variant {label}", label=design.label)
-    )
+    is_described = bool(texts.why and not texts.ranking)  # by the recommendation's paragraph, which names the variant
+    if evidence.project.recommended != design.id:
+        title = msg("First in the comparison") if is_described else msg("Variant {label}", label=design.label)
+    else:
+        title = msg("Recommendation") if is_described else msg("Recommended: variant {label}", label=design.label)
     products = product_names(design)
     storage = msg("Storage: {products}.", products=products) if products and figures_note(design) is None else None
-    is_described = bool(texts.why and not texts.ranking)  # by the recommendation's paragraph
     layout = None if is_described else msg("The cluster has {layout}", layout=layout_text(design))
     text = sentences(layout, _message(texts.why), storage)
     return (
@@ -161,11 +159,22 @@ def _results(evidence: Evidence) -> tuple[Block, ...]:
 
 def _missed_targets(assessment: Assessment) -> tuple[Block, ...]:
     missed = [
-        msg("{title}: {result} (target: {target}).", title=check.title, result=result_text(check), target=check.target)
+        msg(
+            "{title}: {result} (target: {target}).",
+            title=check.title,
+            result=_missed_result(check),
+            target=check.target,
+        )
         for check in assessment.missed_targets
         if check.target is not None
     ]
     return (Paragraph(sentences(*missed), label=msg("Targets missed.")),) if missed else ()
+
+
+def _missed_result(check: TargetCheck) -> Message:
+    if check.effect is None:
+        return check.result
+    return msg("{result} after the failure of {event}", result=check.result, event=check.effect.title)
 
 
 def _conclusion(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
@@ -211,10 +220,8 @@ def _hardware(evidence: Evidence) -> Paragraph:
         for other in evidence.designs
         if other is not evidence.chosen
     )
-    unpriced = len(chosen.cost.unpriced) if chosen.cost else 0
     text = sentences(
         _purchase(chosen),
-        msg_n("{n} item has no price yet.", "{n} items have no price yet.", unpriced) if unpriced else None,
         *islice(others, _ALTERNATIVES),
     )
     return Paragraph(text, label=msg("Hardware and cost.") if chosen.cost else msg("Hardware."))

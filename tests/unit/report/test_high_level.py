@@ -94,8 +94,7 @@ def test_the_summary_adds_up_the_entered_prices():
     priced = SMALL.evolve(nodes=tuple(node.evolve(cost=10_000) for node in SMALL.nodes))
     text = text_of(summary_section(gathered(with_cluster(priced, costs=Costs(currency="EUR", licences=5000))), ()))
 
-    assert "35,000 EUR over 5 years" in text
-    assert "items have no price yet" in text
+    assert "35,000 EUR (prices missing) over 5 years" in text
 
 
 @pytest.mark.slow
