@@ -8,6 +8,7 @@ import docx
 import pypdfium2
 import pytest
 
+from designer.assessment.targets import TargetCheck
 from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
@@ -22,6 +23,13 @@ pytestmark = pytest.mark.slow
 def squeezed(text: object) -> str:
     """Drop what typesetting changes: spaces, line breaks, hyphens and footnote marks."""
     return re.sub(r"[\s\u2060\u00ad\ufffe\x02†‑-]", "", ENGLISH.render(text or ""))
+
+
+def compliance_row(check: TargetCheck) -> str:
+    """A pattern for the target's row, which may name the deciding failure and a test."""
+    start, result = "".join(map(squeezed, (check.title, check.covers, check.target or "–"))), squeezed(check.result)
+    status = {True: "met", False: "notmet", None: "notarget"}[check.is_met]
+    return rf"{re.escape(start)}(Failureof[^:]+:)?{re.escape(result)}(T\d+|–){status}"
 
 
 def word_text(path: Path) -> str:
@@ -52,13 +60,10 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in printed["overview"]]
     assert in_json == in_compare
     expected = [squeezed(risk.cause) + squeezed(risk.consequence) + squeezed(risk.remedy) for risk in assessment.risks]
-    expected += [
-        "".join(map(squeezed, (check.title, check.covers, check.target or "–", check.result)))
-        for check in assessment.targets
-    ]
     expected.append(squeezed(assessment.hardware.size_text))
     if len(ids) > 1:
         expected += ["".join(cells) for cells in in_json]
         expected.append(squeezed(printed["recommendation"]["paragraph"]))
     for text in (pdf_text(pdf), word_text(word)):
         assert [part for part in expected if part not in text] == []
+        assert [check.id for check in assessment.targets if not re.search(compliance_row(check), text)] == []

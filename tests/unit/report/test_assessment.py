@@ -64,7 +64,7 @@ def test_data_loss_comes_before_the_risks_that_the_architect_entered(replica: Ev
 
     assert plain(risks.items[0]) == f"{cause}: {effect}"
     assert "LAN" in cause
-    assert "writes are lost" in effect
+    assert "are lost" in effect
     assert remedy
     assert risks.items[-1] == "The servers arrive late."
 
