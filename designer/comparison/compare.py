@@ -91,7 +91,9 @@ def compare(
 
 def with_priorities(comparison: Comparison, priorities: Priorities) -> Comparison:
     """Recompute the recommendation for other priorities without re-evaluating the designs."""
-    cards = [card for card, column in zip(comparison.scorecards, comparison.columns, strict=True) if column.rows]
+    places = [place for place, column in enumerate(comparison.columns) if column.rows]
+    places.sort(key=lambda place: [criterion.shortfall(place) for criterion in comparison.criteria])  # breaks ties
+    cards = [comparison.scorecards[place] for place in places]
     return replace(comparison, recommendation=recommendation_of(cards, priorities.dismissed))
 
 

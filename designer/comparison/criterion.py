@@ -1,5 +1,6 @@
 """One row of a comparison: a value per design, and which is best."""
 
+from math import inf
 from typing import Literal
 
 from designer.analysis.availability.texts import minutes_text
@@ -80,6 +81,11 @@ class Criterion:
             return ()
         best = min(known) if self.better == "lower" else max(known)
         return tuple(place for place, weight in enumerate(weights) if weight == best)
+
+    def shortfall(self, place: int) -> float:
+        """Return a sort key for the design at ``place``: lower is better, and a missing value is worst."""
+        weight = self.cells[place].weight
+        return inf if weight is None else {"lower": weight, "higher": -weight, "none": 0.0}[self.better]
 
 
 def figure_text(criterion: Criterion, cell: Cell) -> Message:

@@ -197,12 +197,20 @@ _SITE_THEN_NODE = _FailureRow(
 )
 
 PRICE = Measure(Topic.COST, Question.SERVERS, Tier.EXPENSE, lambda card: card.price or 0, _costs_less)
-LICENSED_CORES = Measure(
+LICENCES = Measure(
     Topic.HARDWARE,
     Question.SERVERS,
     Tier.EXPENSE,
-    attrgetter("assessment.hardware.licensed_cores"),
-    lambda *_: msg("has fewer cores to license"),
+    attrgetter("server_licences"),
+    lambda *_: msg("needs fewer licences"),
+    _number,
+)
+CORES = Measure(
+    Topic.HARDWARE,
+    Question.SERVERS,
+    Tier.EXPENSE,
+    lambda card: card.licensed_cores or card.assessment.hardware.cores,
+    lambda card, _: msg("has fewer cores to license") if card.licensed_cores else msg("needs fewer cores"),
     _number,
 )
 MEMORY = Measure(
@@ -256,7 +264,8 @@ MEASURES: tuple[Measure, ...] = (
         lambda card, other: _avoids(card.warnings, other.warnings),
     ),
     PRICE,
-    LICENSED_CORES,
+    LICENCES,
+    CORES,
     MEMORY,
     Measure(
         Topic.HARDWARE, Question.SERVERS, Tier.EXPENSE, attrgetter("assessment.hardware.nodes"), _fewer_servers, _number

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from designer.comparison.ranking.measures import LICENSED_CORES, MEASURES, MEMORY, PRICE, Measure, Tier, Topic
+from designer.comparison.ranking.measures import CORES, LICENCES, MEASURES, MEMORY, PRICE, Measure, Tier, Topic
 from designer.comparison.ranking.scorecard import Scorecard
 
 CLOSE_PRICE_RATIO, CLOSE_HARDWARE_RATIO = 1.05, 1.1
@@ -58,7 +58,7 @@ def is_close_call(first: Scorecard, rival: Scorecard, dismissed: Collection[str]
     if any(measure.tier is Tier.ESSENTIAL and measure.is_ahead(first, rival) for measure in asked):
         return False
     ratios = (
-        {PRICE: CLOSE_PRICE_RATIO} if first.price else dict.fromkeys((LICENSED_CORES, MEMORY), CLOSE_HARDWARE_RATIO)
+        {PRICE: CLOSE_PRICE_RATIO} if first.price else dict.fromkeys((LICENCES, CORES, MEMORY), CLOSE_HARDWARE_RATIO)
     )
     return not dominates(first, rival) and all(
         measure.figure(rival) <= ratio * measure.figure(first) for measure, ratio in ratios.items() if measure in asked

@@ -46,7 +46,8 @@ class Scorecard:
 
     ``idle`` counts the VMs that cannot run as designed, and that no failure therefore affects. ``fit`` is that of the
     tighter site failure. ``errors`` and ``warnings`` are the titles of the rules with open findings. ``price`` is the
-    total cost, but only if that of every compared variant covers the same parts.
+    total cost, but only if that of every compared variant covers the same parts. ``licensed_cores`` is 0 unless all
+    variants are licensed by core, and ``server_licences`` unless none is.
     """
 
     assessment: Assessment
@@ -59,6 +60,8 @@ class Scorecard:
     errors: tuple[Message, ...]
     warnings: tuple[Message, ...]
     price: int | None
+    licensed_cores: int
+    server_licences: int
 
     @property
     def design(self) -> Design:
@@ -81,8 +84,10 @@ class Scorecard:
 
 def scorecards(assessments: Sequence[Assessment]) -> tuple[Scorecard, ...]:
     """Return one scorecard for each variant of a comparison."""
-    scopes = {_price_scope(assessment) for assessment in assessments if assessment.design.nodes}
-    return tuple(_scorecard(assessment, is_price_comparable=len(scopes) == 1) for assessment in assessments)
+    built = [assessment for assessment in assessments if assessment.design.nodes]
+    is_price_comparable = len(set(map(_price_scope, built))) == 1
+    by_core = {bool(assessment.hardware.licensed_cores) for assessment in built}
+    return tuple(_scorecard(assessment, by_core, is_price_comparable=is_price_comparable) for assessment in assessments)
 
 
 def _price_scope(assessment: Assessment) -> object:
@@ -96,7 +101,7 @@ def _price_scope(assessment: Assessment) -> object:
     return cost.currency, cost.years, gaps
 
 
-def _scorecard(assessment: Assessment, *, is_price_comparable: bool) -> Scorecard:
+def _scorecard(assessment: Assessment, by_core: set[bool], *, is_price_comparable: bool) -> Scorecard:
     design, singles, cost = assessment.design, assessment.singles, assessment.cost
     fits = (memory_left(design, effect.verdict).fit for effect in singles.of(FailureKind.SITE))
     return Scorecard(
@@ -110,6 +115,8 @@ def _scorecard(assessment: Assessment, *, is_price_comparable: bool) -> Scorecar
         errors=_open_findings(design, Severity.ERROR),
         warnings=_open_findings(design, Severity.WARNING),
         price=round(cost.total) if cost is not None and is_price_comparable else None,
+        licensed_cores=assessment.hardware.licensed_cores if all(by_core) else 0,
+        server_licences=0 if any(by_core) else assessment.hardware.licences,
     )
 
 

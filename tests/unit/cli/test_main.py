@@ -160,6 +160,9 @@ def test_compare_puts_every_design_beside_the_others(ask: Ask, article: Path) ->
     assert all(set(one["values"]) == set(ids) == set(one["reason"]) for one in criteria.values())
     assert found["failures"]["node:p2"] == {"one-plus-one": None, "two-plus-two": "L", "two-plus-one": "L"}
     assert found["recommendation"]["reasons"]
+    assert found["recommendation"]["risks"]
+    assert found["recommendation"]["paragraph"].startswith("2+1 has 2 servers at the primary site and 1 at the")
+    assert {row["id"]: row["text"] for row in found["overview"]}["link"]["two-plus-one"] == "No impact"
 
 
 def test_compare_takes_the_designs_asked_for_in_their_order(ask: Ask, article: Path) -> None:
@@ -169,7 +172,8 @@ def test_compare_takes_the_designs_asked_for_in_their_order(ask: Ask, article: P
 
 
 def test_compare_explains_each_letter_it_shows_and_no_other(ask: Ask, article: Path) -> None:
-    _, events, *_ = answer = ask("compare", article)[1].split("\n\n")
+    answer = ask("compare", article, "--full")[1].split("\n\n")
+    events = next(part for part in answer if part.startswith("event "))
     letters = next(part for part in answer if part.startswith("outcome "))
 
     explained = {line.split()[0] for line in letters.splitlines()[2:]}
@@ -330,7 +334,7 @@ def test_a_moment_of_a_run_is_drawn_where_the_vm_then_is(ask: Ask, small: Path, 
     [
         ("check", r"QU04 +warning +s1, site-p +When Primary site fails, Secondary site has 1 of 3"),
         ("failures", r"\nsite:site-p +QT\b.*62\smin +No partition has quorum"),
-        ("compare", r"Site failure \(worst case\) +QT\b.* +QT\b.* +QT\b"),
+        ("compare", r"A site fails( +Manual failover){3}\n"),
     ],
 )
 def test_without_json_the_same_facts_are_readable(ask: Ask, article: Path, command: str, line: str) -> None:

@@ -7,7 +7,6 @@ import pytest
 
 from designer.base.errors import UnknownElement
 from designer.comparison.compare import compare
-from designer.compat.criteria_ranking import recommend
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.policy import FailoverPolicy, Targets
 from designer.model.project import Project
@@ -53,25 +52,9 @@ def test_the_compromise_is_recommended_with_reasons_and_its_price():
     assert first is not None
     assert second is not None
     assert first.design == "two-plus-one"
-    assert second.design == "adjusted"
+    assert second.design == "two"  # no site has a single node
     assert len(first.reasons) > 2
     assert first.price
-
-
-def test_one_design_that_does_worse_is_spoken_of_as_one():
-    first = compare(ARTICLE).recommendation
-    second = compare(SHARED).recommendation
-    assert first is not None
-    assert second is not None
-
-    reasons = [str(one) for one in (*first.reasons, *second.reasons)]
-    assert any(reason.startswith("Node failure:") and reason.endswith("1+1 does worse.") for reason in reasons)
-    assert any(
-        reason.startswith("Inter-site LAN failure:") and reason.endswith("1+1 and 2+2 do worse.") for reason in reasons
-    )
-    assert [str(one) for one in second.price if "inter-site LAN" in str(one)] == [
-        "If only the inter-site LAN fails, both sites race for the witness; 2+1 does better."
-    ]
 
 
 def test_an_event_that_a_design_cannot_have_is_empty_in_its_column():
@@ -135,19 +118,6 @@ def test_an_unknown_design_is_named():
         compare(ARTICLE, ["three-plus-three"])
 
 
-def test_a_reason_that_is_not_accepted_is_not_asked_for():
-    """Without the cut LAN 2+1 still wins by its servers; without the lost server the smallest cluster does."""
-    first = compare(ARTICLE).recommendation
-    contested = recommend(
-        [(column.design, column.rows) for column in compare(ARTICLE).columns], {"node-loss", "lan-cut"}
-    )
-
-    assert {ground.question: ground.instead for ground in first.grounds}["lan-cut"] is None
-    assert contested.design == "one-plus-one"
-    assert "node-loss" in contested.dismissed
-    assert all(ground.question not in contested.dismissed for ground in contested.grounds)
-
-
 def test_the_reason_of_a_lost_site_says_what_would_make_it_automatic():
     reasons = [str(cell.reason) for cell in compare(ARTICLE).criterion("site-loss").cells]
 
@@ -169,8 +139,8 @@ def test_a_variant_whose_vms_cannot_even_start_is_not_recommended():
     found = compare(Project(designs=(broken, build(Blueprint(1, 1))))).recommendation
 
     assert found.design == "one-plus-one"
-    assert str(found.price[-1]).startswith("2+2 is excluded: 6 VMs cannot run as designed")
-    assert not any("2+2" in str(one) for one in (*found.reasons, *found.price[:-1]))
+    assert str(found.price[0]).startswith("2+2 is excluded: 6 VMs cannot run as designed")
+    assert not any("2+2" in str(one) for one in (found.paragraph, *found.reasons, *found.price[1:]))
 
 
 def test_a_promise_comes_before_everything_else():
@@ -181,16 +151,7 @@ def test_a_promise_comes_before_everything_else():
     found = compare(Project(designs=promising)).recommendation
 
     assert found.design == "one-plus-one"
-    assert str(found.reasons[0]) == "Time targets are met; 2+1 misses some."
-
-
-def test_the_price_names_the_variants_that_need_nobody():
-    """A lost server weighs more than a lost site: the default 2+1 comes first, and says who does better then."""
-    one, default = (build(Blueprint(nodes, 1, witness=WitnessPlace.THIRD)) for nodes in (1, 2))
-    found = compare(Project(designs=(one, default))).recommendation
-
-    assert found.design == "two-plus-one"
-    assert "need manual failover; in 1+1 they do not." in str(found.price[0])
+    assert str(found.reasons[0]) == "Compared with 2+1, it meets the targets for automatic recovery and RTO."
 
 
 def test_both_parts_of_the_work_tell_how_far_they_are():

@@ -37,32 +37,19 @@ def sides_of(comparison: Comparison) -> dict[str, tuple[str, str]]:
     return {option.label: (option.speaks_for, option.speaks_against) for option in options}
 
 
-def test_every_option_is_told_by_the_same_criteria_whichever_is_recommended():
-    """Whatever speaks against one variant and for another is said of both; the recommended one is no exception."""
-    sides = sides_of(article())
+def test_the_record_tells_the_story_of_the_recommendation():
+    comparison = article()
+    sides = sides_of(comparison)
 
-    assert "Annual downtime per VM: 12\u00a0min." in sides["2+1"][0]
-    assert [("Annual downtime" in good, "Annual downtime" in bad) for good, bad in sides.values()] == [
-        (False, True),
-        (True, False),
-        (True, False),
-    ]
-    assert all("Site failure (worst case): quorum lost;" in bad for _, bad in sides.values())
+    assert all(str(text) in sides["2+1"][1] for text in comparison.recommendation.price)
+    assert "Compared with 1+1, it restarts the VMs on site when a node fails" in sides["2+1"][0]
+    assert "2+1 restarts the VMs on site when a node fails" in sides["1+1"][1]
+    assert "Compared with 2+1, it needs fewer licences (2 against 3)" in sides["1+1"][0]
+    assert all("misses the target for automatic recovery" in against for _, against in sides.values())
 
 
-def test_a_contested_reason_speaks_for_and_against_nobody():
-    contested = with_priorities(article(), Priorities(dismissed=("node-loss", "lan-cut")))
-    words = " ".join(text for sides in sides_of(contested).values() for text in sides)
+def test_no_change_is_advised_for_a_dismissed_site_failure():
+    dismissed = with_priorities(article(), Priorities(dismissed=("site-loss",)))
 
-    assert "node failure" in " ".join(text for sides in sides_of(article()).values() for text in sides)
-    assert "node failure" not in words
-    assert "Inter-site LAN failure" not in words
-    assert "Site failure (worst case)" in words
-
-
-def test_the_price_of_the_recommendation_leaves_out_what_is_contested():
-    contested = with_priorities(article(), Priorities(dismissed=("nodes", "site-loss"))).recommendation
-
-    assert contested is not None
-    assert not [text for text in map(str, contested.price) if "servers" in text or "need manual failover" in text]
-    assert contested.takeover is None
+    assert dismissed.recommendation.takeover is None
+    assert not any("would be automatic" in against for _, against in sides_of(dismissed).values())

@@ -71,7 +71,7 @@ def test_more_servers_are_recommended_where_fewer_miss_the_target():
     found = compare(Project(designs=(tight, roomy)))
 
     assert found.recommendation.design == roomy.id
-    assert str(found.recommendation.reasons[-1]).endswith("2+2 misses the target.")
+    assert str(found.recommendation.reasons[-1]) == "Compared with 2+2, it keeps the required memory headroom."
     assert with_priorities(found, Priorities(dismissed=(HEADROOM,))).recommendation.design == tight.id
 
 
@@ -80,10 +80,11 @@ def test_better_failure_outcomes_come_before_headroom_which_is_then_a_trade_off(
     found = compare(Project(designs=(roomy, tight))).recommendation
 
     assert found.design == tight.id
-    assert any("is missed" in str(text) and "3+3 meets the target" in str(text) for text in found.price)
+    assert str(found.price[0]).startswith("3+3 keeps the required memory headroom")
 
 
-def test_the_recommendation_says_when_every_variant_misses_the_target():
+def test_the_recommendation_admits_a_target_that_every_variant_misses():
     found = compare(Project(designs=(cluster(2, 6 * VM_MIB + 100), cluster(3, 4 * VM_MIB + 100)))).recommendation
 
-    assert any(str(text).endswith("No variant meets the target.") for text in found.price)
+    assert "it misses the target for memory headroom" in str(found.paragraph)
+    assert not any("keeps the required" in str(text) for text in found.price)

@@ -48,13 +48,6 @@ def test_a_restart_in_the_other_rack_of_a_pool_is_a_failover():
     assert str(impact.text) == "Automatic failover (redundancy reduced)"
 
 
-def test_a_race_names_its_worse_ending():
-    link = key_rows(compared("s2d-campus"))[2].answers[0]
-
-    assert (str(link.text), link.tone) == ("Race for the witness", Judgement.DOUBTFUL)
-    assert str(link.note).startswith("at worst: Automatic failover")
-
-
 def test_equal_failures_are_one_row_and_the_likely_ones_come_first():
     columns = [(column.design, column.rows) for column in compared("article").columns]
     groups = failure_groups(columns)
@@ -77,16 +70,18 @@ def test_failures_with_different_effects_stay_apart():
     assert [str(group.title) for group in failure_groups([(design, matrix(design))])][:2] == ["node P1", "node P2"]
 
 
+def test_a_race_shows_its_worse_ending():
+    (link,) = next(key for key in key_rows(compared("storage-replica")) if key.topic is Topic.LINK).answers
+
+    assert (str(link.text), link.tone) == ("Split-brain risk", Judgement.BAD)
+    assert "data may be lost" in str(link.note)
+    assert str(link.reason).endswith("this is the worse ending.")
+
+
 def test_the_key_rows_of_the_article():
-    assert answers("article", Topic.NODE) == ["Manual failover", "Restarts on site", "Restarts on site"]
+    assert answers("article", Topic.NODE) == ["Manual failover", "3 VMs restart on site", "3 VMs restart on site"]
     assert answers("article", Topic.LINK) == ["Manual restart", "Manual restart", "No impact"]
-    assert answers("article", Topic.RECOVERY) == ["RTO 62 min, RPO 0"] * 3
-    assert answers("article", Topic.COST) == ["2 servers", "4 servers", "3 servers"]
+    assert answers("article", Topic.SITE_THEN_NODE) == ["6 VMs stay off", "All VMs run again", "6 VMs stay off"]
+    assert answers("article", Topic.COST) == ["Not priced"] * 3
+    assert [key.topic for key in key_rows(compared("article"))] == list(Topic)
     assert ["MirrorView/CE" in str(caveat) for caveat in key_caveats(compared("article"))] == [True]
-
-
-def test_no_shortage_is_an_advantage_and_none_is_told_twice():
-    found = compared("article").recommendation
-
-    assert not any("Dynamic Memory" in str(reason) for reason in found.reasons)
-    assert sum("Dynamic Memory" in str(price) for price in found.price) == 1
