@@ -338,6 +338,7 @@ def quorum() -> Project:
         "quorum",
         designs=tuple(_variant(blueprint, design_id, label) for design_id, label, blueprint in variants),
         recommended="two-plus-one-adjusted",
+        recommendation_reason="Three servers fail over as well as four do, once P2 has no vote.",
         scenarios=(
             _failure("site-loss", "Loss of the primary site", None, (("site:site-p", 0),)),
             _failure("lan-cut", "LAN between the sites cut", None, ((f"link:{LAN}", 0),)),

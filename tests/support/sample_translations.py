@@ -140,10 +140,18 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ("2+1 with share", "2+1 s witness"),
         ("2+1, share, no vote for P2", "2+1 s witness, P2 bez hlasu"),
         ("2+2 with share", "2+2 s witness"),
+        (
+            "Three servers fail over as well as four do, once P2 has no vote.",
+            "Když P2 nemá hlas, zvládnou tři servery failover stejně dobře jako čtyři.",
+        ),
     ),
     "rolling-disaster": (
         ("A rolling disaster", "Postupná katastrofa"),
         ("2+2 with share", "2+2 s witness"),
+        (
+            "Three servers fail over as well as four do, once P2 has no vote.",
+            "Když P2 nemá hlas, zvládnou tři servery failover stejně dobře jako čtyři.",
+        ),
     ),
     "lan-cut": (
         ("A LAN failure and the race for the witness", "Výpadek LAN a souboj o witness"),

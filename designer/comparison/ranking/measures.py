@@ -5,6 +5,7 @@ from enum import Enum, StrEnum, auto
 from math import floor, inf
 from operator import attrgetter
 
+from designer.analysis.bom.costs import money_text
 from designer.assessment.targets import TargetCheck
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
@@ -109,10 +110,6 @@ def target_name(check: TargetCheck) -> Message:
     }.get(check.id, check.title)
 
 
-def money_text(amount: float, currency: str) -> Message:
-    return msg("{value}\u00a0{unit}", value=Decimal(amount, 0), unit=currency)
-
-
 def _number(value: float) -> Message:
     return msg("{value}", value=Decimal(value, 0))
 
@@ -210,7 +207,7 @@ CORES = Measure(
     Question.SERVERS,
     Tier.EXPENSE,
     lambda card: card.licensed_cores or card.assessment.hardware.cores,
-    lambda card, _: msg("has fewer cores to license") if card.licensed_cores else msg("needs fewer cores"),
+    lambda card, _: msg("needs licences for fewer cores") if card.licensed_cores else msg("uses fewer cores"),
     _number,
 )
 MEMORY = Measure(
@@ -218,7 +215,7 @@ MEMORY = Measure(
     Question.SERVERS,
     Tier.EXPENSE,
     attrgetter("assessment.hardware.memory_mib"),
-    lambda *_: msg("needs less memory"),
+    lambda *_: msg("requires less memory"),
     lambda mib: memory_text(int(mib)),
 )
 

@@ -96,8 +96,8 @@ def _price_scope(assessment: Assessment) -> object:
     if cost is None:
         return None
     lacks_servers = not set(cost.unpriced).isdisjoint(assessment.design.node_ids)
-    lacks_licences = not {element.id for element in assessment.design.elements()}.issuperset(cost.unpriced)
-    gaps = frozenset(cost.unpriced), lacks_servers and hardware.lots, lacks_licences and hardware.windows
+    lacks_licences = any(subject not in assessment.design.by_id for subject in cost.unpriced)
+    gaps = frozenset(cost.unpriced), lacks_servers and hardware.lots, lacks_licences and hardware.licences
     return cost.currency, cost.years, gaps
 
 

@@ -81,7 +81,7 @@ def test_with_prices_the_cheaper_variant_ranks_first_although_it_has_more_server
     found, choice = comparison.recommendation, architects_choice(project, comparison)
 
     assert (found.design, found.close_call) == (small.id, (large.id,))
-    assert "Compared with 2+2, it costs 3,000 EUR less" in plain(found.paragraph)
+    assert "Compared with 2+2, it costs 3,000 less" in plain(found.paragraph)
     assert "2+2 has fewer but larger servers to house and patch (4 against 6)" in plain(*found.price)
     assert (choice.design, choice.reason) == (large.id, "The racks are full.")
     assert "stops fewer VMs when a node fails (4 against 6)" in plain(*choice.worse)
@@ -94,8 +94,8 @@ def test_without_prices_licensed_cores_come_before_the_server_count():
     found = compare(Project(designs=(large, small))).recommendation
 
     assert (found.design, found.close_call) == (small.id, ())
-    assert "has fewer cores to license (192 against 256)" in plain(found.paragraph)
-    assert "2+2 needs less memory" in plain(*found.price)
+    assert "needs licences for fewer cores (192 against 256)" in plain(found.paragraph)
+    assert "2+2 requires less memory" in plain(*found.price)
 
 
 def test_a_price_that_only_one_variant_has_does_not_decide():
