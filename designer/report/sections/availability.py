@@ -49,7 +49,7 @@ from designer.report.content import (
 )
 from designer.report.evidence import Evidence
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
-from designer.report.sections.requirements import availability_caveat
+from designer.report.sections.requirements import error_caveat
 from designer.report.terms import OUTCOME
 
 _MOST_PARTS = 10
@@ -70,7 +70,7 @@ def availability_section(evidence: Evidence, *, with_figures: bool) -> Section |
     spread = uncertainty(found.study)
     left_out = left_out_text(found)
     blocks: list[Block] = [Paragraph(_intro(evidence, found, spread))]
-    if caveat := availability_caveat(evidence):
+    if caveat := error_caveat(evidence):
         blocks.append(Callout(msg("Caveat"), caveat, Tone.CAUTION))
     if with_figures and is_tractable(found.study):
         course = solve_markov(found.study, evidence.chosen.design)

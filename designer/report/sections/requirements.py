@@ -37,16 +37,19 @@ def requirements_table(evidence: Evidence) -> Table | None:
 
 
 def availability_caveat(evidence: Evidence) -> Message | None:
+    """Return the warning of open errors and the note on an unsupported Cluster Enabler; None without either."""
+    warning, note = error_caveat(evidence), figures_note(evidence.chosen.design)
+    return note if warning is None else sentences(warning, note)
+
+
+def error_caveat(evidence: Evidence) -> Message | None:
     """Warn that open errors undermine the availability and recovery figures; None without such errors."""
     chosen = evidence.chosen
     errors = (finding for finding in chosen.findings if finding.severity is Severity.ERROR and not finding.waived)
     rules = tuple(dict.fromkeys(finding.rule for finding in errors))
-    note = figures_note(chosen.design)
     if not rules:
-        return note
-    return sentences(
-        msg("These figures cannot be relied on until the design errors ({rules}) are corrected.", rules=rules), note
-    )
+        return None
+    return msg("These figures cannot be relied on until the design errors ({rules}) are corrected.", rules=rules)
 
 
 def _row(check: TargetCheck, tests: dict[str, str]) -> Row:
