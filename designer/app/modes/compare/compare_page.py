@@ -45,7 +45,7 @@ _IRRELEVANT_FIELDS = frozenset(
 )
 """Project fields that do not affect the comparison; the designs are checked separately."""
 _WAITING = msg("Comparing the variants…"), msg("Every failure is evaluated for each variant.")
-_CARD_WIDTH = 336
+_CARD_WIDTH, _LOWEST_RESULTS = 336, 200
 _GAP = 8
 _DIFFERENCES_SHARE, _PLAYBACK_SHARE = 0.4, 0.68
 """The fraction of the height that the diagrams take."""
@@ -131,7 +131,7 @@ class ComparePage(QWidget):
         for button in self._ways_to_another:
             button.setVisible(len(project.designs) == 1)
         self._together.setVisible(len(project.designs) > 1)
-        self.pictures.show_designs(designs, project.recommended)
+        self.pictures.show_designs(designs)
         self.player.update_designs(designs)
         self._show_stale(stale=True)
         if self._comparison is None or self._chosen != tuple(column.design.id for column in self._comparison.columns):
@@ -155,6 +155,7 @@ class ComparePage(QWidget):
         self._build_pictures()
         self._build_tabs()
         self._results = QStackedWidget()
+        self._results.setMinimumHeight(_LOWEST_RESULTS)  # or the tallest panel would squeeze the diagrams
         self.waiting = EmptyState(self._context, "hourglass", *_WAITING)
         self._results.addWidget(self.waiting)
         self._results.addWidget(self.tabs)
@@ -346,7 +347,7 @@ class ComparePage(QWidget):
     def _resize_for_playback(self, playing: bool) -> None:
         """Enlarge the diagrams during playback, and restore the tables and the recommendation afterwards."""
         self.card.setVisible(not playing)
-        if playing and self.tabs.currentWidget() is self.overview:
+        if playing and self.tabs.currentWidget() in {self.overview, self.cost}:
             self.tabs.setCurrentWidget(self.failures)
         for panel in (self.failures, self.criteria):
             panel.set_brief(playing)
@@ -419,10 +420,8 @@ class ComparePage(QWidget):
 
     def _apply_priorities(self) -> None:
         """Update the recommendation after a change that leaves the computed results valid."""
-        project = self._controller.project
-        self.pictures.show_recommended(project.recommended)
         if self._comparison is not None:
-            self._comparison = with_priorities(self._comparison, project.priorities)
+            self._comparison = with_priorities(self._comparison, self._controller.project.priorities)
             self._show_ranking(self._comparison)
 
     def _on_mode_changed(self, mode: str) -> None:

@@ -4,8 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import field
 
 from PySide6.QtCore import QEvent, QObject, QPointF, Qt, QTimer, Signal
-from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
 
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.rendering.fonts import interface_font
@@ -26,9 +25,7 @@ _MARGIN = 4.0
 """Small enough that three diagrams on a small screen still show their names."""
 _NAME_ROOM = 16.0
 """Pixels above and below a tiny diagram for the site names, which are then drawn outside the frames."""
-_WIDE, _LOW = 320, 100
-_SHARES, _HEAD_EDGES = (5, 3), 54
-"""The stretch factors of name and witness in a header, and the width taken by its margins and star."""
+_LOW = 100
 _USER_INPUT = frozenset(
     {
         QEvent.Type.Wheel,
@@ -87,20 +84,15 @@ class VariantPictures(QWidget):
         """The views, in design order."""
         return tuple(picture.view for picture in self._pictures)
 
-    def show_designs(self, designs: Sequence[Design], recommended: str | None) -> None:
+    def show_designs(self, designs: Sequence[Design]) -> None:
         """Show these designs, reusing the views if the ids are unchanged."""
         wanted = [design.id for design in designs]
         if wanted != [picture.design_id for picture in self._pictures]:
             self._rebuild(wanted)
         for design, picture in zip(designs, self._pictures, strict=True):
-            picture.show_design(design, is_recommended=design.id == recommended)
+            picture.show_design(design)
         if self._fitted:
             self._fit_later.start()
-
-    def show_recommended(self, recommended: str | None) -> None:
-        """Mark the variant that the project recommends."""
-        for picture in self._pictures:
-            picture.star.setVisible(picture.design_id == recommended)
 
     def show_signs(
         self, signs: Mapping[str, Mapping[str, Sign]], chosen: str, missing: Mapping[str, Sequence[Missing]]
@@ -191,7 +183,7 @@ class VariantPictures(QWidget):
 
 
 class _VariantPicture(Panel):
-    """One variant's diagram, under a header with its name, witness and recommendation star."""
+    """One variant's diagram, under its name."""
 
     def __init__(self, context: AppContext, design_id: str) -> None:
         super().__init__(padding=1, spacing=0)
@@ -200,22 +192,10 @@ class _VariantPicture(Panel):
         self._designed = Scene()
         self._scene = Scene()
         self._signs = _Signs()
-        head = QHBoxLayout()
-        head.setContentsMargins(PADDING, 6, PADDING, 5)
-        head.setSpacing(6)
         self._name = ElidedLabel()
         self._name.setFont(interface_font(10.5, Face.SEMIBOLD))
-        self.star = QLabel()
-        self.star.setPixmap(context.icons.pixmap("star-filled", Role.PRIMARY, 14))
-        self.star.setToolTip(context.text(msg("Recommended in this project")))
-        self._witness = ElidedLabel()
-        self._witness.setFont(interface_font(9.0))
-        self._witness.setStyleSheet(f"color: #{context.ink[Role.DIM]};")
-        self._witness.setAlignment(Qt.AlignmentFlag.AlignRight)
-        head.addWidget(self.star)
-        for label, part in zip((self._name, self._witness), _SHARES, strict=True):
-            head.addWidget(label, part)
-        self.column.addLayout(head)
+        self._name.setContentsMargins(PADDING, 6, PADDING, 5)
+        self.column.addWidget(self._name)
         self.view = CanvasView(context.ink)
         self.view.show_grid(shown=False)
         self.view.setMinimumHeight(_LOW)
@@ -225,22 +205,11 @@ class _VariantPicture(Panel):
         self.foot = _CaptionArea(context)
         self.column.addWidget(self.foot)
 
-    def show_design(self, design: Design, *, is_recommended: bool) -> None:
+    def show_design(self, design: Design) -> None:
         self._name.setText(design.label)
-        self.star.setVisible(is_recommended)
-        self._witness.setText(self._context.text(msg("no witness") if design.witness is None else design.witness.name))
         self._designed = self._scene = scene_of(self._context, design)
         self._draw()
         self.view.setAccessibleName(self._context.text(msg("Diagram of variant {label}", label=design.label)))
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Hide the witness label when space is short; the diagram shows the witness too."""
-        super().resizeEvent(event)
-        needed = max(
-            label.fontMetrics().horizontalAdvance(label.text()) * sum(_SHARES) // share
-            for label, share in zip((self._name, self._witness), _SHARES, strict=True)
-        )
-        self._witness.setVisible(self.width() >= min(_WIDE, needed + _HEAD_EDGES))
 
     def show_scene(self, scene: Scene) -> None:
         self._scene = scene

@@ -40,7 +40,7 @@ def test_without_prices_it_shows_the_hardware_and_asks_for_them(qtbot, priced):
     panel = priced()
 
     assert [text.split(" × ")[0] for text in rows(panel)["Hardware"]] == ["2 nodes", "4 nodes", "3 nodes"]
-    assert not panel.trade.isVisible()
+    assert not panel.chart.isVisible()
     with qtbot.waitSignal(panel.prices_asked):
         qtbot.mouseClick(panel.enter, Qt.MouseButton.LeftButton)
 
@@ -50,7 +50,7 @@ def test_an_incomplete_total_says_so_and_is_not_charted(priced):
 
     assert rows(panel)["Cost over 5 years"][0] == "200 EUR (prices missing)"
     assert panel.empty.title.text() == "Some prices are missing"
-    assert not panel.trade.isVisible()
+    assert not panel.chart.isVisible()
 
 
 def test_complete_prices_are_broken_down_and_charted(priced):
@@ -60,7 +60,5 @@ def test_complete_prices_are_broken_down_and_charted(priced):
     assert rows(panel)["Arrays"] == ["100 EUR"] * 3
     assert rows(panel)["Cost over 5 years"] == ["300 EUR", "500 EUR", "400 EUR"]
     assert not panel.empty.isVisible()
-    assert panel.trade.summary_label.text().startswith("2+1 dominates 2+2")
-    assert {f"dot:{design.id}" for design in DESIGNS} <= panel.trade.chart.value.by_key.keys()
-    panel.trade.choose("one-plus-one")
-    assert panel.trade.summary_label.text().startswith("1+1 costs 300")
+    assert panel.dominance.text().startswith("2+1 dominates 2+2")
+    assert {f"dot:{design.id}" for design in DESIGNS} <= panel.chart.value.by_key.keys()

@@ -44,7 +44,7 @@ def texts_of(view: CanvasView) -> list[Text]:
 def test_no_text_overlaps_another_or_is_cut(qtbot, context, count: int, kind: WitnessPlace | str) -> None:
     pictures = VariantPictures(context)
     qtbot.addWidget(pictures)
-    pictures.show_designs(designs_of(kind)[:count], None)
+    pictures.show_designs(designs_of(kind)[:count])
     pictures.resize(706, 222)
     with qtbot.waitExposed(pictures):
         pictures.show()

@@ -1,20 +1,24 @@
 """The Cost tab: what each variant needs and costs, and its cost against its downtime."""
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
+from designer.analysis.availability.texts import minutes_text
 from designer.analysis.bom.costs import CostFigure, money_text
+from designer.app.modes.chart_view import ChartView
 from designer.app.modes.compare.parts.compare_parts import FullHeightTable
-from designer.app.modes.compare.tabs.trade_off_panel import TradeOffPanel
+from designer.app.modes.compare.sweep.sweep_rows import downtime_axes
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.parts import PADDING, EmptyState, push_button, section_head
+from designer.app.widgets.parts import PADDING, EmptyState, plain_area, plain_label, push_button, section_head
 from designer.assessment.assess import Assessment
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.compare import Comparison
-from designer.comparison.trade_off import trade_of
+from designer.comparison.trade_off import TradeOff, TradeOffPoint, trade_of
+from designer.drawing.charts.scatter import Dot, scatter
 
 _TITLE_WIDTH = 160
 _NO_PRICES = (
@@ -44,12 +48,18 @@ class CostPanel(QWidget):
         head.setContentsMargins(PADDING, 0, 0, 0)
         head.addWidget(section_head(context, msg("Cost against downtime")), 1)
         head.addWidget(change)
-        self.trade = TradeOffPanel(context, head)
+        self.chart = ChartView(context, fills=True)
+        self.dominance = plain_label(context, "", points=9.5, wrap=True)
+        self.dominance.setContentsMargins(PADDING, 0, PADDING, PADDING)
+        self._charted, below = plain_area()
+        below.addLayout(head)
+        below.addWidget(self.chart, 1)
+        below.addWidget(self.dominance)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.addWidget(self.table)
         column.addWidget(self.empty, 1)
-        column.addWidget(self.trade, 1)
+        column.addWidget(self._charted, 1)
 
     def show_comparison(self, comparison: Comparison) -> None:
         assessments = [column.assessment for column in comparison.columns]
@@ -58,9 +68,16 @@ class CostPanel(QWidget):
         is_priced = all(found.cost is not None and found.cost.is_complete for found in assessments)
         self.empty.set_text(self._context, *(_SOME_PRICES if any(found.cost for found in assessments) else _NO_PRICES))
         self.empty.setVisible(not is_priced)
-        self.trade.setVisible(is_priced)
+        self._charted.setVisible(is_priced)
         if is_priced:
-            self.trade.show_trade_off(trade_of(comparison))
+            self._show_chart(trade_of(comparison))
+
+    def _show_chart(self, trade: TradeOff) -> None:
+        dots, lettering = list(map(_dot, trade.points)), self._context.lettering
+        self.dominance.setText(self._context.text(_dominance_text(trade)))
+        self.chart.show_chart(
+            partial(scatter, lettering, dots, downtime_axes(dots, trade.price)), self.dominance.text()
+        )
 
     def _rows(self, assessments: Sequence[Assessment]) -> Iterator[Row]:
         yield self._row(msg("Hardware"), [found.hardware.size_text for found in assessments])
@@ -71,12 +88,32 @@ class CostPanel(QWidget):
             yield self._row(what, [_amount(figure, what) for figure in figures])
         if priced:
             title = msg_n("Cost over {n} year", "Cost over {n} years", priced[0].years)
-            yield self._row(title, [figure and figure.text for figure in figures], bold=True)
+            yield self._row(title, [None if figure is None else figure.text for figure in figures], bold=True)
 
     def _row(self, title: Message, values: Sequence[Message | None], *, bold: bool = False) -> Row:
         name, *texts = (self._context.text(text or "–") for text in (title, *values))
         cells = (Cell(text, right=True, bold=bold, hint=text, wraps=True) for text in texts)
         return Row((Cell(name[:1].upper() + name[1:], bold=bold), *cells))
+
+
+def _dominance_text(trade: TradeOff) -> Message:
+    if not trade.points:
+        return msg("No variant has a downtime estimate yet.")
+    beaten = [
+        msg(
+            "{better} dominates {label}: it costs no more and has no more downtime.",
+            better=trade.label_of(point.beaten_by),
+            label=point.label,
+        )
+        for point in trade.points
+        if point.beaten_by is not None
+    ]
+    return sentences(*beaten) if beaten else msg("No variant dominates another: less downtime costs more.")
+
+
+def _dot(point: TradeOffPoint) -> Dot:
+    minutes = msg("{label}: {minutes} per year", label=point.label, minutes=minutes_text(point.minutes))
+    return Dot(point.design, point.price, point.minutes, point.label, minutes, point.beaten_by is None, is_own=True)
 
 
 def _amount(figure: CostFigure | None, what: Message) -> Message | None:
