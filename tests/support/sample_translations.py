@@ -148,10 +148,6 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
     "rolling-disaster": (
         ("A rolling disaster", "Postupná katastrofa"),
         ("2+2 with share", "2+2 s witness"),
-        (
-            "Three servers fail over as well as four do, once P2 has no vote.",
-            "Když P2 nemá hlas, zvládnou tři servery failover stejně dobře jako čtyři.",
-        ),
     ),
     "lan-cut": (
         ("A LAN failure and the race for the witness", "Výpadek LAN a souboj o witness"),

@@ -78,10 +78,11 @@ def _answers(comparison: Comparison, answer: Callable[[Scorecard], Answer], crit
 
 def _with_best(topic: Topic, cards: Sequence[Scorecard], answers: Sequence[Answer]) -> tuple[Answer, ...]:
     """Mark the lowest cost and downtime, which have no rating of their own."""
-    figures = {Topic.COST: [card.price or 0 for card in cards], Topic.DOWNTIME: list(map(downtime_s, cards))}.get(topic)
-    if not figures or not all(figures) or len({str(answer.text) for answer in answers}) == 1:
+    figures = [(card.price or 0) if topic is Topic.COST else downtime_s(card) for card in cards]
+    texts = [str(answer.text) for answer in answers]
+    if topic not in {Topic.COST, Topic.DOWNTIME} or not all(figures) or len(set(texts)) <= 1:
         return tuple(answers)
-    best = str(answers[figures.index(min(figures))].text)
+    best = texts[figures.index(min(figures))]
     return tuple(
         replace(answer, tone=answer.tone or Judgement.GOOD) if str(answer.text) == best else answer
         for answer in answers
