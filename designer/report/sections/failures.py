@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from designer.analysis.caveats import Result, caveats_note
-from designer.assessment.effects import Effect, effect_of
+from designer.assessment.effects import Effect, effect_of, is_single_failure
 from designer.assessment.outcome_words import impact_of, outcome_impact
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.texts import Message, msg, sentences
@@ -91,8 +91,8 @@ def _resiliency_wait(studied: AnalysedDesign) -> Message | None:
 
 def _row(studied: AnalysedDesign, group: FailureGroup, row: FailureRow, *, leaves_off: bool) -> Row:
     verdict = row.verdict
-    effect = effect_of(studied.design, parse_target(row.event, studied.design), verdict)
-    has_target = any(single.event == row.event for single in studied.assessment.singles.of())
+    instants = parse_target(row.event, studied.design)
+    effect, has_target = effect_of(studied.design, instants, verdict), is_single_failure(studied.design, instants)
     left_off, explanation = effect.verdict.not_started, _explanation(studied.design, verdict)
     return (
         Cell(group.title, capital=True, strong=True),

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from math import inf
 
-from designer.assessment.effects import Effect, effect_of, single_effects
+from designer.assessment.effects import Effect, effect_of, is_single_failure
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import US_PER_MS, duration_text, microseconds
@@ -174,7 +174,7 @@ def _expected(effect: Effect) -> Message:
 
 def _pass_limit(design: Design, effect: Effect) -> Message:
     """The targets apply to the failure of one element; other tests are held to their estimate."""
-    is_covered = any(single.event == effect.event for single in single_effects(design).of())
+    is_covered = is_single_failure(design, parse_target(effect.event, design))
     targets = design.cluster.targets
     rto_s = targets.recovery_s if is_covered and targets.recovery_s is not None else effect.rto_s * _TOLERANCE
     rpo_s = targets.data_loss_s if is_covered and targets.data_loss_s is not None else effect.rpo_s

@@ -6,7 +6,7 @@ from designer.base.units import duration_text
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.project import Project
-from designer.report.content import Callout, Cell, GroupRow, KeyFigures, Table, Tone
+from designer.report.content import Callout, KeyFigures, Table, Tone
 from designer.report.evidence import gather
 from designer.report.sections.capacity import capacity_section
 from designer.report.sections.summary import summary_section
@@ -36,8 +36,7 @@ def test_the_summary_gives_the_slowest_node_of_either_site():
 def test_static_memory_shows_no_pressure():
     table = first(capacity_section(gathered(build(Blueprint(2, 2, vms=2))).chosen), Table)
 
-    pressures = {row[-1].text for row in table.rows if not isinstance(row, GroupRow) and isinstance(row[-1], Cell)}
-    assert pressures == {"–"}
+    assert "Pressure" not in [ENGLISH.render(column.title) for column in table.columns]
 
 
 def test_a_missed_headroom_target_is_called_out():
