@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton
 
-from designer.app.document.document_controller import DocumentController
+from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.comparison.compare import Comparison, compare
 from designer.model.blueprint import Blueprint, WitnessPlace, build
@@ -59,3 +59,18 @@ def test_every_risk_can_be_reached_and_played_by_keyboard(qtbot, card_of, compar
 
     assert card.focusWidget() is links[2]
     assert played == [(EVEN.id, risk.effect.event) for risk in comparison.recommendation.risks]
+
+
+def test_a_risk_opens_in_simulate(open_window, workspace):
+    window = open_window(Project(designs=(SMALL, EVEN)))
+    workspace.set_mode(Mode.COMPARE)
+    window.compare.card.findChild(QPushButton, "moreRisks").click()
+
+    played = []
+    for link in window.compare.card.findChildren(QPushButton, "playRisk"):
+        workspace.set_mode(Mode.COMPARE)
+        link.click()
+        assert (workspace.controller.mode, workspace.controller.design_id) == (Mode.SIMULATE, EVEN.id)
+        assert window.simulate.facts.timeline.steps
+        assert window.simulate.facts.timeline not in played
+        played.append(window.simulate.facts.timeline)
