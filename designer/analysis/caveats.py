@@ -29,6 +29,10 @@ class Result(Enum):
     SURVIVAL = auto()
 
 
+def has_synchronous_replica(design: Design) -> bool:
+    return any(is_replica(lun) and lun.mode is ReplicationMode.SYNC for lun in design.luns)
+
+
 @record
 class Caveat:
     """One simplification, the results that it flatters, and the test for the designs that it concerns."""
@@ -66,7 +70,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "replica-partition",
         (Result.RECOVERY,),
-        lambda design: any(is_replica(lun) and lun.mode is ReplicationMode.SYNC for lun in design.luns),
+        has_synchronous_replica,
         msg(
             "When the sites lose contact, a Storage Replica source is assumed to acknowledge writes alone until its "
             "site loses quorum. This is the cautious result: Microsoft states that synchronous replication loses no "

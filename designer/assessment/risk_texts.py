@@ -1,5 +1,6 @@
 """A risk's consequence and remedy, worded for the client."""
 
+from designer.analysis.caveats import has_synchronous_replica
 from designer.analysis.outage_causes import Cause, remedy_for
 from designer.assessment.effects import Effect
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -36,6 +37,7 @@ _DATA_LOSSES = {
     DataLoss.SINCE_SUSPEND: msg("Everything written since replication stopped is lost."),
     DataLoss.POSSIBLE: msg("Acknowledged writes may be lost."),
 }
+_ASSUMED_LOSS = msg("This is assumed, to be cautious; Microsoft states no loss.")
 _DOUBLE_FAILURE_REMEDIES = {
     Cause.NO_NODE: msg("Give each site at least two nodes."),
     Cause.QUORUM: msg("Monitor the witness and the links, repair a first failure at once, and rehearse forced quorum."),
@@ -60,6 +62,7 @@ def consequence(design: Design, effect: Effect, cause: Cause) -> Message:
         _stay_off(design, off) if off else None,
         _wait(design, waiting) if waiting else None,
         _DATA_LOSSES.get(effect.verdict.data_loss),
+        _ASSUMED_LOSS if cause is Cause.SPLIT_BRAIN and has_synchronous_replica(design) else None,
     )
 
 

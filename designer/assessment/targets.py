@@ -26,6 +26,7 @@ _ANY_FAILURE = msg("any single failure")
 class TargetCheck:
     """One target and the design's result. ``target`` and ``is_met`` are None where no target is set.
 
+    ``is_met`` is also None where the result is within a vendor's limit that is only assumed.
     ``covers`` says in lower case what the result holds for, and ``effect`` is the failure that decides it.
     ``is_estimate`` marks a result, and ``is_target_assumed`` a target, that rests on the program's assumptions.
     """
@@ -194,12 +195,12 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
             is_assumed = limit.standing is not Standing.PUBLISHED
             yield TargetCheck(
                 "latency-limit",
-                msg("Assumed latency (RTT) limit of {product}, to be confirmed by the vendor", product=product.label)
+                msg("Assumed latency (RTT) limit of {product}", product=product.label)
                 if is_assumed
                 else msg("Latency (RTT) that {product} supports", product=product.label),
                 milliseconds_text(limit.value),
                 milliseconds_text(rtt_us),
-                rtt_us <= limit.value,
+                None if is_assumed and rtt_us <= limit.value else rtt_us <= limit.value,
                 link_text(name),
                 is_target_assumed=is_assumed,
             )

@@ -51,6 +51,21 @@ def default_names_in(translator: Translator) -> DefaultNames:
     )
 
 
+def at_site_text(name: str) -> Message:
+    """Place something at a site inside a sentence: "at Brno", but "at the third site" for a default name."""
+    defaults = {
+        ENGLISH_NAMES.primary_site: msg("at the primary site"),
+        ENGLISH_NAMES.secondary_site: msg("at the secondary site"),
+        ENGLISH_NAMES.third_site: msg("at the third site"),
+    }
+    return defaults.get(name, msg_in("place", "at {site}", site=name))
+
+
+def mediator_text(name: str) -> Message:
+    """Name a mediator inside a sentence: "Pure1", but "the mediator" for the default name."""
+    return msg_in("in a sentence", "the mediator") if name == "Mediator" else msg("{name}", name=name)
+
+
 def link_text(name: str) -> Message:
     """Name a link inside a sentence: "LAN link", but not "Backup link link"."""
     return msg("{name}", name=name) if "link" in name.lower() else msg("{name} link", name=name)

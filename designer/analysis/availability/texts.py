@@ -216,7 +216,7 @@ def assumption_texts(availability: Availability) -> tuple[Message, ...]:
     causes = {kind: share for kind, share in assumptions.common_causes.items() if share > 0.0}
     independent = msg("Components fail independently; no common cause is assumed beyond sites and shared cable routes.")
     lightly = (
-        (msg("The surviving nodes are assumed to have room for all VMs."),)
+        (msg("The figure ignores VMs that stay off for lack of memory; the failure modes show where that happens."),)
         if availability.study.structure.takes_limits_lightly
         else ()
     )

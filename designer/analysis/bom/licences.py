@@ -132,7 +132,7 @@ def _windows(design: Design) -> Iterator[LicenceCount]:
         nodes = [node for node in design.nodes if sold[node.id] == (era, edition)]
         metric, count = _windows_count(era, edition, nodes)
         yield LicenceCount(
-            f"{facts(era).label} {edition.value.capitalize()}", metric, count, _count_reason(metric, count, len(nodes))
+            f"{facts(era).label} {edition.value.capitalize()}", metric, count, _count_reason(metric, len(nodes))
         )
 
 
@@ -154,24 +154,21 @@ def _core_packs(node: Node) -> int:
     return -(-max(cores, limits.LICENSED_CORES_PER_SERVER.value) // limits.CORES_PER_PACK.value)
 
 
-def _count_reason(metric: Metric, count: int, servers: int) -> Message:
+def _count_reason(metric: Metric, servers: int) -> Message:
     of = msg_n("{n} server", "{n} servers", servers)
     match metric:
         case Metric.SERVER:
-            return msg("One per server: {servers}.", servers=of)
+            return msg("One per server.")
         case Metric.PROCESSOR:
-            return msg("One per CPU on {servers}: {count}.", servers=of, count=count)
+            return msg("One per CPU on {servers}.", servers=of)
         case Metric.PROCESSOR_PAIR:
-            return msg("One per two CPUs on {servers}: {count}.", servers=of, count=count)
+            return msg("One per two CPUs on {servers}.", servers=of)
         case _:
             return msg(
-                "{pack}-core packs for {servers}, with a minimum of {socket} cores per CPU and {server} per server: "
-                "{count}.",
-                pack=limits.CORES_PER_PACK.value,
+                "All cores of {servers} are licensed, at least {socket} per CPU and {server} per server.",
                 servers=of,
                 socket=limits.LICENSED_CORES_PER_PROCESSOR.value,
                 server=limits.LICENSED_CORES_PER_SERVER.value,
-                count=count,
             )
 
 
@@ -179,7 +176,7 @@ def _enabler(design: Design) -> Iterator[LicenceCount]:
     product = ENABLER_LABELS.get(design.cluster.enabler.product)
     if product is not None and design.nodes:
         count = len(design.nodes)
-        yield LicenceCount(product, Metric.SERVER, count, _count_reason(Metric.SERVER, count, count))
+        yield LicenceCount(product, Metric.SERVER, count, _count_reason(Metric.SERVER, count))
 
 
 def _replication(design: Design) -> Iterator[LicenceCount]:

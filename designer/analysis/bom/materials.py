@@ -6,6 +6,7 @@ from typing import Generic, TypeVar
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.array import Array
+from designer.model.default_names import at_site_text
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
@@ -107,7 +108,7 @@ def mediator_host(design: Design) -> Message | None:
         return msg("in {vm}", vm=design.name_of(mediator.hosted_by))
     if mediator.site is None:
         return msg("cloud service")
-    return msg("1 server or VM at {site}", site=design.name_of(mediator.site))
+    return msg("1 server or VM {where}", where=at_site_text(design.name_of(mediator.site)))
 
 
 def needed_gib(design: Design, array: Array) -> int:

@@ -7,15 +7,15 @@ from designer.analysis.bom.licences import licence_counts, processor_count, quan
 from designer.analysis.bom.materials import drives, mediator_host
 from designer.analysis.figures.replication_link import (
     LinkLoad,
+    estimated_rate_text,
     link_loads,
-    needed_rate_text,
     rack_links,
     rack_loads,
     write_budget,
 )
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n
-from designer.base.units import duration_text, microseconds
+from designer.base.units import duration_text, microseconds, two_digits
 from designer.model.default_names import link_text
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
@@ -58,7 +58,11 @@ def _writes(design: Design) -> Iterator[SizingRow]:
         budget = write_budget(design, link)
         yield SizingRow(
             msg("Write latency over the {link}", link=link_text(link.name)),
-            msg("{value} of {most}\u00a0ms", value=Decimal(budget.total_ms, 2), most=Decimal(budget.bound_ms)),
+            msg(
+                "{value} of {most}\u00a0ms",
+                value=Decimal(budget.total_ms, 2, keep_zeros=False),
+                most=Decimal(budget.bound_ms, 2, keep_zeros=False),
+            ),
             budget.reason,
             (link.id,),
             is_short=budget.left_ms < 0,
@@ -68,7 +72,7 @@ def _writes(design: Design) -> Iterator[SizingRow]:
 def _load(design: Design, load: LinkLoad) -> Iterator[SizingRow]:
     yield SizingRow(
         msg("Bandwidth needed on {links}", links=named(design, load.links)),
-        needed_rate_text(load.required_mbit),
+        estimated_rate_text(load.required_mbit),
         load.reason,
         load.links,
         is_short=load.is_saturated_when_a_path_is_lost or load.required_mbit > load.capacity_mbit,
@@ -80,8 +84,8 @@ def _load(design: Design, load: LinkLoad) -> Iterator[SizingRow]:
         msg("Writes saturate the link, so the resync never completes.")
         if load.resync_s is None
         else msg(
-            "{changed}\u00a0GB change during the outage and are copied while hosts keep writing.",
-            changed=Decimal(load.changed_gb),
+            "About {changed}\u00a0GB change during the outage and are copied while hosts keep writing.",
+            changed=two_digits(load.changed_gb),
         ),
         load.links,
         is_short=load.resync_s is None,
@@ -100,7 +104,11 @@ def _processors(design: Design) -> Iterator[SizingRow]:
         )
     cores = msg_n("{n} core", "{n} cores", found.cores)
     yield SizingRow(
-        msg("CPUs"), msg("{sockets} with {cores}", sockets=found.sockets, cores=cores), most, (), is_short=False
+        msg("CPUs"),
+        msg("{cpus}, {cores} in total", cpus=msg_n("{n} CPU", "{n} CPUs", found.sockets), cores=cores),
+        most,
+        (),
+        is_short=False,
     )
 
 

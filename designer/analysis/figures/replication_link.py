@@ -10,7 +10,7 @@ from designer.analysis.design_cache import cached_per_design
 from designer.analysis.lookups import links_between, pairs_by_arrays
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import BITS_PER_MIB, US_PER_S, duration_text, milliseconds_text
+from designer.base.units import BITS_PER_MIB, US_PER_S, duration_text, milliseconds_text, rate_text
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
@@ -155,14 +155,19 @@ class LinkLoad:
     @property
     def reason(self) -> Message:
         need = msg(
-            "Peak writes of {peak} require {required}, allowing for growth, a safety margin and the utilisation "
-            "limit; {capacity} is available, and {surviving} after a path failure.",
-            peak=needed_rate_text(self.peak_mbit),
-            required=needed_rate_text(self.required_mbit),
-            capacity=needed_rate_text(self.capacity_mbit),
-            surviving=needed_rate_text(int(self.surviving_mbit)),
+            "Peak writes of {peak} require {required}, allowing for growth, a safety margin and the utilisation limit.",
+            peak=estimated_rate_text(self.peak_mbit),
+            required=estimated_rate_text(self.required_mbit),
         )
-        return sentences(need, self.assumption)
+        capacity, surviving = rate_text(int(self.capacity_mbit)), rate_text(int(self.surviving_mbit))
+        available = (
+            msg(
+                "{capacity} is available, and {surviving} after a path failure.", capacity=capacity, surviving=surviving
+            )
+            if self.surviving_mbit
+            else msg("{capacity} is available, on a single path.", capacity=capacity)
+        )
+        return sentences(need, available, self.assumption)
 
     @property
     def assumption(self) -> Message | None:
@@ -323,6 +328,12 @@ def paths_text(link: ReplicationLink) -> Message:
 def needed_rate_text(mbit: float) -> Message:
     """Format a bandwidth in whole Mbit/s, rounded up so that a shortfall is never hidden."""
     return msg("{value}\u00a0Mbit/s", value=ceil(mbit))
+
+
+def estimated_rate_text(mbit: float) -> Message:
+    """Format an estimated bandwidth to two significant digits, rounded up so that a shortfall is never hidden."""
+    step = 10 ** max(0, len(str(ceil(mbit))) - 2)
+    return rate_text(ceil(mbit / step) * step)
 
 
 def round_trip_text(link: ReplicationLink) -> Message:

@@ -78,6 +78,8 @@ class BarChart:
     kinds: tuple[Kind, ...]
     axis: Axis
     unit: Message | str
+    unlisted: tuple[Kind, ...] = ()
+    """The kinds that the legend leaves out."""
 
 
 def stacked_bars(lettering: Lettering, chart: BarChart, width: float) -> Scene:
@@ -96,7 +98,8 @@ def stacked_bars(lettering: Lettering, chart: BarChart, width: float) -> Scene:
         items.append(_row(lettering, bar, box, width))
         items += _parts(lettering, bar, chart, box)
     kinds = (*chart.kinds, CUT) if any(_is_cut(bar.parts, chart.axis.high) for bar in chart.bars) else chart.kinds
-    items.append(legend(lettering, kinds, Point(0.0, track.bottom + 30.0), width))
+    listed = [kind for kind in kinds if kind not in chart.unlisted]
+    items.append(legend(lettering, listed, Point(0.0, track.bottom + 30.0), width))
     return ordered(items)
 
 

@@ -18,12 +18,15 @@ KINDS = (
     Kind(msg("memory shortfall"), Role.FAILED, Hatch.RISING),
 )
 """The first three add up to the memory available to VMs; the first and last to their demand."""
+_BUFFER = 1
 
 
 def memory_bars(lettering: Lettering, nodes: Sequence[tuple[str, str, NodeMemory]], width: float) -> Scene:
     """Chart each node, given as (element id, name, memory), on a common axis in GiB, with its utilisation."""
     bars = tuple(_bar(element, name, memory) for element, name, memory in nodes)
-    return stacked_bars(lettering, BarChart(bars, KINDS, linear_axis(sum(bar.parts) for bar in bars), "GiB"), width)
+    axis = linear_axis(sum(bar.parts) for bar in bars)
+    unlisted = () if any(bar.parts[_BUFFER] for bar in bars) else (KINDS[_BUFFER],)
+    return stacked_bars(lettering, BarChart(bars, KINDS, axis, "GiB", unlisted=unlisted), width)
 
 
 def _bar(element: str, name: str, memory: NodeMemory) -> Bar:

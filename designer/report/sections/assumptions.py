@@ -12,6 +12,7 @@ from designer.model.sizing.packing import PEAK_WRITE_MIB_S
 from designer.model.storage.product import Switching
 from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
+from designer.report.sections.hld.architecture import has_racks
 from designer.report.sections.inventory.products import io_pause
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
@@ -148,17 +149,23 @@ def _transport_rows(design: Design) -> list[Row]:
 
 def _cluster_rows(design: Design) -> list[Row]:
     heartbeat = design.cluster.heartbeat
-    return [
+    rows: list[Row] = [
         (
             msg("Heartbeat threshold and interval, same subnet"),
             _heartbeat_text(heartbeat.same_subnet_threshold, heartbeat.same_subnet_delay_ms),
             _DOCUMENTED if is_published_default(design, "same_subnet_threshold") else _ESTIMATED,
-        ),
-        (
-            msg("Heartbeat threshold and interval, across subnets"),
-            _heartbeat_text(heartbeat.cross_subnet_threshold, heartbeat.cross_subnet_delay_ms),
-            _DOCUMENTED if is_published_default(design, "cross_subnet_threshold") else _ESTIMATED,
-        ),
+        )
+    ]
+    if not (has_racks(design) and any(network.stretched for network in design.networks)):
+        rows.append(
+            (
+                msg("Heartbeat threshold and interval, across subnets"),
+                _heartbeat_text(heartbeat.cross_subnet_threshold, heartbeat.cross_subnet_delay_ms),
+                _DOCUMENTED if is_published_default(design, "cross_subnet_threshold") else _ESTIMATED,
+            )
+        )
+    return [
+        *rows,
         (msg("Concurrent VM starts per node"), Cell(str(design.cluster.timings.parallel_starts)), _ESTIMATED),
     ]
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from designer.analysis.availability.assess import Availability, completed
 from designer.analysis.availability.dynamic_votes import is_tractable, solve_markov
 from designer.analysis.availability.importance import Cause
+from designer.analysis.availability.logic.components import graded_for
 from designer.analysis.availability.monte_carlo import CONFIDENCE, estimate
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.sensitivity import tornado
@@ -26,7 +27,7 @@ from designer.analysis.availability.texts import (
 )
 from designer.analysis.availability.uncertainty import Range, uncertainty
 from designer.assessment.downtime import downtime_of, trial_study
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import percent_text
 from designer.drawing.charts.tornado import Tornado, tornado_bars
 from designer.drawing.graphics.lettering import Lettering
@@ -54,6 +55,7 @@ from designer.report.terms import OUTCOME
 
 _MOST_PARTS = 10
 _MOST_PAIRS = 6
+_LEAST_MINUTES = 0.1
 _MOST_NODES = 16
 """Above this size the sensitivity analysis takes minutes and gigabytes of memory."""
 
@@ -122,6 +124,7 @@ def _downtime_table(evidence: Evidence) -> Table:
     rows: list[Row] = [
         (Cell(title, capital=True), *(_minutes_cell(getattr(minutes, name)) for minutes in yearly))
         for name, title in CLASSES.items()
+        if any(getattr(minutes, name) for minutes in yearly)
     ]
     rows.append((Cell(msg("Total"), strong=True), *(_total_cell(minutes) for minutes in yearly)))
     return Table(
@@ -136,6 +139,8 @@ def _downtime_table(evidence: Evidence) -> Table:
 
 
 def _minutes_cell(value: float) -> Cell:
+    if 0 < value < _LEAST_MINUTES:
+        return Cell(msg("under {time}", time=msg("{value}\u00a0min", value=Decimal(_LEAST_MINUTES))))
     return Cell(minutes_text(value))
 
 
@@ -176,7 +181,7 @@ def _components_table(found: Availability) -> Table:
             _hours_cell(entry.mttf_h),
             _hours_cell(entry.mttr_h),
             Cell(origin_text(entry.part)),
-            minutes_text(entry.minutes_per_year),
+            _minutes_cell(entry.minutes_per_year),
         )
         for entry in costly_parts(found)[:_MOST_PARTS]
     )
@@ -236,7 +241,7 @@ def _reliability_table(found: Availability) -> Table:
     kinds = dict.fromkeys(part.kind for part in found.study.wiring.parts)
     known = found.study.reliability
     design = found.study.structure.judge.design
-    rows = [_reliability_row(PARTS[kind], known.of(kind)) for kind in PARTS if kind in kinds]
+    rows = [_reliability_row(PARTS[kind], graded_for(design, known.of(kind))) for kind in PARTS if kind in kinds]
     rows += [
         _reliability_row(msg("{part}: {element}", part=PARTS[figures.kind], element=design.name_of(element)), figures)
         for element, figures in known.own

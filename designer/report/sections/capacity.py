@@ -31,6 +31,7 @@ from designer.report.content import (
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import merge_identical_rows
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
+from designer.report.sections.hld.architecture import has_racks
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.evaluation.name_lists import named
@@ -77,7 +78,7 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
     intro = Paragraph(
         msg(
             "Memory determines whether the surviving nodes can carry the load. The table shows each node in normal "
-            "operation and after the node failure and the site failure that leave the least free memory."
+            "operation and after the failures that leave the least free memory."
         )
     )
     chart = () if lettering is None else _chart(design, states, lettering)
@@ -92,9 +93,10 @@ def _chart(design: Design, states: list[tuple[Message, Verdict]], lettering: Let
         return ()
     normal = max((node_memory(node, design.vms_on(node.id)) for node in design.nodes), key=lambda node: node.load)
     shown = [(msg("Normal operation"), normal)]
+    whole = msg("After a rack failure") if has_racks(design) else msg("After a site failure")
     for _, verdict in states:
         if (left := memory_left(design, verdict)).nodes:
-            title = msg("After a site failure") if verdict.after.down.sites else msg("After a node failure")
+            title = whole if verdict.after.down.sites else msg("After a node failure")
             shown.append((title, fullest(left)))
     names = [msg("{title}: {value}", title=title, value=design.name_of(node.node)) for title, node in shown]
     bars = [(str(at), lettering.translator.render(names[at]), node) for at, (_, node) in enumerate(shown)]
@@ -111,7 +113,9 @@ def _headroom(design: Design) -> tuple[Block, ...]:
         return ()
     text = sentences(
         verdict_text(design, room),
-        msg("Headroom is counted over all surviving nodes that may host the VMs, after Dynamic Memory buffers."),
+        msg("Headroom is counted over all surviving nodes that may host the VMs, after Dynamic Memory buffers.")
+        if _has_dynamic_memory(design)
+        else msg("Headroom is counted over all surviving nodes that may host the VMs."),
     )
     if missed_headroom(design) is None:
         return (Paragraph(text),)

@@ -10,6 +10,7 @@ from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.planned_tests import MIGRATION, planned_tests
 
 _NOTHING = "–"
+_UNCONFIRMED = Cell(msg_in("requirement", "to be confirmed"), Tone.CAUTION)
 _STATUSES = {
     None: Cell(msg("no target"), Tone.FAINT),
     True: Cell(msg_in("requirement", "met"), Tone.GOOD, strong=True),
@@ -38,8 +39,10 @@ def requirements_table(evidence: Evidence) -> Table | None:
 
 def availability_caveat(evidence: Evidence) -> Message | None:
     """Return the warning of open errors and the note on an unsupported Cluster Enabler; None without either."""
-    warning, note = error_caveat(evidence), figures_note(evidence.chosen.design)
-    return note if warning is None else sentences(warning, note)
+    note = figures_note(evidence.chosen.design)
+    if error_caveat(evidence) is None:
+        return note
+    return sentences(msg("These figures cannot be relied on until the design errors are corrected."), note)
 
 
 def error_caveat(evidence: Evidence) -> Message | None:
@@ -60,7 +63,7 @@ def _row(check: TargetCheck, tests: dict[str, str]) -> Row:
         Cell(check.target or _NOTHING, origin=Origin.ASSUMED if check.is_target_assumed else Origin.COMPUTED),
         Cell(_result(check), origin=Origin.ASSUMED if check.is_estimate else Origin.COMPUTED),
         Cell(tests[event], mono=True) if event in tests else _NOTHING,
-        _STATUSES[check.is_met],
+        _UNCONFIRMED if check.is_met is None and check.target is not None else _STATUSES[check.is_met],
     )
 
 

@@ -158,23 +158,34 @@ def _results(evidence: Evidence) -> tuple[Block, ...]:
 
 
 def _missed_targets(assessment: Assessment) -> tuple[Block, ...]:
-    missed = [
-        msg(
-            "{title}: {result} (target: {target}).",
-            title=check.title,
-            result=_missed_result(check),
-            target=check.target,
-        )
-        for check in assessment.missed_targets
-        if check.target is not None
-    ]
+    missed = [_missed_text(check, check.target) for check in assessment.missed_targets if check.target is not None]
     return (Paragraph(sentences(*missed), label=msg("Targets missed.")),) if missed else ()
 
 
-def _missed_result(check: TargetCheck) -> Message:
-    if check.effect is None:
-        return check.result
-    return msg("{result} after the failure of {event}", result=check.result, event=check.effect.title)
+def _missed_text(check: TargetCheck, target: Message) -> Message:
+    effect = check.effect
+    if effect is None:
+        if check.id == "headroom":
+            return msg("The memory left free after a failure falls short of the target of {target}.", target=target)
+        if check.id == "blackout" and not check.is_estimate:
+            return sentences(msg("The blackout target of {target} cannot be verified.", target=target), check.result)
+        return msg(
+            "{title} is {result}; the target is {target}.", title=check.title, result=check.result, target=target
+        )
+    if check.id == "automatic-recovery":
+        return msg("Not all VMs recover automatically after the failure of {event}.", event=effect.title)
+    parts = {"event": effect.title, "target": target}
+    if check.id == "rpo":
+        if effect.rpo_s == inf:
+            return msg("The RPO of {target} is not guaranteed after the failure of {event}.", **parts)
+        return msg(
+            "The failure of {event} can lose {time} of writes; the RPO target is {target}.", time=check.result, **parts
+        )
+    if effect.rto_s == inf:
+        return msg("After the failure of {event}, VMs stay off until the repair; the RTO target is {target}.", **parts)
+    return msg(
+        "Recovery from the failure of {event} takes {time}; the RTO target is {target}.", time=check.result, **parts
+    )
 
 
 def _conclusion(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
@@ -199,8 +210,8 @@ def _open_findings(studied: AnalysedDesign) -> tuple[Block, ...]:
     found = tuple(text for count, text in counts if count)
     if not found:
         return ()
-    text = msg("Still open, and listed under Findings: {findings}.", findings=found)
-    return (Paragraph(text, label=msg("{title}.", title=msg("Open design errors")) if errors else ""),)
+    text = msg("The Findings chapter lists what is still open: {findings}.", findings=found)
+    return (Paragraph("", label=text) if errors else Paragraph(text),)
 
 
 def _objective(design: Design) -> Message:

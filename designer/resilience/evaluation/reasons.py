@@ -103,11 +103,17 @@ def _redirected_afterwards_text(design: Design, touched: tuple[VmVerdict, ...]) 
     carried = [vm.through for vm in touched if vm.through]
     if not carried:
         return None
+    nodes = tuple(dict.fromkeys(map(design.name_of, carried)))
+    if len(carried) == len(touched):
+        return msg(
+            "Afterwards access is redirected: I/O goes over the cluster network to {nodes}, which is slower.",
+            nodes=nodes,
+        )
     return msg_n(
         "Afterwards {n} of them uses redirected access: I/O goes over the cluster network to {nodes}, which is slower.",
         "Afterwards {n} of them use redirected access: I/O goes over the cluster network to {nodes}, which is slower.",
         len(carried),
-        nodes=tuple(dict.fromkeys(map(design.name_of, carried))),
+        nodes=nodes,
     )
 
 

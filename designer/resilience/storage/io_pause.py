@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, US_PER_S, seconds_text
 from designer.model.array import LunPair
+from designer.model.default_names import mediator_text
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of
 from designer.model.reference.limits import Standing
@@ -44,7 +45,7 @@ _ORIGINS = {
 def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) -> Message:
     """Explain which array continues and why."""
     mediator = mediator_of(design)
-    arbiter = arbitration_of(design, lun).mediator if design.mediator is None else design.mediator.name
+    arbiter = mediator_text(arbitration_of(design, lun).mediator if design.mediator is None else design.mediator.name)
     winner = ruling.winner or preferred
     first, second = design.name_of(winner), design.name_of(other_side(lun, winner))
     match ruling.ground:

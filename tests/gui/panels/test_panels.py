@@ -233,7 +233,7 @@ def test_below_the_memory_stands_what_lines_and_licences_come_to(window: MainWin
     window.sides["bottom"].raise_panel("capacity")
     rows = {row.cells[0].text: row for row in window.each.capacity.sizes.facts.rows}
 
-    assert rows["Write latency over the Replication link"].cells[1].text == "1.62 of 5.0\u00a0ms"
+    assert rows["Write latency over the Replication link"].cells[1].text == "1.62 of 5\u00a0ms"
     assert rows["SRDF/CE"].cells[1].text == "3 server licences"
     assert all(row.cells[2].text for row in rows.values()), "no figure without its reason"
     table = window.each.capacity.sizes

@@ -52,7 +52,7 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
     (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "LAN link")
     (test,) = (test for test in planned_tests(replica.chosen) if test.event == "link:link-lan")
 
-    assert "Targets missed.\nData loss (RPO)" in text_of(summary_section(replica, ()))
+    assert "Targets missed.\nThe RPO of 0 s is not guaranteed" in text_of(summary_section(replica, ()))
     assert rpo[-2:] == [test.id, "not met"]
     assert cut[3].endswith("target missed")
     assert plain(test.limit).endswith("No write is lost. The design is expected to miss this limit.")
@@ -78,7 +78,7 @@ def test_the_summary_names_a_missed_memory_headroom():
     design = build(Blueprint(1, 1))
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(headroom_percent=80)))
 
-    assert "(target: at least 80 %)" in text_of(summary_section(gathered(Project(designs=(design,))), ()))
+    assert "short of the target of at least 80 %." in text_of(summary_section(gathered(Project(designs=(design,))), ()))
 
 
 def test_a_campus_cluster_states_that_it_does_not_survive_the_campus():

@@ -45,7 +45,7 @@ def test_an_entered_pause_is_not_the_vendors() -> None:
 def test_paths_and_mediator_are_those_of_the_design() -> None:
     usual, other = facts(design("activecluster")), facts(design("activecluster", HostPaths.LOCAL, MediatorPlace.NONE))
 
-    assert (usual["Mediator"], usual["Host paths"].split(":")[0]) == ("Mediator, at Third site", "uniform")
+    assert (usual["Mediator"], usual["Host paths"].split(":")[0]) == ("Mediator, at the third site", "uniform")
     assert (other["Mediator"], other["Host paths"].split(":")[0]) == ("no mediator", "local")
 
 

@@ -6,7 +6,7 @@ outcome of those losses.
 """
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from functools import cached_property
 from math import inf
@@ -17,7 +17,7 @@ from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, SanLink
 from designer.model.node import Node
-from designer.model.reliability import Grade, PartKind, Reliability, Spread
+from designer.model.reliability import Grade, PartFigures, PartKind, Reliability, Spread
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
@@ -165,6 +165,13 @@ def wire(
     return Wiring(tuple(works.parts), tuple(works.variables), tuple(works.effects))
 
 
+def graded_for(design: Design, figures: PartFigures) -> PartFigures:
+    """The catalogue's site figures are those of data centres; for the racks of a campus they are only an estimate."""
+    if design.pool is None or figures.is_typed or figures.kind not in {PartKind.SITE, PartKind.DISASTER}:
+        return figures
+    return replace(figures, grade=Grade.JUDGEMENT)
+
+
 @dataclass
 class _Builder:
     design: Design
@@ -187,7 +194,7 @@ class _Builder:
         strikes: FailureScope | None = None,
     ) -> str:
         """Add a component with ``extent`` times the failure rate of its kind; return its id, made unique."""
-        figures = self.reliability.of(kind, element)
+        figures = graded_for(self.design, self.reliability.of(kind, element))
         while identifier in self.used:
             identifier += "-x"
         self.used.add(identifier)

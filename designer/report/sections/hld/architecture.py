@@ -7,6 +7,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, memory_text
 from designer.comparison.metrics import longest_outage_us, of_kind, slowest
 from designer.model.array import ReplicationMode
+from designer.model.default_names import at_site_text
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.help.role_texts import role_counts
@@ -17,6 +18,7 @@ from designer.report.content import Paragraph, Section
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.inventory.products import product_names
 from designer.resilience.cluster.fault_syntax import LossKind
+from designer.resilience.cluster.outcome import Outcome
 
 
 def architecture_section(studied: AnalysedDesign) -> Section | None:
@@ -24,7 +26,7 @@ def architecture_section(studied: AnalysedDesign) -> Section | None:
     design = studied.design
     if not design.nodes:
         return None
-    parts = ((msg("Compute"), _compute(design)), (msg("Storage"), _storage(design)), (msg("Quorum"), _quorum(design)))
+    parts = ((msg("Compute"), _compute(design)), (msg("Storage"), _storage(design)), (msg("Quorum"), _quorum(studied)))
     blocks = [Paragraph(text, label=msg("{title}.", title=label)) for label, text in parts if text is not None]
     return Section(msg("Architecture"), (*blocks, *_recovery(studied)))
 
@@ -37,8 +39,8 @@ def layout_text(design: Design) -> Message:
     )
     parts = {"primary": primary, "secondary": secondary, "witness": _witness(design)}
     if has_racks(design):
-        return msg("{primary} in the first rack, {secondary} in the second, {witness}.", **parts)
-    return msg("{primary} at the primary site, {secondary} at the secondary site, {witness}.", **parts)
+        return msg("{primary} in the first rack and {secondary} in the second, {witness}.", **parts)
+    return msg("{primary} at the primary site and {secondary} at the secondary site, {witness}.", **parts)
 
 
 def has_racks(design: Design) -> bool:
@@ -56,7 +58,7 @@ def _witness(design: Design) -> Message:
         return msg("with a disk witness")
     if witness.site is None:
         return msg("with a file share witness outside both sites")
-    return msg("with a file share witness ({site})", site=design.name_of(witness.site))
+    return msg("with a file share witness {where}", where=at_site_text(design.name_of(witness.site)))
 
 
 def _compute(design: Design) -> Message:
@@ -113,10 +115,14 @@ def _storage(design: Design) -> Message | None:
     )
 
 
-def _quorum(design: Design) -> Message:
-    rule = msg(
-        "Only the part of the cluster that holds a majority of the votes keeps running; this prevents split brain."
-    )
+def _quorum(studied: AnalysedDesign) -> Message:
+    design = studied.design
+    rule = msg("Only the part of the cluster that holds a majority of the votes keeps running.")
+    if any(vm.outcome is Outcome.T_SPLIT for effect in studied.assessment.singles.of() for vm in effect.verdict.vms):
+        late = msg(
+            "The other part does not stop at once, so a brief split brain is possible when the sites lose contact."
+        )
+        rule = sentences(rule, late)
     if design.witness is None:
         return sentences(rule, msg("There is no witness, so the nodes' votes alone decide."))
     return sentences(rule, msg("The witness adds a vote, which decides when the nodes are split evenly."))

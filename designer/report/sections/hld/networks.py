@@ -12,6 +12,7 @@ from designer.model.reference import limits
 from designer.model.witness import WitnessKind
 from designer.model.workload import ServiceRole
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table
+from designer.report.sections.hld.architecture import has_racks
 from designer.report.sections.inventory.infrastructure import network_tables
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites
@@ -65,6 +66,11 @@ def _subnets(design: Design) -> Iterator[Message]:
         yield msg(
             "Clients use a different subnet at each site, so a VM that moves to the other site needs a new IP address."
         )
+    elif clients and has_racks(design):
+        yield msg(
+            "The client subnet spans both racks, so a VM keeps its IP address when it moves. Its default gateway must "
+            "stay reachable when either rack is lost."
+        )
     elif clients:
         yield msg(
             "The client subnet spans both sites, so a VM keeps its IP address when it moves. Its default gateway must "
@@ -76,13 +82,25 @@ def _paths(design: Design) -> Iterator[Message]:
     if not design.network_links:
         return
     delay_ms, threshold = heartbeat_between_sites(design)
-    yield msg(
-        "A node at the other site is declared down after {time} without a heartbeat, so any rerouting between the "
-        "sites must be faster than that.",
-        time=exact_duration_text(delay_ms * threshold * US_PER_MS),
-    )
+    time = exact_duration_text(delay_ms * threshold * US_PER_MS)
+    if has_racks(design):
+        yield msg(
+            "A node in the other rack is declared down after {time} without a heartbeat, so any rerouting between the "
+            "racks must be faster than that.",
+            time=time,
+        )
+    else:
+        yield msg(
+            "A node at the other site is declared down after {time} without a heartbeat, so any rerouting between the "
+            "sites must be faster than that.",
+            time=time,
+        )
     if len({link.route or link.id for link in design.network_links}) == 1:
-        yield msg("All cluster traffic between the sites takes one route; cutting it partitions the cluster.")
+        yield (
+            msg("All cluster traffic between the racks takes one route; cutting it partitions the cluster.")
+            if has_racks(design)
+            else msg("All cluster traffic between the sites takes one route; cutting it partitions the cluster.")
+        )
     if shared := [link.id for link in design.replication_links if link.carrier]:
         yield msg(
             "Replication ({links}) shares bandwidth and failures with the cluster traffic.", links=named(design, shared)
@@ -97,7 +115,7 @@ def _ports(design: Design) -> Table:
     note = sentences(
         msg("A firewall filters {links} and must allow these ports in both directions.", links=named(design, filtered))
         if filtered
-        else msg("The design has no firewall between the sites; one added later must allow these ports both ways."),
+        else msg("The design has no firewall between the nodes; one added later must allow these ports both ways."),
         msg("Domain services, management tools and the storage need further ports."),
     )
     columns = (Column(msg("Port")), Column(msg("Purpose"), share=3))
@@ -120,7 +138,9 @@ def _name_services(design: Design) -> Iterator[Message]:
             "The design does not record a domain controller and a DNS server outside the cluster; a cold start "
             "should be able to rely on them."
         )
-    if is_stretched(design):
+    if has_racks(design):
+        yield msg("Each rack must still reach both services when the other rack is lost.")
+    elif is_stretched(design):
         yield msg("Each site must still reach both services when the other site is lost.")
 
 

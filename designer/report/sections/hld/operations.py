@@ -107,7 +107,7 @@ def _credentials(design: Design) -> Iterator[_Topic]:
     yield (
         msg("Administration"),
         sentences(
-            msg("An administrator of any node can reach the disks and memory of all VMs, at both sites."),
+            msg("An administrator of any node can reach the disks and memory of all VMs in the cluster."),
             msg("The nodes also control the arrays' replication.") if enabler else None,
             msg("Forcing quorum or promoting a copy can lose data and should be reserved to named administrators."),
         ),
@@ -124,7 +124,7 @@ def _cluster_checks(design: Design) -> Iterator[_Topic]:
     if design.vms:
         yield msg("Clustered roles"), msg("A role has failed, or is not on a preferred owner.")
     if design.witness is not None:
-        yield msg("Witness"), msg("The witness resource is offline, or a site cannot reach it.")
+        yield msg("Witness"), msg("The witness resource is offline, or a node cannot reach it.")
     if design.network_links:
         yield (
             msg("Inter-site IP links"),

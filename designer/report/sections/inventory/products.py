@@ -13,6 +13,7 @@ from designer.base.units import (
     milliseconds_text,
 )
 from designer.model.array import LunPair, ReplicationMode
+from designer.model.default_names import at_site_text
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of, products_of
 from designer.model.reference.limits import Limit, Standing
@@ -166,7 +167,7 @@ def _mediator(design: Design) -> Message:
     if mediator.hosted_by is not None:
         return msg("{name}, in the VM {vm}", name=mediator.name, vm=design.name_of(mediator.hosted_by))
     if mediator.site is not None:
-        return msg("{name}, at {site}", name=mediator.name, site=design.name_of(mediator.site))
+        return msg("{name}, {where}", name=mediator.name, where=at_site_text(design.name_of(mediator.site)))
     if design.mediator is None:
         return msg("outside both sites")
     return msg("{name}, as a cloud service", name=mediator.name)

@@ -13,9 +13,9 @@ def test_a_write_is_told_against_what_it_may_take():
     """0.50 local, 0.10 remote cache, a round trip of 1 ms, 0.02 for 8 KiB at 4 Gbit/s."""
     design = changed(sound(), "replication_links", "link-replication", rate_mbit=4000, rtt_us=1000)
 
-    assert lines(design)["Write latency over the Replication link"] == ("1.62 of 5.0\u00a0ms", False)
+    assert lines(design)["Write latency over the Replication link"] == ("1.62 of 5\u00a0ms", False)
     strict = with_settings(design, "targets", write_ms=1.0)
-    assert lines(strict)["Write latency over the Replication link"] == ("1.62 of 1.0\u00a0ms", True)
+    assert lines(strict)["Write latency over the Replication link"] == ("1.62 of 1\u00a0ms", True)
 
 
 def test_without_measured_writes_the_needed_bandwidth_is_stated_as_an_assumption():

@@ -1,0 +1,81 @@
+"""The document says only what holds for its design, and marks what is assumed."""
+
+from functools import cache
+
+import pytest
+
+from designer.analysis.figures.replication_link import estimated_rate_text
+from designer.assets.loader import sample_bytes
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.default_names import at_site_text, mediator_text
+from designer.persistence.codec import decode
+from designer.report.content import Block, Cell, Table, texts_in, walk
+from designer.report.evidence import Evidence, gather
+from designer.report.sections.assumptions import assumptions_section
+from designer.report.sections.availability import availability_section
+from designer.report.sections.capacity import capacity_section
+from designer.report.sections.hld.architecture import architecture_section
+from designer.report.sections.requirements import requirements_table
+from designer.report.sections.summary import summary_section
+
+
+@cache
+def sample(name: str) -> Evidence:
+    return gather(decode(sample_bytes(name), name), ENGLISH, BundledRuler())
+
+
+def plain(text: object) -> str:
+    return ENGLISH.render(text.text if isinstance(text, Cell) else text).replace("\u00a0", " ")
+
+
+def text_of(block: Block) -> str:
+    return "\n".join(map(plain, texts_in((block,))))
+
+
+def test_the_split_brain_of_storage_replica_is_admitted_and_marked_as_assumed():
+    replica = sample("storage-replica")
+
+    assert "a brief split brain is possible" in text_of(architecture_section(replica.chosen))
+    assert "are lost. This is assumed" in text_of(summary_section(replica, ()))
+    assert "split brain" not in text_of(architecture_section(sample("s2d-campus").chosen))
+
+
+def test_the_summary_names_no_rule_and_words_missed_targets_as_sentences():
+    text = text_of(summary_section(sample("article"), ()))
+
+    assert "until the design errors are corrected" in text
+    assert "ST01" not in text
+    assert "Not all VMs recover automatically after the failure of" in text
+
+
+def test_an_assumed_limit_is_to_be_confirmed_and_neither_met_nor_missed():
+    pure = sample("active-active")
+    (row,) = (row for row in requirements_table(pure).rows if "limit of Pure" in plain(row[0]))
+
+    assert plain(row[-1]) == "to be confirmed"
+    assert pure.chosen.assessment.target("latency-limit").is_met is None
+
+
+def test_a_campus_has_no_figures_of_sites():
+    campus = sample("s2d-campus")
+    tables = [block for block in walk((availability_section(campus, with_figures=False),)) if isinstance(block, Table)]
+    racks = [row for row in tables[-1].rows if "outage of Rack" in plain(row[0])]
+
+    assert [plain(row[3]) for row in racks] == ["estimate", "estimate"]
+    assert "storage failover" not in [plain(row[0]) for row in tables[0].rows]
+    assert "across subnets" not in text_of(assumptions_section(campus.chosen))
+
+
+def test_static_memory_has_no_buffer():
+    assert "Dynamic Memory" not in text_of(capacity_section(sample("active-active").chosen))
+
+
+@pytest.mark.parametrize(("mbit", "text"), [(3926, "4 Gbit/s"), (2014, "2.1 Gbit/s"), (41.2, "42 Mbit/s")])
+def test_an_estimated_rate_is_rounded_up_to_two_digits(mbit: float, text: str):
+    assert plain(estimated_rate_text(mbit)) == text
+
+
+def test_default_names_read_as_words_inside_a_sentence():
+    assert [plain(at_site_text(name)) for name in ("Third site", "Brno")] == ["at the third site", "at Brno"]
+    assert [plain(mediator_text(name)) for name in ("Mediator", "Pure1")] == ["the mediator", "Pure1"]
