@@ -127,6 +127,25 @@ def site_then_node_effects(design: Design) -> tuple[Effect, ...]:
     return tuple(effects)
 
 
+@cached_per_design
+def failure_then_site_effects(design: Design) -> tuple[Effect, ...]:
+    """Evaluate the loss of each site while a node elsewhere, an arbiter, its link or a link between sites is down."""
+    singles = single_effects(design)
+    sites = [parse_target(lost.event, design)[0] for lost in singles.of(FailureKind.SITE)]
+    witness_paths = {path.id for path in design.witness_paths}
+    effects = []
+    for kind, earlier in singles.by_kind:
+        (first,) = parse_target(earlier.event, design)
+        if kind in {FailureKind.NODE, FailureKind.ARBITER, FailureKind.LINK} or first[0].id in witness_paths:
+            home = design.node(first[0].id).site if kind is FailureKind.NODE else None
+            effects += [
+                effect_of(design, (first, site), evaluate_next(design, earlier.verdict, site))
+                for site in sites
+                if site[0].id != home
+            ]
+    return tuple(effects)
+
+
 def site_then_node(design: Design) -> Effect | None:
     """Return the loss of a site and then a node that leaves most VMs off; None without two sites."""
     return max(site_then_node_effects(design), key=lambda effect: (len(effect.left_off), effect.gravity), default=None)

@@ -1,42 +1,51 @@
 """A risk's consequence and remedy, worded for the client."""
 
+from math import inf
+
 from designer.analysis.caveats import has_synchronous_replica
 from designer.analysis.outage_causes import Cause, remedy_for
 from designer.assessment.effects import Effect
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import duration_text, microseconds
+from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.help.role_texts import has_only_vms
+from designer.model.products import mediator_of
 from designer.resilience.evaluation.single_failures import left_down
 from designer.resilience.storage.failover_table import DataLoss
 
-CAMPUS_CAUSE = msg("Loss of the whole campus")
+CAMPUS_CAUSE = msg("a disaster strikes the whole campus")
 CAMPUS_CONSEQUENCE = msg(
-    "Both racks stand on one campus, so a power failure, fire or flood can stop every VM and destroy every copy of "
-    "the data."
+    "every VM can stop and every copy of the data can be destroyed, because both racks stand there."
 )
 CAMPUS_REMEDY = msg("Keep backups or a replica at a distant site, and rehearse the restore.")
 
 _MECHANISMS = {
-    Cause.NOT_CLUSTERED: msg("The cluster restarts only VMs that are clustered roles."),
-    Cause.NO_NODE: msg("No node is left."),
-    Cause.QUORUM: msg("The cluster loses quorum."),
-    Cause.MEMORY: msg("The remaining nodes have too little memory."),
-    Cause.NO_OWNER: msg("No possible owner is left."),
-    Cause.NO_RESTART: msg("The failover settings prevent a restart."),
-    Cause.TIMEOUT: msg("A resource does not come online within its timeout."),
-    Cause.DOMINO: msg("Domino mode blocks the storage at both sites."),
-    Cause.SHARED_STORAGE: msg("Storage that several VMs share is held at the other site."),
-    Cause.NO_STORAGE: msg("No remaining node can use the storage."),
-    Cause.STALE_COPY: msg("The remaining copy is out of date."),
-    Cause.SUSPENDED: msg("To prevent split brain, the array at the remaining nodes suspends its volumes."),
-    Cause.MANUAL_FAILOVER: msg("The failover does not start by itself."),
-    Cause.SPLIT_BRAIN: msg("For a short time both sites write to their own copy."),
+    Cause.NOT_CLUSTERED: msg("the cluster restarts only VMs that are clustered roles."),
+    Cause.NO_NODE: msg("no node is left."),
+    Cause.QUORUM: msg("the cluster loses quorum."),
+    Cause.MEMORY: msg("the remaining nodes have too little memory."),
+    Cause.NO_OWNER: msg("no possible owner is left."),
+    Cause.NO_RESTART: msg("the failover settings prevent a restart."),
+    Cause.TIMEOUT: msg("a resource does not come online within its timeout."),
+    Cause.DOMINO: msg("domino mode blocks the storage at both sites."),
+    Cause.SHARED_STORAGE: msg("storage that several VMs share is held at the other site."),
+    Cause.NO_STORAGE: msg("no remaining node can use the storage."),
+    Cause.STALE_COPY: msg("the remaining copy is out of date."),
+    Cause.SUSPENDED: msg("the array at the remaining nodes suspends its volumes to prevent split brain."),
+    Cause.MANUAL_FAILOVER: msg("the failover does not start by itself."),
+    Cause.SPLIT_BRAIN: msg("both sites write to their own copy for a short time."),
 }
 _DATA_LOSSES = {
-    DataLoss.SECONDS: msg("The last seconds of writes reach only one copy, and are lost."),
+    DataLoss.SECONDS: msg(
+        "The cut-off site keeps writing for a few seconds; the other copy lacks these writes, so they are lost."
+    ),
     DataLoss.SINCE_SUSPEND: msg("Everything written since replication stopped is lost."),
     DataLoss.POSSIBLE: msg("Acknowledged writes may be lost."),
 }
+_REPLICA_LAG = msg("The asynchronous copy lags behind, so the latest writes are lost.")
+_NO_WITNESS_REMEDY = msg("Add a witness, repair a first failure at once, and rehearse forced quorum.")
+_NO_MEDIATOR_REMEDY = msg("Add a mediator, keep the links' routes apart, and rehearse forcing a volume online.")
 _ASSUMED_LOSS = msg("This is assumed, to be cautious; Microsoft states no loss.")
 _DOUBLE_FAILURE_REMEDIES = {
     Cause.NO_NODE: msg("Give each site at least two nodes."),
@@ -61,13 +70,33 @@ def consequence(design: Design, effect: Effect, cause: Cause) -> Message:
         _MECHANISMS[cause],
         _stay_off(design, off) if off else None,
         _wait(design, waiting) if waiting else None,
-        _DATA_LOSSES.get(effect.verdict.data_loss),
+        _outage(effect) if waiting else None,
+        _data_loss(design, effect),
         _ASSUMED_LOSS if cause is Cause.SPLIT_BRAIN and has_synchronous_replica(design) else None,
     )
 
 
-def remedy(cause: Cause, *, is_single: bool) -> Message:
-    return remedy_for(cause) if is_single else _DOUBLE_FAILURE_REMEDIES.get(cause, remedy_for(cause))
+def remedy(design: Design, cause: Cause, *, is_single: bool) -> Message:
+    """Advise against a cause, without relying on a witness or mediator that the design lacks."""
+    if is_single:
+        return remedy_for(cause)
+    if cause is Cause.QUORUM and design.witness is None:
+        return _NO_WITNESS_REMEDY
+    if cause is Cause.SUSPENDED and mediator_of(design) is None:
+        return _NO_MEDIATOR_REMEDY
+    return _DOUBLE_FAILURE_REMEDIES.get(cause, remedy_for(cause))
+
+
+def _outage(effect: Effect) -> Message | None:
+    if effect.rto_s == inf:
+        return None
+    return msg("The outage lasts up to {time}.", time=duration_text(microseconds(effect.rto_s)))
+
+
+def _data_loss(design: Design, effect: Effect) -> Message | None:
+    loss = effect.verdict.data_loss
+    lags = loss is DataLoss.SECONDS and any(lun.mode is ReplicationMode.ASYNC for lun in design.luns)
+    return _REPLICA_LAG if lags else _DATA_LOSSES.get(loss)
 
 
 def _stay_off(design: Design, count: int) -> Message:

@@ -10,14 +10,17 @@ from designer.assessment.effects import (
     Effect,
     effect_of,
     evaluated,
+    failure_then_site_effects,
     is_single_failure,
     single_effects,
     site_then_node_effects,
 )
 from designer.assessment.likelihood import Likelihood
+from designer.assessment.rack_words import worded_for
+from designer.assessment.risk_causes import cause_clause, kind_of
 from designer.assessment.risk_texts import CAMPUS_CAUSE, CAMPUS_CONSEQUENCE, CAMPUS_REMEDY, consequence, remedy
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, failing, parse_target
@@ -35,8 +38,8 @@ _REPAIR_S = 8 * 3600
 class Risk:
     """A harmful failure, or several alike, of which ``effect`` is the gravest.
 
-    ``per_year`` is how often any of them is expected; None without figures. ``cause`` is a capitalised phrase;
-    ``consequence`` and ``remedy`` are sentences.
+    ``per_year`` is how often any of them is expected; None without figures. ``cause`` is a lower-case clause
+    that can follow "if", and ``consequence`` completes that sentence and may add others. ``remedy`` is a sentence.
     """
 
     effect: Effect
@@ -46,8 +49,13 @@ class Risk:
     remedy: Message
 
     @property
+    def statement(self) -> Message:
+        """The risk without its remedy."""
+        return msg("If {cause}, {consequence}", cause=self.cause, consequence=self.consequence)
+
+    @property
     def sentence(self) -> Message:
-        return sentences(msg("{cause}.", cause=self.cause), self.consequence, self.remedy)
+        return sentences(self.statement, self.remedy)
 
 
 @record
@@ -62,24 +70,39 @@ class _Harm:
 
 
 def remaining_risks(design: Design, rows: Iterable[Row], likelihood: Likelihood) -> tuple[Risk, ...]:
-    """Return the risks, those that lose data first, then by expected downtime.
+    """Return the risks: single failures first, then combinations; within each, data loss first, then by downtime.
 
-    The events are the single failures, the matrix ``rows``, and a site followed by a node.
+    The events are the single failures, the matrix ``rows``, and a site's loss before or after another failure.
     """
     effects = (
         *single_effects(design).of(),
         *(effect_of(design, parse_target(row.event, design), row.verdict) for row in rows if _harms(row.verdict)),
         *site_then_node_effects(design),
+        *failure_then_site_effects(design),
     )
     distinct: dict[tuple[Instant, ...], _Harm] = {}
     for harm in (_harm(design, effect) for effect in effects if _harms(effect.verdict)):
-        distinct.setdefault(harm.instants, harm)
+        # Where replication shares the host fabric, the loss of that fabric already includes it.
+        if all(loss.kind is not LossKind.FABRIC_SHARED for loss in harm.losses):
+            distinct.setdefault(harm.instants, harm)
+    merged = _merged(design, _minimal(list(distinct.values())))
+    risks = (*(_risk(design, groups, likelihood) for groups in merged), *_campus(design))
+    return tuple(sorted(risks, key=lambda risk: _weight(design, risk), reverse=True))
+
+
+def _merged(design: Design, harms: Iterable[_Harm]) -> Iterable[list[list[_Harm]]]:
+    """Group the harms that strike the same kinds of part, gravest first, then the groups whose effect is the same."""
     alike: dict[object, list[_Harm]] = {}
-    for harm in _minimal(list(distinct.values())):
-        kinds = tuple(tuple(loss.kind for loss in instant) for instant in harm.instants)
+    for harm in sorted(harms, key=lambda harm: harm.effect.gravity, reverse=True):
+        kinds = tuple(tuple(kind_of(design, loss) for loss in instant) for instant in harm.instants)
         alike.setdefault((kinds, harm.cause, harm.effect.verdict.data_loss), []).append(harm)
-    risks = (*(_risk(design, harms, likelihood) for harms in alike.values()), *_campus(design, likelihood))
-    return tuple(sorted(risks, key=_weight, reverse=True))
+    same: dict[object, list[list[_Harm]]] = {}
+    for group in alike.values():
+        worst, effect = group[0], group[0].effect
+        counts = len(effect.left_off), len(left_down(effect.verdict))
+        key = is_single_failure(design, worst.instants), worst.cause, effect.verdict.data_loss, counts
+        same.setdefault(key, []).append(group)
+    return same.values()
 
 
 def _harms(verdict: Verdict) -> bool:
@@ -122,31 +145,32 @@ def _size(harm: _Harm) -> int:
     return len(harm.losses)
 
 
-def _risk(design: Design, harms: list[_Harm], likelihood: Likelihood) -> Risk:
-    worst = max(harms, key=lambda harm: harm.effect.gravity)
-    effect, others = worst.effect, len(harms) - 1
-    rates = [rate for harm in harms if (rate := likelihood.per_year(harm.instants)) is not None]
-    cause = msg("Failure of {event}", event=effect.title)
-    if others:
-        cause = msg_n("{cause} (or {n} similar case)", "{cause} (or {n} similar cases)", others, cause=cause)
+def _risk(design: Design, groups: list[list[_Harm]], likelihood: Likelihood) -> Risk:
+    worst = groups[0][0]
+    events = [[harm.instants for harm in group] for group in groups]
+    rates = [rate for group in events for event in group if (rate := likelihood.per_year(event)) is not None]
     return Risk(
-        effect,
+        worst.effect,
         sum(rates) if rates else None,
-        cause,
-        consequence(design, effect, worst.cause),
-        remedy(worst.cause, is_single=is_single_failure(design, worst.instants)),
+        worded_for(cause_clause(design, events), design),
+        consequence(design, worst.effect, worst.cause),
+        worded_for(remedy(design, worst.cause, is_single=is_single_failure(design, worst.instants)), design),
     )
 
 
-def _campus(design: Design, likelihood: Likelihood) -> Iterator[Risk]:
-    """Two racks share one campus, which is taken to fail as often as one site."""
+def _campus(design: Design) -> Iterator[Risk]:
+    """Two racks share one campus. It has no estimate, since a site's figures count outages, not disasters."""
     racks = [site for site in design.sites if site.role is not SiteRole.THIRD]
     if design.pool is not None and design.vms and racks:
-        effect = evaluated(design, (failing(racks),))
-        yield Risk(effect, likelihood.per_year((failing(racks[:1]),)), CAMPUS_CAUSE, CAMPUS_CONSEQUENCE, CAMPUS_REMEDY)
+        yield Risk(evaluated(design, (failing(racks),)), None, CAMPUS_CAUSE, CAMPUS_CONSEQUENCE, CAMPUS_REMEDY)
 
 
-def _weight(risk: Risk) -> tuple[float, ...]:
+def _weight(design: Design, risk: Risk) -> tuple[float, ...]:
+    """No mirror survives the loss of all arrays, so that data loss says nothing about the design and does not lead."""
     effect = risk.effect
+    instants = parse_target(effect.event, design)
+    is_single = is_single_failure(design, instants)
+    is_all_arrays = not is_single and all(loss.kind is LossKind.ARRAY for instant in instants for loss in instant)
     outage_s = _REPAIR_S if effect.rto_s == inf else effect.rto_s
-    return effect.loses_data, (risk.per_year or 0.0) * len(_harmed(effect)) * outage_s, *effect.gravity
+    expected_s = (risk.per_year or 0.0) * len(_harmed(effect)) * outage_s
+    return is_single, effect.loses_data and not is_all_arrays, expected_s, *effect.gravity

@@ -55,6 +55,11 @@ class Recommendation:
     risks: tuple[Risk, ...] = ()
 
     @property
+    def advantages(self) -> tuple[Message, ...]:
+        """Where others are better: ``price`` without the sentence of ``takeover``."""
+        return self.price if self.takeover is None else self.price[:-1]
+
+    @property
     def reasons(self) -> tuple[Message, ...]:
         """The grounds as sentences; the paragraph if there are none."""
         return tuple(ground.text for ground in self.grounds) or (self.paragraph,)

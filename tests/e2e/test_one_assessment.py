@@ -25,6 +25,10 @@ def squeezed(text: object) -> str:
     return re.sub(r"[\s\u2060\u00ad\ufffe\x02†‑-]", "", ENGLISH.render(text or ""))
 
 
+def capitalised(text: object) -> str:
+    return squeezed(text)[:1].upper() + squeezed(text)[1:]
+
+
 def compliance_row(check: TargetCheck) -> str:
     """A pattern for the target's row, which may name the deciding failure and a test."""
     start, result = "".join(map(squeezed, (check.title, check.covers, check.target or "–"))), squeezed(check.result)
@@ -59,7 +63,9 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_compare = [[squeezed(answer.text) + squeezed(answer.note) for answer in row.answers] for row in rows]
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in printed["overview"]]
     assert in_json == in_compare
-    expected = [squeezed(risk.cause) + squeezed(risk.consequence) + squeezed(risk.remedy) for risk in assessment.risks]
+    expected = [
+        capitalised(risk.cause) + capitalised(risk.consequence) + squeezed(risk.remedy) for risk in assessment.risks
+    ]
     expected.append(squeezed(assessment.hardware.size_text))
     if len(ids) > 1:
         expected += ["".join(cells) for cells in in_json]

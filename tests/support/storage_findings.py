@@ -78,5 +78,9 @@ PRODUCT_CASES: dict[str, tuple[Callable[[], Design], Callable[[], Design]]] = {
     ),
     "ST45": (lambda: local_paths(on("peer-persistence")), lambda: local_paths(_pure())),
     "ST46": (lambda: _filled(1), lambda: _filled(0)),
+    "ST49": (
+        lambda: changed_all(_pure(), "arrays", usable_gib=_pure().luns[0].r1.size_gib - 1),
+        lambda: changed_all(_pure(), "arrays", usable_gib=_pure().luns[0].r1.size_gib),
+    ),
     "ST47": (lambda: on("activecluster", witness=WitnessPlace.DISK), _pure),
 }

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from designer.analysis.bom.materials import needed_gib
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, groups_with_vm, ids, owner_sites, owners, pairs
 from designer.analysis.rule import Observation, Rule
@@ -375,6 +376,23 @@ def volume_overfull(design: Design) -> Iterator[Observation]:
             )
 
 
+def array_overfull(design: Design) -> Iterator[Observation]:
+    """ST49: the copies on an array must fit into its usable capacity, if that is entered."""
+    for array in design.arrays:
+        needed = needed_gib(design, array)
+        if array.usable_gib is not None and needed > array.usable_gib:
+            yield Observation(
+                (array.id,),
+                msg(
+                    "The volumes on {array} need {needed}\u00a0GiB, but its usable capacity is {usable}\u00a0GiB.",
+                    array=array.name,
+                    needed=needed,
+                    usable=array.usable_gib,
+                ),
+                msg("Add capacity to the array, or reduce its volumes."),
+            )
+
+
 def _moves_with_group(lun: LunPair) -> bool:
     """Whether moving a cluster group to the other site also switches the LUN."""
     switching = switching_of(lun)
@@ -409,4 +427,5 @@ RULES: tuple[Rule, ...] = (
     Rule("ST28", _I, msg("Pairs not synchronized at the start"), pair_not_steady, ("S21", "S23"), by_make=True),
     Rule("ST35", _E, msg("VMs without access to their storage"), vms_away_from_storage, ("S1",), by_make=True),
     Rule("ST46", _E, msg("Volume too small for its VMs"), volume_overfull, (), Standing.JUDGEMENT),
+    Rule("ST49", _W, msg("Array too small for its volumes"), array_overfull, (), Standing.JUDGEMENT),
 )

@@ -173,8 +173,10 @@ def _print_recommendation(project: Project, comparison: Comparison, console: Con
     if found is None:
         return
     _print_section(msg("{label} ranks first:", label=project.design(found.design).label), found.paragraph, (), console)
-    if found.price:
-        _print_section(msg("Where others are better:"), None, found.price, console)
+    if found.advantages:
+        _print_section(msg("Where others are better:"), None, found.advantages, console)
+    if found.takeover is not None:
+        _print_section(msg("Possible improvement:"), found.takeover.sentence, (), console)
     if found.risks:
         risks = tuple(risk.sentence for risk in found.risks[:_MOST_RISKS])
         _print_section(msg("The worst risks that remain:"), None, risks, console)

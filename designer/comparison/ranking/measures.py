@@ -6,6 +6,7 @@ from math import floor, inf
 from operator import attrgetter
 
 from designer.analysis.bom.costs import money_text
+from designer.assessment.rack_words import worded_for
 from designer.assessment.targets import TargetCheck
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
@@ -74,7 +75,7 @@ class Measure:
 
     def advantage(self, card: Scorecard, other: Scorecard) -> Message:
         """Return the claim with its figures, without a subject."""
-        claim = self.claim(card, other)
+        claim = worded_for(self.claim(card, other), card.design, other.design)
         if self.shown is None:
             return claim
         mine, theirs = self.shown(self.figure(card)), self.shown(self.figure(other))

@@ -2,12 +2,15 @@
 
 from collections.abc import Collection, Sequence
 
+from designer.assessment.rack_words import worded_for
+from designer.assessment.risk_causes import any_of, name_of
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.memory_left import Fit
 from designer.comparison.ranking.measures import Measure, Tier, Topic, target_name, time_text
 from designer.comparison.ranking.order import wins
 from designer.comparison.ranking.scorecard import Failure, Recovery, Scorecard
 from designer.model.site import SiteRole
+from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.reasons import never_running_text
 
 _MOST_RIVALS = 3
@@ -19,13 +22,18 @@ def paragraph(
 ) -> Message:
     """Say what the first variant is, what it achieves, and why it is ahead of its nearest rivals."""
     labels = tuple(card.design.label for card in close)
-    return sentences(
+    nearest = rivals[:_MOST_RIVALS]
+    rival = next((card for card in nearest if _wins_despite_targets(first, card, dismissed)), None)
+    decision = None if rival is None else _decision_sentence(first, rival)
+    text = sentences(
         introduction(first),
+        decision,
         never_running_text(first.idle) if first.idle else failure_sentence(msg("If a site fails"), first.site),
         memory_sentence(first),
-        *(_lead_sentence(first, rival, dismissed) for rival in rivals[:_MOST_RIVALS]),
+        *(_lead_sentence(first, card, dismissed) for card in nearest if card is not rival),
         msg("It is a close call with {others}.", others=labels) if close else None,
     )
+    return worded_for(text, first.design)
 
 
 def introduction(card: Scorecard) -> Message:
@@ -86,6 +94,34 @@ def exclusion_sentence(card: Scorecard) -> Message:
         card.idle,
         label=card.design.label,
     )
+
+
+def _wins_despite_targets(first: Scorecard, rival: Scorecard, dismissed: Collection[str]) -> bool:
+    """Whether the rival misses fewer targets, by keeping its headroom, and a failure decides against it."""
+    deciding = next((measure for measure in wins(first, rival) if measure.question not in dismissed), None)
+    return (
+        len(rival.assessment.missed_targets) < len(first.assessment.missed_targets)
+        and len(rival.missed_service_targets) == len(first.missed_service_targets)
+        and deciding is not None
+        and deciding.tier is Tier.ESSENTIAL
+        and deciding.topic in {Topic.NODE, Topic.SITE, Topic.LINK}
+    )
+
+
+def _decision_sentence(first: Scorecard, rival: Scorecard) -> Message:
+    """Name the failures that stop only the rival, or else the row that decides."""
+    survived = {effect.event for effect in first.assessment.singles.of() if effect.is_automatic}
+    stops = [
+        name_of(rival.design, parse_target(effect.event, rival.design)[0][0])
+        for effect in rival.assessment.singles.of()
+        if effect.event in survived and not effect.is_automatic
+    ]
+    label = rival.design.label
+    rule = msg("That counts for more than memory headroom, although {other} misses fewer targets.", other=label)
+    if not stops:
+        return sentences(comparison_sentence(first, rival, wins(first, rival)[:1]), rule)
+    why = msg("It ranks above {other} because {other} also stops when {part} fails.", other=label, part=any_of(stops))
+    return sentences(why, rule)
 
 
 def _lead_sentence(first: Scorecard, rival: Scorecard, dismissed: Collection[str]) -> Message:

@@ -7,6 +7,7 @@ from math import inf
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.rules.products import figures_note
 from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.rack_words import worded_for
 from designer.assessment.targets import exceeds_rto
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -54,8 +55,14 @@ def key_rows(comparison: Comparison) -> tuple[KeyRow, ...]:
         Topic.TARGETS: not any(card.targets for card in cards),
         Topic.WARNINGS: len({(card.errors, card.warnings) for card in cards}) <= 1,
     }
+    designs = [card.design for card in cards]
     return tuple(
-        KeyRow(topic, title, scope, _with_best(topic, cards, _answers(comparison, answer, criterion_id)))
+        KeyRow(
+            topic,
+            worded_for(title, *designs),
+            worded_for(scope, *designs),
+            _with_best(topic, cards, _answers(comparison, answer, criterion_id)),
+        )
         for topic, title, scope, answer, criterion_id in _ROWS
         if not omitted.get(topic)
     )
@@ -146,7 +153,7 @@ def _single_failure(card: Scorecard, failure: Failure | None, *, counts_vms: boo
         tone = Judgement.BAD
     elif effect.rpo_s and tone is Judgement.GOOD:
         tone = Judgement.DOUBTFUL
-    return Answer(text, _explanation(failure), note, tone, effect.event)
+    return Answer(worded_for(text, card.design), _explanation(failure), note, tone, effect.event)
 
 
 def _data_loss(failure: Failure) -> Message | None:

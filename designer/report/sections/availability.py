@@ -41,7 +41,6 @@ from designer.report.content import (
     Column,
     Facts,
     Figure,
-    GroupRow,
     Paragraph,
     Row,
     Section,
@@ -149,21 +148,17 @@ def _total_cell(minutes: Minutes) -> Cell:
 
 
 def _causes(found: Availability) -> Iterator[Block]:
-    """Single points of failure and the most likely double failures (minimal cut sets)."""
-    rows: list[Row] = []
-    if found.single_points:
-        rows += [GroupRow(msg("Single failures")), *map(_cause, found.single_points)]
-    else:
+    """The single points of failure. Double failures are in the table of the risks that remain."""
+    if not found.single_points:
         yield Paragraph(msg("No single failure causes an outage that requires a repair or manual intervention."))
-    if found.pairs:
-        rows += [GroupRow(msg("Double failures, most likely first")), *map(_cause, found.pairs)]
+        return
     yield Table(
         msg("Failures that require a repair or manual intervention"),
         (
             Column(msg("Failure"), share=3),
             Column(msg("Outcome"), share=4),
         ),
-        tuple(rows),
+        tuple(map(_cause, found.single_points)),
     )
 
 

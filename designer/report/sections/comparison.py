@@ -1,7 +1,7 @@
 """The comparison of variants: criteria, recommendation and failure matrix."""
 
 from designer.analysis.availability.texts import minutes_text
-from designer.assessment.outcome_words import outcome_impact
+from designer.assessment.outcome_words import Judgement, outcome_impact
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.comparison.annual_downtime import yearly
@@ -138,7 +138,7 @@ def _against_target(criterion: Criterion, figure: Value, shown: Message) -> Mess
     """Add the target status in words, so that colour is not the only indication."""
     if criterion.id == HEADROOM:
         return msg("{value}, below target", value=shown) if figure.is_met is False else shown
-    if figure.met is False:
+    if figure.met is False and figure.judged is Judgement.BAD:
         return msg("{value}, but VMs stay off", value=shown)
     if figure.is_met is None:
         return shown
@@ -169,7 +169,9 @@ def _recommendation(evidence: Evidence, comparison: Comparison) -> list[Block]:
     if found.dismissed:
         what = tuple(question_words(question) for question in found.dismissed)
         blocks.append(Paragraph(msg("Excluded from the ranking: {what}.", what=what)))
-    blocks += _listed(msg("Where others are better"), found.price)
+    blocks += _listed(msg("Where others are better"), found.advantages)
+    if found.takeover is not None:
+        blocks.append(Paragraph(found.takeover.sentence))
     if (choice := architects_choice(evidence.project, comparison)) is not None:
         instead = msg("This document nevertheless recommends variant {chosen}.", chosen=evidence.chosen.design.label)
         blocks.append(Paragraph(choice.reason, label=instead))

@@ -61,9 +61,18 @@ def _remaining_risks(risks: tuple[Risk, ...]) -> Table | None:
         Column(msg("Expected once in"), Align.RIGHT, share=1.5),
     )
     rows = tuple(
-        (Cell(risk.cause, strong=True), Cell(risk.consequence), risk.remedy, _interval(risk)) for risk in risks
+        (
+            Cell(risk.cause, strong=True, capital=True),
+            Cell(risk.consequence, capital=True),
+            risk.remedy,
+            _interval(risk),
+        )
+        for risk in risks
     )
-    note = msg("Risks that lose data come first; the others follow by likelihood and effect.")
+    note = msg(
+        "Single failures come first. In each group, data loss leads, except for the loss of all arrays at once; "
+        "likelihood and effect decide the rest."
+    )
     return Table(msg("Risks that remain"), columns, rows, note)
 
 

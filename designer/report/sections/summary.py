@@ -190,10 +190,7 @@ def _missed_text(check: TargetCheck, target: Message) -> Message:
 
 def _conclusion(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
     """The assessment's worst risks come first and are never cut; the architect's follow."""
-    assessed = (
-        msg("{title}: {value}", title=risk.cause, value=risk.consequence)
-        for risk in evidence.chosen.assessment.risks[:_ASSESSED_RISKS]
-    )
+    assessed = (risk.statement for risk in evidence.chosen.assessment.risks[:_ASSESSED_RISKS])
     items = (*assessed, *texts.risks)[:_RISKS]
     risks = (Paragraph("", label=msg("Key risks:")), Bullets(items, numbered=True)) if items else ()
     return (*risks, *_open_findings(evidence.chosen), Callout(msg("Decision requested"), texts.decision))

@@ -30,16 +30,25 @@ def test_an_automatic_restart_is_no_risk_but_a_lost_quorum_is():
     found = risks(SOUND)
 
     assert not {"node:p1", "site:site-p", "node:p1+node:s1"} & set(found)
-    assert str(found["witness>site:site-p"].consequence) == "The cluster loses quorum. 6 VMs wait for an administrator."
-    assert "forced quorum" in str(found["witness>site:site-p"].remedy)
+    (quorum,) = (risk for risk in found.values() if "loses quorum" in str(risk.consequence))
+    assert str(quorum.consequence).startswith("the cluster loses quorum. 6 VMs wait for an administrator. The outage")
+    assert all(part in str(quorum.cause) for part in ("the witness", "the third site", "a witness link", "a node"))
+    assert "forced quorum" in str(quorum.remedy)
 
 
-def test_data_loss_comes_before_a_far_likelier_outage():
+def test_a_single_failure_leads_then_data_loss_and_both_arrays_come_last():
     found = risks(build(Blueprint(2, 1)))
-    losing = [risk.effect.loses_data for risk in found.values()]
 
-    assert losing == sorted(losing, reverse=True)
-    assert found["site:site-p"].per_year > 1000 * next(iter(found.values())).per_year
+    assert list(found)[:2] == ["site:site-p", "link:link-replication>site:site-p"]
+    assert list(found)[-1] == "array:array-p+array:array-s"
+
+
+def test_risks_name_no_part_that_the_design_lacks():
+    said = " ".join(str(risk.sentence) for risk in risks(build(Blueprint(2, 1))).values())
+
+    assert "Add a witness" in said
+    assert "the witness" not in said
+    assert "replication fabric" not in said
 
 
 def test_one_link_that_loses_writes_is_the_first_risk():
@@ -55,15 +64,17 @@ def test_a_combination_counts_only_if_it_adds_data_loss_to_a_risk():
 
 def test_equal_failures_are_one_risk():
     """Two nodes without a witness: either takes quorum with it."""
-    nodes = [risk for event, risk in risks(build(Blueprint(1, 1))).items() if event.startswith("node:")]
+    causes = [str(risk.cause) for risk in risks(build(Blueprint(1, 1))).values()]
 
-    assert [str(risk.cause) for risk in nodes] == ["Failure of node P1 (or 1 similar case)"]
+    assert [cause for cause in causes if "node" in cause] == [causes[0]]
+    assert "node P1, node S1" in causes[0]
 
 
 def test_only_racks_risk_the_whole_campus_and_their_availability_says_so():
     both = "site:site-p+site:site-s"
 
-    assert str(risks(campus())[both].cause) == "Loss of the whole campus"
+    assert str(risks(campus())[both].cause) == "a disaster strikes the whole campus"
+    assert risks(campus())[both].per_year is None
     assert "campus-loss" in {caveat.id for caveat in caveats(campus(), Result.AVAILABILITY)}
     assert both not in risks(SOUND)
 

@@ -62,7 +62,7 @@ def test_data_loss_comes_before_the_risks_that_the_architect_entered(replica: Ev
     (risks,) = (block for block in summary_section(replica, ()).blocks if isinstance(block, Bullets))
     cause, effect, remedy, _ = rows_of(registers_section(replica), "Risks that remain")[0]
 
-    assert plain(risks.items[0]) == f"{cause}: {effect}"
+    assert plain(risks.items[0]).casefold() == f"If {cause}, {effect}".casefold()
     assert "LAN" in cause
     assert "are lost" in effect
     assert remedy
@@ -82,7 +82,7 @@ def test_the_summary_names_a_missed_memory_headroom():
 
 
 def test_a_campus_cluster_states_that_it_does_not_survive_the_campus():
-    assert "Loss of the whole campus" in text_of(summary_section(gathered(sample("s2d-campus")), ()))
+    assert "strikes the whole campus" in text_of(summary_section(gathered(sample("s2d-campus")), ()))
 
 
 @pytest.mark.parametrize(("target_s", "limit"), [(600, "within 10 min"), (None, "within 1.8 min")])

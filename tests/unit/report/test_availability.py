@@ -87,17 +87,9 @@ def test_the_parts_that_cost_most_come_first(section):
     assert rows[0][0].startswith(("operating system of", "outage of"))
 
 
-def test_what_stops_a_vm_is_told_with_its_outcome(section):
-    """Without the witness a second vote lost leaves one of three: no majority (S42)."""
-    rows = [
-        texts(row)
-        for row in tables(section)["Failures that require a repair or manual intervention"].rows
-        if type(row) is tuple
-    ]
-
-    meaning = "quorum is lost; an administrator forces quorum on surviving nodes whose storage is writable"
-    assert [meaning] in [row[1:] for row in rows]
-    assert all(row[0].endswith("together") for row in rows)
+def test_double_failures_are_left_to_the_table_of_risks(section):
+    """With a witness, no single failure needs an administrator."""
+    assert "Failures that require a repair or manual intervention" not in tables(section)
 
 
 def test_the_short_form_leaves_the_figures_out(evidence):
