@@ -123,6 +123,7 @@ _LABELS: dict[str, Message] = {
     "final_state_ms": msg("Final state"),
     "firewalled": msg("Firewall on the link"),
     "footer": msg("Footer"),
+    "items": msg("Prices"),
     "names_program": msg("Show the program name and project fingerprint"),
     "format": msg("Format"),
     "further_resources": msg("Additional resources"),
@@ -197,6 +198,7 @@ _LABELS: dict[str, Message] = {
     "notes": msg("Notes"),
     "offline_ms": msg("Time to go offline"),
     "omitted": msg("Omitted chapters"),
+    "once": msg("Purchase price"),
     "online_ms": msg("Time to come online"),
     "open_ports": msg("Allowed ports"),
     "options": msg("Options"),
@@ -226,6 +228,8 @@ _LABELS: dict[str, Message] = {
     "preferred_owners": msg("Preferred owners"),
     "preferred_site": msg("Preferred site"),
     "preset": msg("Preset"),
+    "price": msg("Price"),
+    "prices": msg("Prices"),
     "priorities": msg("Priorities"),
     "priority": msg("Priority"),
     "processor_compatibility": msg("Processor compatibility"),
@@ -350,6 +354,7 @@ _LABELS: dict[str, Message] = {
     "write_ms": msg("Write latency target"),
     "x": msg("Horizontal position"),
     "y": msg("Vertical position"),
+    "yearly": msg("Cost per year"),
     "years": msg("Cost period (years)"),
 }
 

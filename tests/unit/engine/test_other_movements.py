@@ -142,7 +142,7 @@ def test_a_vm_on_a_shared_volume_that_is_lost_goes_down_in_order():
 
 
 def test_a_slow_mirror_makes_the_saving_of_memory_slow():
-    """400 Mbit/s carry 47.68 MiB/s, of which the other VM writes 10: 4,096 MiB take 108.7 s instead of 41.0.
+    """400 Mbit/s carry 47.68 MiB/s, of which the other VM writes 2: 4,096 MiB take 89.7 s instead of 41.0.
 
     They are read back from the array at hand at 100 MiB/s.
     """
@@ -155,5 +155,5 @@ def test_a_slow_mirror_makes_the_saving_of_memory_slow():
         if word in str(step.text)
     }
 
-    assert lasted["saved to its disk"] == pytest.approx(4096 / (400e6 / 8 / 2**20 - 10), rel=0.001)
+    assert lasted["saved to its disk"] == pytest.approx(4096 / (400e6 / 8 / 2**20 - 2), rel=0.001)
     assert lasted["is restored on"] == pytest.approx(40.96)

@@ -114,8 +114,8 @@ def test_an_age_decides_until_it_is_forgotten():
 
 
 def test_everything_has_grown_old_when_thresholds_are_forgotten_and_the_largest_copy_is_stale():
-    """Six hours of failovers; 100 GiB at 10 MiB/s take 10,240 s, which is less."""
-    assert expiry_us(PLAN) == 6 * 3600 * 1_000_000
+    """100 GiB at 2 MiB/s take 51,200 s, which is more than the six hours for which failovers are counted."""
+    assert expiry_us(PLAN) == pytest.approx(51_200 * 1_000_000, abs=1)
 
 
 def test_what_is_due_counts_in_its_order_and_from_now():

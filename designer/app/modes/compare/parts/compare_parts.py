@@ -136,12 +136,12 @@ def criterion_cell(context: AppContext, criterion: Criterion, place: int, key: s
     if isinstance(cell.value, str):
         return outcome_cell(context, cell, key)
     shown = context.text(figure_text(criterion, cell))
+    wraps = cell.told is not None
     if cell.judgement is None:
-        return Cell(shown, right=True, bold=is_best, hint=hint, key=key)
+        return Cell(shown, right=True, bold=is_best, hint=hint, key=key, wraps=wraps)
     sign, role = RATING_STYLES[cell.judgement]
     brief = "" if cell.brief is None else context.text(cell.brief)
     hint = f"{shown}\n{hint}"
-    wraps = cell.told is not None
     return Cell(shown, role, bold=is_best, hint=hint, letter=sign, ground=role, key=key, brief=brief, wraps=wraps)
 
 
