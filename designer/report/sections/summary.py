@@ -44,8 +44,11 @@ _RISKS, _ASSESSED_RISKS, _ALTERNATIVES = 4, 3, 4
 _HEADING, _AROUND_DIAGRAM, _MARGIN = 32.0, 32.0, 14.0
 _SMALLEST_DIAGRAM = 100.0
 _RANKING = msg("By the figures alone.")
-_LINE_LIMITS = (12, 8, 6, 5, 4, 3, 2, 1)
-"""The lengths to which long texts are cut in turn, until the page holds them."""
+_LAYOUTS = (
+    *((lines, _SMALLEST_DIAGRAM) for lines in (0, 12, 8, 6, 5, 4, 3)),
+    *((lines, 0.0) for lines in (3, 2, 1)),
+)
+"""Tried in turn until the page holds one: the lines to which long texts are cut (0: none), and the diagram's room."""
 
 
 @record
@@ -75,18 +78,22 @@ def summary_pages(evidence: Evidence, reasons: tuple[Text, ...]) -> tuple[Sectio
     room = sheet.room_height - _HEADING - _AROUND_DIAGRAM - _MARGIN
     room -= ruler.height(Paragraph(appended)) if appended else 0.0
     results = _results(evidence)
-    texts = whole = _texts(evidence, reasons)
-    for lines in (*_LINE_LIMITS, 0):
+    whole = _texts(evidence, reasons)
+    for lines, least in _LAYOUTS:
+        texts = _shortened(whole, ruler, lines) if lines else whole
         above, below = _introduction(evidence, texts), (*results, *_conclusion(evidence, texts))
         free = room - sum(map(ruler.height, (*above, *below)))
-        if free >= _SMALLEST_DIAGRAM or not lines:
+        if free >= least:
             break
-        need, why, ranking, decision = (
-            ruler.shortened(text, lines) for text in (whole.need, whole.why, whole.ranking, whole.decision)
-        )
-        texts = _Texts(need, why, ranking, decision, risks=())  # the architect's risks give way first
-    diagram = _diagram(evidence.chosen, sheet.room_width, max(free, _SMALLEST_DIAGRAM))
+    diagram = _diagram(evidence.chosen, sheet.room_width, free) if least else ()
     return Section(msg("Management summary"), (*above, *diagram, *below)), _in_full(whole, texts)
+
+
+def _shortened(whole: _Texts, ruler: PageRuler, lines: int) -> _Texts:
+    need, why, ranking, decision = (
+        ruler.shortened(text, lines) for text in (whole.need, whole.why, whole.ranking, whole.decision)
+    )
+    return _Texts(need, why, ranking, decision, risks=())  # the architect's risks give way first
 
 
 def summary_blocks(evidence: Evidence, reasons: tuple[Text, ...]) -> tuple[Block | None, ...]:

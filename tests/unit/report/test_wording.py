@@ -1,5 +1,6 @@
 """The document says only what holds for its design, and marks what is assumed."""
 
+from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -10,8 +11,9 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.default_names import at_site_text, mediator_text
 from designer.persistence.codec import decode
-from designer.report.content import Block, Cell, Table, texts_in, walk
+from designer.report.content import Block, Cell, Figure, Table, texts_in, walk
 from designer.report.evidence import Evidence, gather
+from designer.report.paper import sheets_of
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.availability import availability_section
 from designer.report.sections.capacity import capacity_section
@@ -79,3 +81,11 @@ def test_an_estimated_rate_is_rounded_up_to_two_digits(mbit: float, text: str):
 def test_default_names_read_as_words_inside_a_sentence():
     assert [plain(at_site_text(name)) for name in ("Third site", "Brno")] == ["at the third site", "at Brno"]
     assert [plain(mediator_text(name)) for name in ("Mediator", "Pure1")] == ["the mediator", "Pure1"]
+
+
+def test_on_a_small_page_the_summary_gives_up_its_diagram():
+    usual = sample("active-active")
+    small = replace(usual, sheet=replace(sheets_of(usual.project.document.template.paper)[0], height=560.0))
+
+    assert any(isinstance(block, Figure) for block in summary_section(usual, ()).blocks)
+    assert not any(isinstance(block, Figure) for block in summary_section(small, ()).blocks)
