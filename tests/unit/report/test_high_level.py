@@ -84,9 +84,11 @@ def test_an_open_error_qualifies_the_availability_wherever_it_is_printed():
     wrong = with_cluster(SMALL, enabler=SMALL.cluster.enabler.evolve(product=EnablerProduct.SRDF_CE))
     evidence = gathered(wrong)
     chapters = [block for block in assemble(evidence, Profile.HLD, "").blocks if isinstance(block, Section)]
-    qualified = {block.chapter for block in chapters if "until the design errors (ST01)" in text_of(block)}
+    qualified = {block.chapter for block in chapters if "until the design errors" in text_of(block)}
+    named = {block.chapter for block in chapters if "until the design errors (ST01)" in text_of(block)}
 
     assert qualified == {Chapter.SUMMARY, Chapter.AVAILABILITY}
+    assert named == {Chapter.AVAILABILITY}
     assert key_figures(evidence).items[-1].tone is Tone.CAUTION
 
 
