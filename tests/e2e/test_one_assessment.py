@@ -32,7 +32,7 @@ def capitalised(text: object) -> str:
 def compliance_row(check: TargetCheck) -> str:
     """A pattern for the target's row, which may name the deciding failure and a test."""
     start, result = "".join(map(squeezed, (check.title, check.covers, check.target or "–"))), squeezed(check.result)
-    status = {True: "met", False: "notmet", None: "notarget"}[check.is_met]
+    status = {True: "met", False: "notmet", None: "tobeconfirmed" if check.target else "notarget"}[check.is_met]
     return rf"{re.escape(start)}(Failureof[^:]+:)?{re.escape(result)}(T\d+|–){status}"
 
 
