@@ -9,7 +9,6 @@ from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.engine.run import run
 from designer.film.film import Film
-from designer.film.sequence import sequence_diagram
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, PEER_PERSISTENCE, S2D_CAMPUS, STORAGE_REPLICA
 from tests.support.product_designs import design_on
@@ -46,7 +45,6 @@ def test_no_frame_uses_the_words_of_srdf(product):
         shown = " ".join(_shown(film, beat) for beat in film.beats)
 
         assert not re.findall(r"\bR[12]\b|swap|Enabler|Partitioned|Failed Over|SyncInProg", shown)
-        assert set(sequence_diagram(design, film.timeline).lifelines) <= {"cluster", *design.by_id} - {"pool"}
 
 
 def test_a_vm_that_leaves_its_volume_behind_has_redirected_io():

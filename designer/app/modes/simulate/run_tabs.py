@@ -1,20 +1,16 @@
 """The tabs below a run's diagram: events, sequence, states, pre-copy rounds, time budget and final state."""
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QScrollArea, QTabWidget, QToolButton, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QTabWidget, QToolButton, QWidget
 
 from designer.app.modes.simulate.playback import Playback
 from designer.app.modes.simulate.views.event_table import EventTable
-from designer.app.modes.simulate.views.lane_view import LaneView
-from designer.app.modes.simulate.views.memory_rounds import MemoryRounds
 from designer.app.modes.simulate.views.run_ending import EndingTable
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.modes.simulate.views.state_table import StateTable
-from designer.app.modes.simulate.views.time_budget import TimeBudget
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING
 from designer.base.texts import msg
-from designer.base.units import US_PER_MS
 from designer.engine.kernel.timeline import Moment
 
 _UNLIMITED = (1 << 24) - 1
@@ -35,17 +31,11 @@ class RunTabs(QTabWidget):
         self._shown: tuple[RunFacts, Moment] | None = None
         self.setDocumentMode(True)
         self.events = EventTable(context)
-        self.lanes = LaneView(context, playback)
         self.states = StateTable(context)
-        self.rounds = MemoryRounds(context)
-        self.budget = TimeBudget(context)
         self.endings = EndingTable(context)
         for widget, name in (
             (self.events, msg("Events")),
-            (_scrolled(self.lanes), msg("Sequence")),
             (self.states, msg("State table")),
-            (self.rounds, msg("Pre-copy rounds")),
-            (_scrolled(self.budget), msg("Time budget")),
             (self.endings, msg("Final state")),
         ):
             self.addTab(widget, context.text(name))
@@ -63,7 +53,6 @@ class RunTabs(QTabWidget):
         self.tabBarClicked.connect(self._open)
         self.currentChanged.connect(self._open)
         self.events.step_chosen.connect(playback.go_to_step)
-        self.lanes.step_chosen.connect(playback.go_to_step)
         self.events.halt_asked.connect(playback.toggle_halt)
         playback.halts_changed.connect(self._show_breakpoints)
 
@@ -90,11 +79,7 @@ class RunTabs(QTabWidget):
     def show_run(self, facts: RunFacts) -> None:
         self._shown = None
         self.events.show_run(facts)
-        self.lanes.show_run(facts)
-        self.rounds.show_run(facts)
         self.endings.show_run(facts)
-        limit = facts.design.cluster.migration.tcp_tolerance_ms * US_PER_MS
-        self.budget.show_lines(facts.budget(), facts.track.end_us, limit, stays_down=facts.stays_down)
         self.states.clear()
 
     def show_step(self, facts: RunFacts, moment: Moment, place: int) -> None:
@@ -119,10 +104,3 @@ class RunTabs(QTabWidget):
         if self._shown is not None and self.states.isVisible():
             facts, moment = self._shown
             self.states.show_state(facts, moment.state, self._playback.cursor.step)
-
-
-def _scrolled(widget: QWidget) -> QScrollArea:
-    area = QScrollArea()
-    area.setWidgetResizable(True)
-    area.setWidget(widget)
-    return area

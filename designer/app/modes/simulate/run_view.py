@@ -12,11 +12,9 @@ from designer.app.modes.simulate.transport import PlayerActions, TransportBar
 from designer.app.modes.simulate.views.film_screen import FilmScreen
 from designer.app.modes.simulate.views.number_strip import NumberStrip
 from designer.app.modes.simulate.views.phase_ruler import PhaseRuler, handle_playback_key
-from designer.app.modes.simulate.views.resource_panel import ResourcePanel
 from designer.app.modes.simulate.views.run_ending import EndingLine
 from designer.app.modes.simulate.views.run_facts import RunFacts, round_text
 from designer.app.modes.simulate.views.step_card import StepCard
-from designer.app.modes.simulate.views.votes_panel import VotesPanel
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, plain_area, plain_label, push_button, separator
@@ -42,7 +40,6 @@ class RunView(QSplitter):
         self._context = context
         self._playback = playback
         self._facts: RunFacts | None = None
-        self._followed = ""
         self._step: int | None = None
         self._next_action: NextAction | None = None
         self.moment: Moment | None = None
@@ -56,7 +53,6 @@ class RunView(QSplitter):
         self.setSizes([1000, 292])
         playback.cursor_changed.connect(self._show_cursor)
         self.ruler.sought.connect(playback.seek)
-        self.resources.vm_chosen.connect(self.follow)
         self.film_screen.steps_asked.connect(self.tabs.show_steps)
         self.tabs.open_changed.connect(self._share_height)
         self.film_screen.canvas.installEventFilter(self)
@@ -64,10 +60,9 @@ class RunView(QSplitter):
 
     def show_run(self, facts: RunFacts, scenario: Scenario) -> None:
         """Show a run at its opening."""
-        self._facts, self._followed, self._step = facts, facts.followed, None
+        self._facts, self._step = facts, None
         self._next_action = next_action(facts.design, scenario, facts.timeline)
         self.ending.show_run(facts)
-        self.resources.set_design(facts.design, facts.followed)
         self.tabs.show_run(facts)
         self.stale.hide()
         film = Film(facts.design, facts.timeline, self._context.lettering.ruler, self._context.translator)
@@ -97,14 +92,6 @@ class RunView(QSplitter):
         for part in (self._head, self._controls, self.tabs, self._side):
             part.setVisible(not presenting)
         self.film_screen.caption.set_large(large=presenting)
-
-    def follow(self, vm_id: str) -> None:
-        """Show this VM's resources."""
-        self._followed = vm_id
-        place = self.resources.vms.findData(vm_id)
-        if place >= 0:
-            self.resources.vms.setCurrentIndex(place)
-        self._show_resources()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Apply the playback shortcuts in the canvas and the event table."""
@@ -188,15 +175,8 @@ class RunView(QSplitter):
     def _build_side(self) -> QWidget:
         side, column = plain_area()
         side.setMinimumWidth(248)
-        self.resources = ResourcePanel(self._context)
-        self.votes = VotesPanel(self._context)
         self.side_tabs = QTabWidget()
         self.side_tabs.setDocumentMode(True)
-        for panel, name in ((self.resources, msg("Resources")), (self.votes, msg("Votes"))):
-            holder, inner = plain_area()
-            inner.addWidget(panel)
-            inner.addStretch(1)
-            self.side_tabs.addTab(_scrolled(holder), self._context.text(name))
         self.branch_list = BranchesPanel(self._context)
         self.side_tabs.addTab(self.branch_list, self._context.text(msg("Branches")))
         self.card = StepCard(self._context)
@@ -222,7 +202,6 @@ class RunView(QSplitter):
         self.moment = moment = opening if step < 0 else timeline.moment(step, cursor.time_us)
         self.moment_shown.emit(moment.time_us)
         self.numbers.show_figures(facts.figures(cursor.step, moment))
-        self.tabs.budget.show_time(moment.time_us)
         self.ruler.set_detail(round_text(moment))
         if step != self._step:
             self._step = step
@@ -235,8 +214,6 @@ class RunView(QSplitter):
             self.card.show_step(moment.step)
             self._announce(facts, step)
         self.tabs.show_step(facts, moment, step)
-        self.votes.show_state(facts, moment.state)
-        self._show_resources()
         self.ending.reveal(is_reached=step == facts.track.last)
         action = self.offered_action
         self.film_screen.caption.offer_action(None if action is None else action.label)
@@ -248,10 +225,6 @@ class RunView(QSplitter):
         steps = facts.timeline.steps
         text = msg("Step {step} of {n}: {text}", step=place + 1, n=len(steps), text=steps[place].text)
         announce(self, self._context.text(text))
-
-    def _show_resources(self) -> None:
-        if self._facts is not None and self.moment is not None and self._followed:
-            self.resources.show_state(self._facts.design, self.moment.state, self._followed)
 
 
 def _scrolled(widget: QWidget) -> QScrollArea:

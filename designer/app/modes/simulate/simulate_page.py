@@ -220,7 +220,7 @@ class SimulatePage(QWidget):
         view.again.clicked.connect(self._run_again)
         view.film_screen.caption.next_action.clicked.connect(self._take_next_action)
         view.branch_list.chosen.connect(self._show_branch)
-        self.canvas.clicked.connect(self._follow_clicked)
+        self.canvas.clicked.connect(self._select_clicked)
         self.canvas.menu_asked.connect(self._open_fault_menu)
         self.forks = ForkChooser(self._context, self)
         self.forks.chosen.connect(self._inject)
@@ -243,7 +243,7 @@ class SimulatePage(QWidget):
         if outcome.value is None:
             self._show_error(outcome.refusal)
             return
-        self._facts = RunFacts(request.design, outcome.value, _followed_vm(request))
+        self._facts = RunFacts(request.design, outcome.value)
         fork_ms, self._fork_ms = self._fork_ms, None
         branch = Branch(request.scenario, self._facts)
         if fork_ms is not None:
@@ -405,20 +405,9 @@ class SimulatePage(QWidget):
             self._request = Request(self._facts.design, self._branches.rows[self._branches.shown].scenario)
         self._stack.setCurrentWidget(self.view)
 
-    def _follow_clicked(self, element_id: str) -> None:
-        design = None if self._facts is None else self._facts.design
-        if design is not None and any(vm.id == element_id for vm in design.vms):
-            self.view.follow(element_id)
+    def _select_clicked(self, element_id: str) -> None:
         self._controller.select((element_id,) if element_id else ())
 
 
 def _first_scenario(project: Project, design: Design) -> Scenario | None:
     return next((scenario for scenario in project.scenarios if scenario.design in {None, design.id}), None)
-
-
-def _followed_vm(request: Request) -> str:
-    """Return the VM to follow: the migrated one, or else the first."""
-    movement = request.scenario.movement
-    if movement is not None and movement.vm is not None:
-        return movement.vm
-    return request.design.vms[0].id if request.design.vms else ""

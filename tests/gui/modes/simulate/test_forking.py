@@ -46,7 +46,7 @@ def test_a_moved_vm_is_cancelled_and_its_resources_fail():
 
 
 def test_runs_of_one_design_make_a_tree_and_another_design_begins_anew():
-    first = Branch(MIGRATION, RunFacts(DESIGN, run(DESIGN, MIGRATION), "vm-01"))
+    first = Branch(MIGRATION, RunFacts(DESIGN, run(DESIGN, MIGRATION)))
     second = Branch(forked(MIGRATION, fail("node:p1", 5000)), first.facts, parent=0, at_ms=5000)
     other = build(Blueprint(1, 1))
 
@@ -54,7 +54,7 @@ def test_runs_of_one_design_make_a_tree_and_another_design_begins_anew():
 
     assert (branches.shown, branches.depth(1)) == (1, 1)
     assert branches.added(first) == Branches(branches.rows, 0), "the same run is found again"
-    elsewhere = Branch(MIGRATION, RunFacts(other, run(other, MIGRATION), "vm-01"))
+    elsewhere = Branch(MIGRATION, RunFacts(other, run(other, MIGRATION)))
     assert branches.added(elsewhere).rows == (elsewhere,)
 
 

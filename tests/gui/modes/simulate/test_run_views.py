@@ -1,53 +1,24 @@
-"""The sequence diagram and the chart of pre-copy rounds."""
+"""The states and figures of a run."""
 
-import pytest
-from PySide6.QtCore import Qt
-
-from designer.app.modes.simulate.playback import Playback
-from designer.app.modes.simulate.run_tabs import RunTabs
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text, votes_figure
-from designer.drawing.graphics.marks import texts_of
-from tests.support.scripts import fails, moves, ran, repairs, with_share
+from designer.base.texts import ENGLISH
+from tests.support.scripts import fails, ran, repairs, with_share
 
 
-@pytest.fixture
-def tabs(qtbot, context):
-    design, playback = with_share(), Playback()
-    facts = RunFacts(design, ran(design, moves()), "vm-01")
-    playback.set_track(facts.track)
-    tabs = RunTabs(context, playback)
-    qtbot.addWidget(tabs)
-    tabs.resize(1000, 320)
-    tabs.show_run(facts)
-    with qtbot.waitExposed(tabs):
-        tabs.show()
-    yield tabs
-    tabs.hide()
+def test_the_state_table_counts_the_votes():
+    design = with_share()
+    timeline = ran(design, None, fails("node:p1"))
 
+    rows = {row.id: ENGLISH.render(row.detail) for row in RunFacts(design, timeline).objects(timeline.start)}
 
-def test_the_sequence_diagram_names_its_lifelines_and_a_row_leads_to_its_step(qtbot, tabs):
-    tabs.setCurrentIndex(1)
-
-    with qtbot.waitSignal(tabs.lanes.step_chosen) as chosen:
-        qtbot.mouseClick(tabs.lanes, Qt.MouseButton.LeftButton, pos=tabs.lanes.mark_of(5).toPoint())
-
-    assert chosen.args == [5]
-    assert tabs.lanes.lanes == ("P1", "Array P", "S1", "Array S")
-
-
-def test_the_first_round_of_the_chart_is_all_memory_of_the_vm(tabs):
-    tabs.setCurrentWidget(tabs.rounds)
-
-    texts = [text.text for text, _ in texts_of(tabs.rounds.chart.value.marks)]
-
-    assert {"Round 1", "Round 2"} <= set(texts)
-    assert any(text.startswith("4,096.0\u00a0MiB in ") for text in texts)
+    assert rows["cluster"] == "5 of 5 votes held; 3 needed"  # four nodes and a witness
+    assert rows["p1"].endswith(", 1 vote")
 
 
 def test_replication_is_never_called_synchronized_over_a_dead_site():
     design = with_share()
     timeline = ran(design, None, fails("site:site-p"))
-    facts = RunFacts(design, timeline, "vm-01")
+    facts = RunFacts(design, timeline)
 
     strips = [facts.figures(place, timeline.at_step(place)) for place in range(len(timeline.steps))]
 

@@ -161,7 +161,9 @@ def test_resources_go_down_and_come_up_in_the_order_of_dependence(page):
     lines = []
     for place in range(len(page.facts.timeline.steps)):
         page.playback.go_to_step(place)
-        lines.append(tuple(line.state for line in page.view.resources.tree.lines[1:]))
+        row = next(row for row in page.facts.objects(page.view.moment.state) if row.id == "vm-01")
+        resources = page._context.text(row.detail).split(" · ")
+        lines.append(tuple(resource.rpartition(": ")[2] for resource in resources))
 
     assert lines[0] == lines[-1] == ("Online",) * 4
     assert ("Offline",) * 4 in lines
@@ -178,12 +180,6 @@ def test_numbers_end_at_what_the_run_amounts_to(page):
     assert figures["sent"] == f"{timeline.sent_kib // 1024:,}\u00a0MiB"
     assert figures["blackout"] == f"{timeline.blackout_us / 1e6:.1f}\u00a0s"
     assert figures["votes"] == "3 of 3"
-
-
-def test_the_time_budget_adds_up_to_the_run(page):
-    page.run_scenario(MIGRATION)
-
-    assert sum(line.length_us for line in page.view.tabs.budget.lines) == page.facts.timeline.total_us
 
 
 def test_a_run_that_cannot_start_says_why_and_offers_another(qtbot, page, controller):
@@ -257,9 +253,6 @@ def test_an_outage_that_the_run_does_not_end_is_not_told_as_over(page):
 
     blackout = next(figure for figure in page.view.numbers.figures if figure.name.text == "blackout")
     assert page._context.text(blackout.value).startswith("over ")
-    assert "more than" in page.view.tabs.budget.summary
-    assert "until manual intervention" in page.view.tabs.budget.summary
-    assert "survive" not in page.view.tabs.budget.summary
 
 
 def test_an_outage_that_ends_is_told_with_its_length(page):
@@ -268,7 +261,6 @@ def test_an_outage_that_ends_is_told_with_its_length(page):
 
     blackout = next(figure for figure in page.view.numbers.figures if figure.name.text == "blackout")
     assert "over" not in page._context.text(blackout.value)
-    assert "more than" not in page.view.tabs.budget.summary
 
 
 def test_the_source_of_a_step_is_named_by_its_title(page):

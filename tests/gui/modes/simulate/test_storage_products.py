@@ -63,7 +63,7 @@ def test_the_fault_list_has_only_what_the_storage_has(product, offered):
 def test_the_state_table_speaks_the_products_words(product, target, element, state):
     design = design_on(product)
     timeline = run(design, failure(target))
-    rows = {row.id: row for row in RunFacts(design, timeline, design.vms[0].id).objects(timeline.end)}
+    rows = {row.id: row for row in RunFacts(design, timeline).objects(timeline.end)}
 
     assert ENGLISH.render(rows[element].state) == state
     assert not any("R1" in ENGLISH.render(row.detail) for row in rows.values())

@@ -1,4 +1,4 @@
-"""The view model of a run: metrics, object states, time budget and votes at any moment.
+"""The view model of a run: metrics and object states at any moment.
 
 Everything is read from the engine's timeline.
 """
@@ -11,12 +11,11 @@ from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.app.modes.simulate.playback import Track
 from designer.app.modes.simulate.views.number_strip import Figure
-from designer.app.modes.simulate.views.phase_ruler import Band, phase_bands
 from designer.app.modes.simulate.views.storage_facts import ObjectState, StorageFacts, health_words
-from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
 from designer.drawing.graphics.ink import Role
+from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import (
     ClusterState,
     Health,
@@ -25,7 +24,6 @@ from designer.engine.kernel.state import (
     Procedure,
     ProcedureKind,
     QuorumState,
-    ResourceStatus,
     VmCondition,
     VmState,
 )
@@ -34,51 +32,15 @@ from designer.model.design import Design
 from designer.model.help.role_texts import has_only_vms
 
 KIB_PER_MIB = 1024
-NOT_RUNNING = frozenset(
-    {
-        VmCondition.PAUSED,
-        VmCondition.PAUSED_CRITICAL,
-        VmCondition.STALLED,
-        VmCondition.STARTING,
-        VmCondition.STOPPING,
-        VmCondition.SAVING,
-        VmCondition.SAVED,
-        VmCondition.OFF,
-        VmCondition.FAILED,
-    }
-)
 _NONE = "–"
-
-
-@record
-class BudgetLine:
-    """One block of the time budget. ``interrupted`` means that the followed VM was down throughout it."""
-
-    name: Message
-    phase: Phase
-    start_us: int
-    length_us: int
-    interrupted: bool
-
-
-@record
-class Voter:
-    """One voter with its current votes and its quorum status."""
-
-    id: str
-    name: str
-    votes: int
-    state: Message
-    role: Role
 
 
 @dataclass(frozen=True)
 class RunFacts:
-    """Queries on one run of a design. ``followed`` is the VM whose resources and downtime are shown."""
+    """Queries on one run of a design."""
 
     design: Design
     timeline: Timeline
-    followed: str
 
     @cached_property
     def storage(self) -> StorageFacts:
@@ -88,10 +50,6 @@ class RunFacts:
     def track(self) -> Track:
         steps = self.timeline.steps
         return Track(tuple(s.time_us for s in steps), tuple(s.phase.value for s in steps), self.timeline.total_us)
-
-    @cached_property
-    def bands(self) -> tuple[Band, ...]:
-        return phase_bands(self.track.phases)
 
     @cached_property
     def fault_steps(self) -> tuple[int, ...]:
@@ -203,6 +161,7 @@ class RunFacts:
     def objects(self, state: ClusterState) -> tuple[ObjectState, ...]:
         """Return the state of every object, in design order."""
         return (
+            _cluster_state(self.design.cluster.name, state.quorum),
             *self._node_states(state),
             *self.storage.objects(state),
             *self._link_states(state),
@@ -210,7 +169,7 @@ class RunFacts:
         )
 
     def _node_states(self, state: ClusterState) -> Iterator[ObjectState]:
-        only_vms = has_only_vms(self.design)
+        only_vms, votes = has_only_vms(self.design), dict(state.quorum.votes)
         for node in state.nodes:
             names = {
                 NodeCondition.UP: (msg_in("node", "up"), Role.ONLINE),
@@ -225,6 +184,7 @@ class RunFacts:
                 if only_vms
                 else msg_n("{n} role running", "{n} roles running", running)
             )
+            detail = msg("{running}, {votes}", running=detail, votes=_votes_text(votes.get(node.id, 0)))
             yield ObjectState(node.id, self.name_of(node.id), msg("Node"), text, role, detail)
 
     def _link_states(self, state: ClusterState) -> Iterator[ObjectState]:
@@ -234,78 +194,42 @@ class RunFacts:
                 yield ObjectState(link.id, self.name_of(link.id), msg_in("kind", "Link"), *health_words(link.health))
         if state.witness is not None:
             holder = state.quorum.witness_holder
-            detail = msg("locked by {node}", node=self.name_of(holder)) if holder else ""
+            detail = _votes_text(state.quorum.witness_votes)
+            if holder:
+                detail = msg("{votes}, locked by {node}", votes=detail, node=self.name_of(holder))
             text, role = health_words(state.witness.health)
             yield ObjectState(state.witness.id, self.name_of(state.witness.id), msg("Witness"), text, role, detail)
 
     def _vm_states(self, state: ClusterState) -> Iterator[ObjectState]:
         for vm in state.vms:
-            group = state.group_of(vm.id)
-            resources = "" if group is None else " · ".join(resource.status.label for resource in group.resources)
+            resources = self._resources_text(state, vm.id)
             detail = msg("on {node}: {resources}", node=self.name_of(vm.node), resources=resources or _NONE)
             kind = msg("Virtual machine") if self.design.vm(vm.id).is_vm else msg("Role")
             yield ObjectState(vm.id, self.name_of(vm.id), kind, vm_text(vm), vm_role(vm), detail)
 
-    # Time
-
-    def budget(self) -> tuple[BudgetLine, ...]:
-        """Return the phases with their durations, omitting those of zero length."""
-        starts = (*self.timeline.times_us, max(self.timeline.total_us, *self.timeline.times_us[-1:], 0))
-        lines = []
-        for band in self.bands:
-            start, end = starts[band.first], starts[band.last + 1]
-            if end > start:
-                down = all(
-                    self._is_down(place)
-                    for place in range(band.first, band.last + 1)
-                    if starts[place + 1] > starts[place]
-                )
-                lines.append(BudgetLine(band.name, band.phase, start, end - start, down))
-        return tuple(lines)
-
-    def _is_down(self, place: int) -> bool:
-        """Whether the followed VM is down after a step; a VM has the same index in every state."""
-        if self._followed_index is None:
-            return False
-        return self.timeline.steps[place].state.vms[self._followed_index].condition in NOT_RUNNING
-
-    @property
-    def stays_down(self) -> bool:
-        """Whether the followed VM is still down at the end of the run."""
-        steps = self.timeline.steps
-        return bool(steps) and self._is_down(len(steps) - 1)
+    def _resources_text(self, state: ClusterState, vm_id: str) -> str:
+        """Name the group's resources with their states, dependents first."""
+        group = state.group_of(vm_id)
+        if group is None:
+            return ""
+        chain, states = self._plan.chain(vm_id), {resource.kind: resource.status for resource in group.resources}
+        return " · ".join(f"{chain.name_of(key)}: {states[key].label}" for key in chain.downwards)
 
     @cached_property
-    def _followed_index(self) -> int | None:
-        ids = [vm.id for vm in self.timeline.start.vms]
-        return ids.index(self.followed) if self.followed in ids else None
-
-    # Votes
-
-    def ballots(self, state: ClusterState) -> tuple[Voter, ...]:
-        """Return all voters with their current votes: nodes first, then the witness."""
-        quorum = state.quorum
-        found = [Voter(voter, self.name_of(voter), votes, *_node_ballot(state, voter)) for voter, votes in quorum.votes]
-        if state.witness is not None:
-            name = self.name_of(state.witness.id)
-            found.append(Voter(state.witness.id, name, quorum.witness_votes, *self._witness_ballot(state)))
-        return tuple(found)
-
-    def _witness_ballot(self, state: ClusterState) -> tuple[Message, Role]:
-        if state.witness is None or state.witness.health is Health.DOWN:
-            return msg_in("voter", "failed"), Role.FAILED
-        holder = state.quorum.witness_holder
-        if holder is not None:
-            return msg("locked by {node}", node=self.name_of(holder)), Role.ONLINE
-        return msg_in("voter", "reachable"), Role.ONLINE
+    def _plan(self) -> Plan:
+        return Plan(self.design)
 
 
-def _node_ballot(state: ClusterState, voter: str) -> tuple[Message, Role]:
-    if state.node(voter).condition is NodeCondition.DOWN:
-        return msg_in("voter", "failed"), Role.FAILED
-    if voter in state.quorum.living:
-        return msg_in("voter", "in the partition with quorum"), Role.ONLINE
-    return msg_in("voter", "without quorum"), Role.PENDING
+def _cluster_state(name: str, quorum: QuorumState) -> ObjectState:
+    figure = votes_figure(quorum)
+    detail = msg(
+        "{held} of {all} votes held; {need} needed", held=quorum.votes_held, all=quorum.total, need=quorum.need
+    )
+    return ObjectState("cluster", name, msg("Cluster"), figure.value, figure.role, detail)
+
+
+def _votes_text(votes: int) -> Message:
+    return msg_n("{n} vote", "{n} votes", votes)
 
 
 def votes_figure(quorum: QuorumState) -> Figure:
@@ -374,11 +298,3 @@ def vm_role(vm: VmState) -> Role:
     if vm.condition is VmCondition.FAILED:
         return Role.FAILED
     return Role.OFFLINE if vm.condition in {VmCondition.OFF, VmCondition.SAVED} else Role.PENDING
-
-
-def status_role(status: ResourceStatus) -> Role:
-    if status is ResourceStatus.ONLINE:
-        return Role.ONLINE
-    if status is ResourceStatus.FAILED:
-        return Role.FAILED
-    return Role.OFFLINE if status is ResourceStatus.OFFLINE else Role.PENDING
