@@ -4,12 +4,10 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QRect, QSize, Qt
+from PySide6.QtCore import QRect, QSize
 from PySide6.QtGui import QScreen
-from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QToolBar, QToolButton
+from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QToolBar
 
-from designer.app.panels.panel_strip import PanelStrip
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.model.project import Project
@@ -53,26 +51,13 @@ def test_the_search_stays_in_the_tool_bar_of_a_narrow_window(window: MainWindow)
     assert bar.findChild(QPushButton, "search").isVisible()
 
 
-def test_a_narrow_window_folds_the_panels_at_the_right_into_icons(window: MainWindow) -> None:
+def test_a_narrow_window_leaves_more_than_half_its_width_to_the_canvas(window: MainWindow) -> None:
     window.setMinimumSize(QSize(0, 0))
-    dock, strip = window.docks["right"], window.findChild(PanelStrip)
     window.resize(ROOM)
     QApplication.processEvents()
-    assert (dock.isVisible(), strip.isVisible()) == (False, True)
 
-    rules = next(widget for widget in strip.findChildren(QToolButton) if widget.text() == "Rules")
-    QTest.mouseClick(rules, Qt.MouseButton.LeftButton)
-    assert dock.isVisible()
-    assert window.sides["right"].current_name == "rules"
-    QTest.mouseClick(rules, Qt.MouseButton.LeftButton)
-    assert not dock.isVisible()
-    window.actions_set.trigger("tools.properties")
-    assert dock.isVisible()
-    assert window.sides["right"].current_name == "inspector"
-
-    window.resize(1400, 800)
-    QApplication.processEvents()
-    assert (dock.isVisible(), strip.isVisible()) == (True, False)
+    assert window.canvas.width() > ROOM.width() / 2
+    assert all(button.isVisible() for button in window.rail.buttons.values())
 
 
 def test_a_long_name_of_a_file_makes_no_window_wider_than_its_screen(window: MainWindow, workspace: Workspace) -> None:
@@ -83,5 +68,4 @@ def test_a_long_name_of_a_file_makes_no_window_wider_than_its_screen(window: Mai
     QApplication.processEvents()
 
     assert window.width() == ROOM.width()
-    assert window.status.file.text().endswith("geocluster")
-    assert window.status.file.toolTip().startswith("the-whole-plan")
+    assert window.status.saved.toolTip().startswith("the-whole-plan")

@@ -10,10 +10,10 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialog, QDialogButtonBox, QLineEdit, QMenu, QMessageBox, QPushButton
 from pytestqt.qtbot import QtBot
 
+from designer.app.bars.palette_rail import mime_of
 from designer.app.canvas.placer import PLACEABLES
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import Mode
-from designer.app.panels.palette_row import mime_of
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.assets.loader import sample_bytes

@@ -54,7 +54,9 @@ class FileHandlers(QObject):
         actions.bind("file.save_as", files.ask_save)
         actions.bind("file.save_copy", files.ask_copy)
         actions.bind("file.versions", self.show_versions)
-        actions.bind("file.export_pdf", self.export_pdf)
+        actions.bind("file.export_pdf", lambda: self._document().export("pdf"))
+        actions.bind("file.export_word", lambda: self._document().export("docx"))
+        actions.bind("file.export_excel", lambda: self._document().export("xlsx"))
         actions.bind("file.export_picture", self._exports.ask_picture)
         actions.bind("file.export_animation", self.export_animation)
         actions.bind("file.export_drawing", self._exports.ask_drawing)
@@ -80,10 +82,6 @@ class FileHandlers(QObject):
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.opened.connect(self._files.open_made)
         dialog.open()
-
-    def export_pdf(self) -> None:
-        """Export the design document with the settings of Document mode."""
-        self._document().export_pdf()
 
     def export_animation(self) -> None:
         """Export the run shown in Simulate."""

@@ -11,7 +11,7 @@ from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.base.texts import msg
+from designer.base.texts import msg_in
 
 if TYPE_CHECKING:
     from designer.app.search.command_palette import CommandPalette
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 # ruff: noqa: PLC0415 - search is imported lazily to keep startup fast
 
-_WIDEST, _EDGES = 232, 28
+_WIDEST, _EDGES = 168, 28
 
 
 class SearchHandlers(QObject):
@@ -86,7 +86,7 @@ class SearchHandlers(QObject):
 
     def build_button(self) -> QPushButton:
         """Build the search button of the toolbar."""
-        button = _SearchButton(self._context.text(msg("Search or run…")), self._actions.action("tools.palette"))
+        button = _SearchButton(self._context.text(msg_in("action", "Search")), self._actions.action("tools.palette"))
         button.clicked.connect(self.ask)
         return button
 
@@ -101,7 +101,6 @@ class _SearchButton(QPushButton):
         super().__init__(text)
         self._action = action
         self.setObjectName("search")
-        self.setFixedHeight(30)
         self.setMinimumWidth(self.fontMetrics().horizontalAdvance(text) + _EDGES)
         self.setMaximumWidth(_WIDEST)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the keyboard with the canvas
@@ -117,7 +116,7 @@ class _SearchButton(QPushButton):
         self._update_shortcut_label()
 
     def sizeHint(self) -> QSize:
-        return QSize(_WIDEST, 30)
+        return QSize(_WIDEST, super().sizeHint().height())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)

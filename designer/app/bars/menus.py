@@ -62,6 +62,15 @@ _LAYERS = (
 _PANELS = tuple(entry for titles in PANELS.values() for entry in (*(f"panel.{name}" for name in titles), SEPARATOR))[
     :-1
 ]
+_EXPORTS = (
+    "file.export_pdf",
+    "file.export_word",
+    "file.export_excel",
+    SEPARATOR,
+    "file.export_picture",
+    "file.export_animation",
+    "file.export_drawing",
+)
 _MENUS: tuple[tuple[Message, tuple[str, ...]], ...] = (
     (
         msg_in("menu", "File"),
@@ -82,12 +91,9 @@ _MENUS: tuple[tuple[Message, tuple[str, ...]], ...] = (
             "file.save_copy",
             "file.versions",
             SEPARATOR,
-            "file.export_pdf",
-            "file.export_picture",
+            "export",
             "file.export_view",
             "file.export_selection",
-            "file.export_animation",
-            "file.export_drawing",
             "file.runbook",
             SEPARATOR,
             "file.print",
@@ -338,6 +344,7 @@ class Menus(QWidget):
             "align": self._filled_menu(msg("Align and distribute"), _ALIGNS),
             "insert": self._filled_menu(msg_in("menu", "Insert"), _INSERTS),
             "layers": self._filled_menu(msg_in("menu", "Layers"), _LAYERS),
+            "export": self._filled_menu(msg_in("action", "Export"), _EXPORTS),
             "panels": self._filled_menu(msg("Panels"), _PANELS),
         }
 
@@ -348,7 +355,9 @@ class Menus(QWidget):
         with_mnemonics(bar.actions())
 
     def build_tool_bar(self, search: QPushButton) -> ToolBar:
-        return ToolBar(self._context, self._actions, align=self._submenus["align"], search=search)
+        return ToolBar(
+            self._context, self._actions, align=self._submenus["align"], export=self._submenus["export"], search=search
+        )
 
     def element_menu(self) -> QMenu:
         return self._temporary_menu(_ELEMENT_MENU)

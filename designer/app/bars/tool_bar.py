@@ -1,9 +1,9 @@
-"""The customisable toolbar: tools, mode switch and search button."""
+"""The customisable toolbar: tools, mode switch, Search, Present and Export."""
 
 from collections.abc import Collection
 
 from PySide6.QtCore import QPoint, QSize, Qt
-from PySide6.QtGui import QAction
+from PySide6.QtGui import QAction, QResizeEvent
 from PySide6.QtWidgets import QMenu, QPushButton, QSizePolicy, QToolBar, QToolButton, QWidget
 
 from designer.app.bars.mode_switch import ModeSwitch
@@ -12,23 +12,23 @@ from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
 from designer.app.services.preferences import Preferences
 from designer.app.widgets.theme import TOOL_BAR
-from designer.base.texts import msg
+from designer.base.texts import msg, msg_in
 
 ALIGN = "align"
 """Pseudo action id of the Align and distribute menu."""
-DEFAULT_TOOLS: tuple[tuple[str, ...], ...] = (
+DEFAULT_TOOLS = ("file.open", "file.save", "edit.undo", "edit.redo")
+_GROUPS = (
     ("file.blank", "file.open", "file.save"),
     ("edit.undo", "edit.redo"),
     ("tool.select", "tool.pan", "tool.link", ALIGN),
 )
-"""The default tools, by group."""
 _BUTTON = 32
 
 
 def arranged(wanted: Collection[str]) -> tuple[tuple[str, ...], ...]:
-    """Group the wanted tools: default tools in their default order, then the others in the given order."""
-    usual = tuple(tuple(tool for tool in group if tool in wanted) for group in DEFAULT_TOOLS)
-    further = tuple(tool for tool in wanted if not any(tool in group for group in DEFAULT_TOOLS))
+    """Group the wanted tools: the usual ones in their fixed order, then the others in the given order."""
+    usual = tuple(tuple(tool for tool in group if tool in wanted) for group in _GROUPS)
+    further = tuple(tool for tool in wanted if not any(tool in group for group in _GROUPS))
     return tuple(group for group in (*usual, further) if group)
 
 
@@ -36,7 +36,7 @@ def tools_of(preferences: Preferences) -> tuple[str, ...]:
     """Return the ids of the user's toolbar tools, or the defaults if the toolbar was never customised."""
     chosen = preferences.tools
     if chosen is None:
-        return tuple(tool for group in DEFAULT_TOOLS for tool in group)
+        return DEFAULT_TOOLS
     known = {ALIGN, *(spec.id for spec in with_custom_shortcuts({}))}
     return tuple(tool for tool in chosen if tool in known)
 
@@ -44,7 +44,9 @@ def tools_of(preferences: Preferences) -> tuple[str, ...]:
 class ToolBar(QToolBar):
     """Follows the preferences; a right click offers customisation."""
 
-    def __init__(self, context: AppContext, actions: ActionSet, *, align: QMenu, search: QPushButton) -> None:
+    def __init__(
+        self, context: AppContext, actions: ActionSet, *, align: QMenu, export: QMenu, search: QPushButton
+    ) -> None:
         super().__init__(context.text(msg("Toolbar")))
         self._context = context
         self._actions = actions
@@ -57,13 +59,25 @@ class ToolBar(QToolBar):
         self.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.customContextMenuRequested.connect(self._offer_choice)
         self._tools: list[QAction] = []
-        self._modes = self.addWidget(ModeSwitch(context, actions))
-        spacer = QWidget()
-        spacer.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
-        self.addWidget(spacer)
-        self.addWidget(search)
+        self._gap, self._modes = _spacer(stretch=100), ModeSwitch(context, actions)
+        self._after_tools = self.addWidget(self._gap)
+        self.present = action_button(actions.action("view.present"))
+        self.export = QPushButton(context.text(msg_in("action", "Export")))
+        self.export.setObjectName("export")
+        self.export.setProperty("kind", "primary")
+        self.export.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.export.setMenu(export)
+        self.export.setEnabled(self.present.isEnabled())
+        actions.action("view.present").enabledChanged.connect(self.export.setEnabled)
+        for widget in (self._modes, _spacer(stretch=1), search, self.present, self.export):
+            self.addWidget(widget)
         self._fill()
         context.preferences.changed.connect(self._follow)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Keep the mode switch in the middle while there is room."""
+        super().resizeEvent(event)
+        self._gap.setMaximumWidth(max(0, (self.width() - self._modes.sizeHint().width()) // 2 - self._gap.x()))
 
     def _follow(self, name: str) -> None:
         if name == "tools":
@@ -75,8 +89,9 @@ class ToolBar(QToolBar):
             action.deleteLater()  # also deletes its button
         self._tools = []
         for group in arranged(tools_of(self._context.preferences)):
-            self._tools += [self.insertWidget(self._modes, self._button(tool)) for tool in group]
-            self._tools.append(self.insertSeparator(self._modes))
+            if self._tools:
+                self._tools.append(self.insertSeparator(self._after_tools))
+            self._tools += [self.insertWidget(self._after_tools, self._button(tool)) for tool in group]
 
     def _button(self, tool: str) -> QToolButton:
         """Create the button directly: asking QToolBar for one makes the bindings load every widget type."""
@@ -108,3 +123,23 @@ class ToolBar(QToolBar):
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         menu.addAction(self._actions.action("window.tools"))
         menu.popup(self.mapToGlobal(position))
+
+
+def action_button(action: QAction) -> QPushButton:
+    """Create a text button that triggers the action and is enabled with it."""
+    button = QPushButton(action.iconText())
+    button.setObjectName(f"button:{action.objectName()}")
+    button.setToolTip(action.toolTip())
+    button.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the page
+    button.setEnabled(action.isEnabled())
+    action.enabledChanged.connect(button.setEnabled)
+    button.clicked.connect(action.trigger)
+    return button
+
+
+def _spacer(*, stretch: int) -> QWidget:
+    policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
+    policy.setHorizontalStretch(stretch)
+    spacer = QWidget()
+    spacer.setSizePolicy(policy)
+    return spacer

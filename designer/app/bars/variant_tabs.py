@@ -1,4 +1,4 @@
-"""The variant tabs: switching, reordering, the recommended mark and the add button."""
+"""The row above the canvas: the variant tabs with their add button, and the tools of Design mode."""
 
 from PySide6.QtCore import QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QIcon
@@ -6,12 +6,12 @@ from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QTabBar, QToolButton, QW
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.widgets.theme import TABS
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import ReorderDesigns
 
 _NARROWEST = 40
+_HEIGHT = 36
 
 
 class _Bar(QTabBar):
@@ -36,7 +36,7 @@ class VariantTabs(QWidget):
         self._controller = controller
         self._shown: object = None
         self._context = context
-        self.setFixedHeight(TABS)
+        self.setFixedHeight(_HEIGHT)
         self._bar = _Bar()
         self._bar.setObjectName("variants")
         self._bar.setAccessibleName(context.text(msg("Variants")))
@@ -53,9 +53,13 @@ class VariantTabs(QWidget):
         row = QHBoxLayout(self)
         row.setContentsMargins(6, 0, 6, 0)
         row.setSpacing(2)
-        row.addWidget(self._bar)
+        row.addWidget(self._bar, 0, Qt.AlignmentFlag.AlignBottom)
         row.addWidget(more)
         row.addStretch(1)
+        self.tools = QWidget()
+        self._tool_row = QHBoxLayout(self.tools)
+        self._tool_row.setContentsMargins(0, 0, 2, 0)
+        row.addWidget(self.tools)
         self._bar.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
         self._bar.setMinimumWidth(_NARROWEST)
         self._bar.currentChanged.connect(self._show_chosen)
@@ -69,6 +73,10 @@ class VariantTabs(QWidget):
     @property
     def bar(self) -> QTabBar:
         return self._bar
+
+    def add_tool(self, tool: QWidget) -> None:
+        """Add a control of Design mode, to the left of those added before."""
+        self._tool_row.insertWidget(0, tool)
 
     def refresh(self) -> None:
         project = self._controller.project

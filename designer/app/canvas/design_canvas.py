@@ -209,8 +209,7 @@ class DesignCanvas(QWidget):
         except DesignerError as refusal:
             self._controller.notify(notice_of(refusal))
             return
-        if self.commit_new(command):
-            self.placer.remember(placeable.id)
+        self.commit_new(command)
 
     def insertable(self, at: Point, connected_to: str | None) -> tuple[Placeable, ...]:
         """Return the entries that can be inserted here and, if an element is given, connected to it."""

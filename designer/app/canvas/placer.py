@@ -1,6 +1,5 @@
 """Palette entries and the commands that place them on the canvas, shared by click, drag, keyboard and menus."""
 
-from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import TypeVar
 
@@ -209,8 +208,6 @@ class Placer:
     """The available palette entries, by id."""
 
     offered: tuple[Placeable, ...] = PLACEABLES
-    remember: Callable[[str], None] = lambda _: None
-    """Called with the id of each entry that is placed."""
 
     def find(self, placeable_id: str) -> Placeable | None:
         return next((placeable for placeable in self.offered if placeable.id == placeable_id), None)

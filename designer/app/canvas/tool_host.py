@@ -57,7 +57,7 @@ class CanvasToolHost(QObject):
         self._overlays = overlays
         self._editor = editor
         self._last_nudge = QElapsedTimer()
-        self.placer = Placer(all_placeables(context.presets), remember=context.preferences.remember_placed)
+        self.placer = Placer(all_placeables(context.presets))
         self.is_previewing = False
 
     # Queries

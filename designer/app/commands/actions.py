@@ -180,7 +180,7 @@ _DISTRIBUTE = msg("distribute, spread")
 _LOCK_ALL = msg("protect, read only, freeze")
 _BREAKPOINT = msg("breakpoint, stop")
 _TEXT_SIZE = msg("text size, font size, scale")
-_PICTURE_KINDS = msg("image, PNG, SVG")
+_PICTURE_KINDS = msg("picture, PNG, SVG")
 _MINIMAP = msg("minimap, bird's eye view")
 
 _TABLE: tuple[ActionSpec, ...] = (
@@ -203,6 +203,8 @@ _TABLE: tuple[ActionSpec, ...] = (
         also=msg("backup, revision, restore, previous version"),
     ),
     ActionSpec("file.export_pdf", msg("Export PDF document…"), ("Ctrl+E",), "file-type-pdf", needs_design),
+    ActionSpec("file.export_word", msg("Export Word document…"), (), "file-text", needs_design, also=msg("DOCX")),
+    ActionSpec("file.export_excel", msg("Export Excel workbook…"), (), "table", needs_design, also=msg("XLSX, tables")),
     ActionSpec(
         "file.export_picture", msg("Export image…"), ("Ctrl+Shift+E",), "photo", needs_design, also=_PICTURE_KINDS
     ),
@@ -358,9 +360,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec(
         "arrange.centres_down", msg("Distribute centres vertically"), (), None, needs_three_placed, also=_DISTRIBUTE
     ),
-    ActionSpec(
-        "arrange.auto", msg("Auto-layout"), (), "layout-grid", needs_canvas, also=msg("layout, arrange, tidy up")
-    ),
+    ActionSpec("arrange.auto", msg("Tidy"), (), "layout-grid", needs_canvas, also=msg("auto-layout, arrange, tidy up")),
     ActionSpec("arrange.lock", msg("Lock or unlock position"), ("Ctrl+Shift+L",), "lock", needs_placed),
     ActionSpec(
         "arrange.lock_all", msg("Lock all positions"), (), "lock", needs_canvas, is_checkable=True, also=_LOCK_ALL

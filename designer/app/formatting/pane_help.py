@@ -4,10 +4,6 @@ from designer.app.document.document_controller import Mode
 from designer.base.texts import Message, msg
 
 OF_PANELS: dict[str, Message] = {
-    "palette": msg(
-        "Elements and hardware presets. Drag one to the canvas, or click it and then click the canvas. Type to filter "
-        "the list."
-    ),
     "model": msg(
         "Every element of the variant, including those without a symbol. Enter opens its properties, Insert adds an "
         "element to it, and dragging moves it to another site or node."
@@ -17,7 +13,6 @@ OF_PANELS: dict[str, Message] = {
         "Properties of the selection, or of the cluster when nothing is selected. Values accept units, such as 64 GB "
         "or 2 ms. F1 in a field shows its meaning, range and source."
     ),
-    "rules": msg("Design rule findings for the selection, with their sources and waivers."),
     "notes": msg("The description of the variant and the notes on its canvas."),
     "problems": msg(
         "Design rule findings for this variant, updated as you work. Select a problem to see its elements; then fix "

@@ -4,21 +4,17 @@ from designer.base.texts import Message, msg, msg_in
 
 PANELS: dict[str, dict[str, Message]] = {
     "left": {
-        "palette": msg_in("panel", "Palette"),
         "model": msg_in("panel", "Model"),
         "layers": msg_in("panel", "Layers"),
     },
-    "right": {
-        "inspector": msg("Inspector"),
-        "rules": msg("Rules"),
-        "notes": msg("Notes"),
-    },
+    "right": {"inspector": msg("Inspector")},
     "bottom": {
         "problems": msg("Problems"),
         "votes": msg("Vote table"),
         "capacity": msg_in("section", "Capacity"),
         "tables": msg("Tables"),
         "connections": msg("Connections"),
+        "notes": msg("Notes"),
         "history": msg("History"),
     },
 }

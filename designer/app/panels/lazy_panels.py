@@ -17,7 +17,6 @@ if TYPE_CHECKING:
     from designer.app.panels.layers_panel import LayersPanel
     from designer.app.panels.model_tree import ModelTree
     from designer.app.panels.notes_panel import NotesPanel
-    from designer.app.panels.palette_panel import PalettePanel
     from designer.app.panels.properties.inspector import Inspector
     from designer.app.panels.tables.connections import ConnectionsPanel
     from designer.app.panels.tables.table_editor import TableEditor
@@ -29,8 +28,6 @@ if TYPE_CHECKING:
 class LazyPanels(QObject):
     """Holds one instance of each panel and relays their signals, which can be connected before a panel exists."""
 
-    place_chosen = Signal(object)
-    link_chosen = Signal()
     presets_changed = Signal()
     """The user's presets have changed."""
     preset_name_asked = Signal(str)
@@ -54,15 +51,6 @@ class LazyPanels(QObject):
         self._controller = controller
         self._context = context
         self._actions = actions
-
-    @cached_property
-    def palette(self) -> "PalettePanel":
-        from designer.app.panels.palette_panel import PalettePanel
-
-        panel = PalettePanel(self._context)
-        panel.chosen.connect(self.place_chosen)
-        panel.link_chosen.connect(self.link_chosen)
-        return panel
 
     @cached_property
     def inspector(self) -> "Inspector":

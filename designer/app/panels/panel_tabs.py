@@ -1,15 +1,12 @@
-"""The tabbed panels of one side of the window, with coloured count badges on tabs."""
+"""The tabbed panels of one side of the window; a single panel has no tab."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection
 
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QKeyEvent, QPaintEvent, QResizeEvent, QShowEvent, QWindow
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QSizePolicy, QTabBar, QTabWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QSizePolicy, QTabWidget, QVBoxLayout, QWidget
 
 from designer.app.widgets.theme import TABS
-
-_WIDEST_PILL = "W\u00a099"
-_PILL_EDGES, _PILL_GAP = 14, 4
 
 
 class PanelTabs(QTabWidget):
@@ -19,6 +16,7 @@ class PanelTabs(QTabWidget):
         super().__init__(parent)
         self.setObjectName(name)
         self.setDocumentMode(True)
+        self.setTabBarAutoHide(True)
         self.setUsesScrollButtons(True)
         self.tabBar().setElideMode(Qt.TextElideMode.ElideRight)
         self.tabBar().setExpanding(False)
@@ -66,6 +64,7 @@ class PanelTabs(QTabWidget):
         """Keep the line under the tabs as wide as the panel."""
         super().resizeEvent(event)
         self._rule.setGeometry(0, TABS - 1, self.width(), 1)
+        self._rule.setVisible(self.count() > 1)
         self._rule.lower()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
@@ -74,42 +73,6 @@ class PanelTabs(QTabWidget):
             event.ignore()
             return
         super().keyPressEvent(event)
-
-    def set_pills(self, name: str, pills: Sequence[tuple[str, str]]) -> None:
-        """Show (text, tone) badges after a tab's title; their number must not change between calls.
-
-        The tones are ``failed``, ``pending``, ``info`` and ``none``. Each badge reserves two digits, so that
-        neighbouring tabs do not move when the counts change.
-        """
-        index, at = self.indexOf(self._placeholders[name]), QTabBar.ButtonPosition.RightSide
-        holder: QWidget | None = self.tabBar().tabButton(index, at)
-        if holder is None:
-            holder = _pill_row(len(pills))
-        for pill, (text, tone) in zip(holder.findChildren(QLabel), pills, strict=True):
-            pill.setText(text)
-            if pill.property("tone") != tone:
-                pill.setProperty("tone", tone)
-                pill.style().unpolish(pill)
-                pill.style().polish(pill)
-            pill.setMinimumWidth(pill.fontMetrics().horizontalAdvance(_WIDEST_PILL) + _PILL_EDGES)
-        if holder.size() != holder.sizeHint():
-            holder.adjustSize()
-            self.tabBar().setTabButton(index, at, None)
-            self.tabBar().setTabButton(index, at, holder)
-            holder.show()
-
-
-def _pill_row(count: int) -> QWidget:
-    holder = QWidget()
-    row = QHBoxLayout(holder)
-    row.setContentsMargins(0, 0, _PILL_GAP, 0)
-    row.setSpacing(_PILL_GAP)
-    for _ in range(count):
-        pill = QLabel()
-        pill.setProperty("role", "pill")
-        pill.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        row.addWidget(pill)
-    return holder
 
 
 class _Placeholder(QWidget):

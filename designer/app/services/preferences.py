@@ -15,13 +15,12 @@ from designer.base.texts import LANGUAGES, Language
 SIZES = (100, 110, 125, 150, 175, 200)
 """UI scale factors in per cent."""
 MAX_RECENT = 12
-MAX_PLACED = 4
 MAX_LEFT_OUT = 100
 """The number of project files for which omitted chapters are remembered."""
 _LANGUAGE, _THEME = "window/language", "window/theme"
 
 _FRAME = QSize(0, 48)
-"""Allowance for the title bar, whose height is unknown in advance. None for the width: the inspector would collapse."""
+"""Allowance for the title bar, whose height is unknown in advance."""
 
 
 class Theme(StrEnum):
@@ -53,8 +52,8 @@ class Preferences(QObject):
     reduced_motion = Flag("window/reduced-motion", default=False)
     knows_tour = Flag("window/knows-tour", default=False)
     """Whether the guided tour has been offered; it is offered only once."""
-    closed_panels = Names("window/closed_panels")
-    """The sides of the window whose docks are closed."""
+    toggled_sides = Names("layout/toggled_sides")
+    """The sides whose docks the user has opened or closed; by default only the right one is open."""
     front_panels = Names("window/front_panels")
     """The names of the current panel of each dock."""
 
@@ -66,10 +65,6 @@ class Preferences(QObject):
     minimap = Flag("canvas/minimap", default=False)
     rulers = Flag("canvas/rulers", default=False)
 
-    favourites = Names("palette/favourites")
-    """Ids of the starred palette entries, in the order of starring."""
-    placed_last = Names("palette/last")
-    """Ids of the most recently placed palette entries."""
     problem_order = Text("problems/order")
     own_keys = TextMap("keyboard/own")
     """Custom shortcuts by action id; an empty string removes an action's shortcut."""
@@ -144,7 +139,7 @@ class Preferences(QObject):
         index = SIZES.index(self.size_percent) + step
         self.size_percent = SIZES[min(max(index, 0), len(SIZES) - 1)] if step else SIZES[0]
 
-    # Toolbar, palette, tables and shortcuts
+    # Toolbar, tables and shortcuts
 
     @property
     def tools(self) -> tuple[str, ...] | None:
@@ -158,16 +153,6 @@ class Preferences(QObject):
             self.changed.emit("tools")
         else:
             self.store.write("window/tools", list(value), "tools")
-
-    def star(self, entry_id: str, starred: bool) -> None:
-        """Add a palette entry to the favourites, or remove it."""
-        self.store.sync()
-        self.favourites = _with_member(self.favourites, entry_id, is_member=starred)
-
-    def remember_placed(self, entry_id: str) -> None:
-        """Add a recently placed entry. One already listed keeps its position, so nothing moves under the pointer."""
-        if entry_id not in self.placed_last:
-            self.placed_last = (entry_id, *self.placed_last)[:MAX_PLACED]
 
     @property
     def column_widths(self) -> dict[str, int]:
@@ -230,9 +215,12 @@ class Preferences(QObject):
 
     # Window layout
 
-    def close_panel(self, side: str, *, closed: bool) -> None:
-        if closed is not (side in self.closed_panels):
-            self.closed_panels = _with_member(self.closed_panels, side, is_member=closed)
+    def is_side_open(self, side: str) -> bool:
+        return (side == "right") is not (side in self.toggled_sides)
+
+    def set_side_open(self, side: str, *, is_open: bool) -> None:
+        if is_open is not self.is_side_open(side):
+            self.toggled_sides = _with_member(self.toggled_sides, side, is_member=side not in self.toggled_sides)
 
     def window_state(self, mode: str) -> QByteArray:
         """Return the saved dock state of a mode; empty if there is none."""

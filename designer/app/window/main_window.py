@@ -23,8 +23,10 @@ from designer.app.action_handlers.variant import VariantHandlers
 from designer.app.action_handlers.view import ViewHandlers
 from designer.app.bars.context_menus import ContextMenus
 from designer.app.bars.menus import Menus
+from designer.app.bars.palette_rail import PaletteRail
 from designer.app.bars.project_tabs import ProjectTabs
 from designer.app.bars.status_items import StatusItems
+from designer.app.bars.tool_bar import action_button
 from designer.app.bars.variant_tabs import VariantTabs
 from designer.app.canvas.accessibility import CanvasAnnouncer
 from designer.app.canvas.design_canvas import DesignCanvas
@@ -104,7 +106,6 @@ class MainWindow(QMainWindow):
         self.setMinimumSize(QSize(1024, 640).boundedTo(available_geometry(self).size()))
         if controller.is_open:
             self.show_mode()
-        self.panels.count_problems()
         self.refresh()
 
     # Interface for the workspace and shell
@@ -248,6 +249,7 @@ class MainWindow(QMainWindow):
         self._pages.welcome_made.connect(self._connect_welcome)
         self._pages.compare_made.connect(self._connect_compare)
         self.variants = VariantTabs(controller, context)
+        self.variants.add_tool(action_button(self.actions_set.action("arrange.auto")))
         self._line = _line()
         centre = QWidget()
         column = self._column = QVBoxLayout(centre)
@@ -268,6 +270,9 @@ class MainWindow(QMainWindow):
         self.menus.fill_menu_bar()
         self._popups = ContextMenus(self._controller, self.canvas, self.menus)
         self.addToolBar(self.menus.build_tool_bar(self.search.build_button()))
+        self.rail = PaletteRail(self._context, self.actions_set)
+        self.addToolBar(Qt.ToolBarArea.LeftToolBarArea, self.rail)
+        self.rail.hide()
         self.status = StatusItems(self._controller, self._context, self.actions_set)
         self.status.show_zoom(self.canvas.view.current_scale)
         self.status.zoom_asked.connect(self.canvas.view.zoom_to)
@@ -338,8 +343,6 @@ class MainWindow(QMainWindow):
         controller.document_opened.connect(self.show_mode)
         for signal in (controller.mode_changed, controller.document_opened):
             signal.connect(self._focus_page)
-        controller.findings_changed.connect(self.panels.count_problems)
-        controller.document_opened.connect(self.panels.count_problems)
         controller.noticed.connect(self.strip.show_notice)
         controller.history_changed.connect(self.strip.prune_persistent)
         for signal in (controller.document_changed, controller.design_shown):
@@ -356,15 +359,14 @@ class MainWindow(QMainWindow):
         self.canvas.tool_changed.connect(self._update_empty_hint)
         self.canvas.previewing_changed.connect(self._update_empty_hint)
         self.canvas.properties_asked.connect(self.show_properties)
-        self.canvas.view.pointer_moved.connect(self.status.show_pointer)
+        self.canvas.tool_changed.connect(self.rail.mark_tool)
         self.picture.layers_asked.connect(self._show_layers)
         CanvasAnnouncer(self.canvas, self._controller, self._context)
 
     def _connect_panels(self) -> None:
         self.each.presets_changed.connect(self._offer_presets)
         self.each.preset_name_asked.connect(self._ask_preset_name)
-        self.each.place_chosen.connect(self.canvas.use_place)
-        self.each.link_chosen.connect(self.canvas.use_link)
+        self.rail.chosen.connect(self.canvas.use_place)
         self.each.rename_asked.connect(self.canvas.rename)
         self.each.revealed.connect(self.canvas.reveal)
         self.each.properties_asked.connect(self.show_properties)
@@ -373,9 +375,8 @@ class MainWindow(QMainWindow):
         self.variants.more_asked.connect(self._popups.offer_variant)
         self.variants.rename_asked.connect(self._variant.ask_label)
         self.variants.menu_asked.connect(self._popups.show_of_variant)
-        self.status.votes.clicked.connect(partial(self._raise_panel, "votes"))
-        self.status.errors.clicked.connect(partial(self._raise_panel, "problems"))
-        self.status.warnings.clicked.connect(partial(self._raise_panel, "problems"))
+        self.status.votes.clicked.connect(partial(self._toggle_panel, "votes"))
+        self.status.problems.clicked.connect(partial(self._toggle_panel, "problems"))
         for side, dock in self.docks.items():
             dock.visibilityChanged.connect(self.actions_set.action(f"window.{side}").setChecked)
 
@@ -411,6 +412,8 @@ class MainWindow(QMainWindow):
         has_tabs = is_open and mode in {Mode.DESIGN, Mode.SIMULATE} and not self.presenter.is_on
         self.variants.setVisible(has_tabs)
         self._line.setVisible(has_tabs)
+        self.variants.tools.setVisible(self._shows_docks)
+        self.rail.setVisible(self._shows_docks)
         self._column.activate()  # lay out now: the page may start a long computation next
         self.panels.show(shown=self._shows_docks)
         if self._shows_docks and self._layout.needs_default_sizes():
@@ -434,12 +437,17 @@ class MainWindow(QMainWindow):
         dialog.open()
 
     def _offer_presets(self) -> None:
-        self.each.palette.refresh()
         self.canvas.placer.offered = all_placeables(self._context.presets)
 
     def _raise_panel(self, name: str) -> None:
         self._controller.set_mode(Mode.DESIGN)
         self.panels.show_panel("bottom", name)
+
+    def _toggle_panel(self, name: str) -> None:
+        if self.panels.is_showing("bottom", name):
+            self.panels.toggle("bottom")
+        else:
+            self._raise_panel(name)
 
     def _paste_table(self, rows: "Rows") -> None:
         self._raise_panel("tables")
@@ -448,7 +456,7 @@ class MainWindow(QMainWindow):
     def _step_pane(self, step: int) -> None:
         shown = self._pages.currentWidget()
         page = self.canvas.view if shown is self.canvas else shown
-        pane_focus.cycle_focus([pane for pane in (page, *self.panels.in_front()) if pane is not None], step)
+        pane_focus.cycle_focus([pane for pane in (page, *self.panels.in_front(), self.rail) if pane is not None], step)
 
     # Menus and dialogs
 

@@ -8,7 +8,8 @@ from designer.app.panels.side_panels import SidePanels
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.preferences import Preferences, default_window_size
 
-STATE_VERSION = 1
+STATE_VERSION = 2
+"""Qt ignores a dock state that was saved with another version."""
 
 
 class WindowLayout:

@@ -11,13 +11,13 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLineEdit
 from pytestqt.qtbot import QtBot
 
+from designer.app.bars.palette_rail import mime_of
 from designer.app.canvas import accessibility
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.note_editor import NoteEditor
 from designer.app.canvas.overlays.adornments import dimmed, end_points
 from designer.app.canvas.placer import PLACEABLES
 from designer.app.canvas.screenshots import Subject
-from designer.app.panels.palette_row import mime_of
 from designer.app.window.main_window import MainWindow
 from designer.drawing.diagram.layers import Layer
 from designer.drawing.graphics.geometry import Point

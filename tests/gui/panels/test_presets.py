@@ -6,7 +6,8 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
-from designer.app.panels.palette_panel import PalettePanel
+from designer.app.bars.palette_rail import PaletteRail
+from designer.app.commands.actions import ActionSet
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.services.presets import PresetLibrary
 from designer.editing.support.new_elements import ElementKind
@@ -94,7 +95,7 @@ def test_ones_own_preset_is_kept_for_other_projects_and_forgotten_again(
 
 
 def test_the_palette_offers_every_preset_with_its_source_and_grade(context, qtbot) -> None:
-    palette = PalettePanel(context)
+    palette = PaletteRail(context, ActionSet(context))
     qtbot.addWidget(palette)
     shelf = context.presets
 

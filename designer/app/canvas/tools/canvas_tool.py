@@ -93,7 +93,6 @@ class CanvasTool(Tool):
             return False
         if not self._host.commit_new(placeable.command(design, round(at.x), round(at.y), settles=settles)):
             return False
-        self._host.placer.remember(placeable.id)
         if placeable.kind is ElementKind.NOTE and self._host.selection:
             self._host.rename(self._host.selection[0])
         return True

@@ -1,0 +1,151 @@
+"""The palette: a rail of the usual elements beside the canvas, and a menu of the others."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from PySide6.QtCore import QMimeData, QPoint, QSize, Qt, Signal
+from PySide6.QtGui import QAction, QDrag, QKeyEvent, QMouseEvent
+from PySide6.QtWidgets import QApplication, QMenu, QToolBar, QToolButton
+
+from designer.app.canvas.placer import MIME_TYPE, PLACEABLES, Placeable, preset_placeable
+from designer.app.commands.actions import ActionSet
+from designer.app.commands.mnemonics import shown
+from designer.app.services.context import AppContext
+from designer.base.texts import Message, msg, msg_in
+from designer.editing.support.new_elements import ElementKind
+
+LINK_ID = "link"
+_RAIL = {
+    "site": msg("Site"),
+    "node": msg("Node"),
+    "vm": msg("VM"),
+    "array": msg("Array"),
+    LINK_ID: msg_in("palette", "Link"),
+    "witness": msg("Witness"),
+    "note": msg("Note"),
+}
+_PRESETS = {ElementKind.NODE: msg("Node presets"), ElementKind.ARRAY: msg("Array presets")}
+_WIDTH = 68
+_BUTTON, _ICON = QSize(63, 54), QSize(22, 22)
+
+
+class RailButton(QToolButton):
+    """An icon above its name. With a placeable, it can be dragged to the canvas."""
+
+    def __init__(self, text: str, placeable: Placeable | None = None) -> None:
+        super().__init__()
+        self.placeable = placeable
+        self._pressed_at: QPoint | None = None
+        self.setText(text)
+        self.setAccessibleName(text)
+        self.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextUnderIcon)
+        self.setIconSize(_ICON)
+        self.setFixedSize(_BUTTON)
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the canvas
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        self._pressed_at = event.position().toPoint()
+        super().mousePressEvent(event)
+
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        """Begin a drag once the pointer has moved far enough."""
+        if self._pressed_at is None or self.placeable is None or not self.isDown():
+            return
+        if (event.position().toPoint() - self._pressed_at).manhattanLength() >= QApplication.startDragDistance():
+            self.setDown(False)
+            drag = QDrag(self)
+            drag.setMimeData(mime_of(self.placeable))
+            drag.setPixmap(self.icon().pixmap(_ICON))
+            drag.exec(Qt.DropAction.CopyAction)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Let Enter click, as Space does."""
+        if event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}:
+            self.click()
+        else:
+            super().keyPressEvent(event)
+
+
+class PaletteRail(QToolBar):
+    """Emits ``chosen`` with the element to place at the next click on the canvas."""
+
+    chosen = Signal(object)
+
+    def __init__(self, context: AppContext, actions: ActionSet) -> None:
+        super().__init__(context.text(msg_in("panel", "Palette")))
+        self._context = context
+        self._actions = actions
+        self.setObjectName("palette")
+        self.setAccessibleName(self.windowTitle())
+        self.setMovable(False)
+        self.setFixedWidth(_WIDTH)
+        self.setContextMenuPolicy(Qt.ContextMenuPolicy.PreventContextMenu)
+        self.buttons = {entry_id: self._add_button(entry_id, text) for entry_id, text in _RAIL.items()}
+        self.more = QMenu(self)
+        self.more.aboutToShow.connect(self._fill_more)
+        button = RailButton(context.text(msg_in("palette", "More")))
+        button.setIcon(context.icon("dots"))
+        button.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
+        button.setMenu(self.more)
+        self.addWidget(button)
+
+    def mark_tool(self) -> None:
+        """Release the pressed button after the canvas has changed its tool."""
+        for entry_id, button in self.buttons.items():
+            button.setChecked(entry_id == LINK_ID and self._actions.action("tool.link").isChecked())
+
+    def _add_button(self, entry_id: str, text: Message) -> RailButton:
+        placeable = next((placeable for placeable in PLACEABLES if placeable.id == entry_id), None)
+        action = self._actions.action("tool.link" if placeable is None else placeable.action)
+        tip = msg("Drag onto the canvas, or click here and then on the canvas.")
+        if placeable is None:
+            tip = msg("Click here, then on the two elements to connect.")
+        button = RailButton(self._context.text(text), placeable)
+        button.setObjectName(f"palette:{entry_id}")
+        button.setIcon(action.icon())
+        button.setToolTip(f"{action.toolTip()}\n{self._context.text(tip)}")
+        button.setCheckable(True)
+        button.clicked.connect(partial(self._take, button))
+        self.addWidget(button)
+        return button
+
+    def _take(self, button: RailButton) -> None:
+        if button.placeable is None:
+            self._actions.trigger("tool.link")
+        else:
+            self.chosen.emit(button.placeable)
+        button.setChecked(self._actions.action("tool.link").isEnabled())
+
+    def _fill_more(self) -> None:
+        """Fill the menu each time it opens, because the user's presets change."""
+        self.more.clear()
+        for old in self.more.findChildren(QMenu):
+            old.deleteLater()
+        for placeable in _further_placeables():
+            self._offer(self.more, placeable)
+        self.more.addSeparator()
+        for kind, title in _PRESETS.items():
+            menu = self.more.addMenu(self._context.text(title))
+            menu.setToolTipsVisible(True)
+            for preset in self._context.presets.of(kind):
+                self._offer(menu, preset_placeable(preset)).setToolTip(self._context.text(preset.source_text))
+
+    def _offer(self, menu: QMenu, placeable: Placeable) -> QAction:
+        action = menu.addAction(self._context.icon(placeable.icon), shown(self._context.text(placeable.text)))
+        action.triggered.connect(partial(self._choose, placeable))
+        return action
+
+    def _choose(self, placeable: Placeable) -> None:
+        self.chosen.emit(placeable)
+
+
+def mime_of(placeable: Placeable) -> QMimeData:
+    """Return the MIME data for dragging the placeable."""
+    data = QMimeData()
+    data.setData(MIME_TYPE, placeable.id.encode())
+    return data
+
+
+def _further_placeables() -> Iterator[Placeable]:
+    """Yield what has no button. A network has no symbol to place; the Insert menu adds one."""
+    return (other for other in PLACEABLES if other.id not in _RAIL and other.kind is not ElementKind.NETWORK)
