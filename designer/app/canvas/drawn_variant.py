@@ -14,10 +14,11 @@ from designer.base.texts import Message
 from designer.drawing.diagram.compose import compose
 from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.diagram.layers import elements_in_layers, hidden_elements, without_layers
-from designer.drawing.graphics.geometry import Point
+from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import findings_overlay
 from designer.editing.commands.placement import MoveElements, MoveIntoSite
+from designer.editing.layout.slots import SHEET, is_on_sheet
 from designer.editing.undo.command import Command
 from designer.model.design import Design
 from designer.model.project import Project
@@ -125,6 +126,9 @@ class DrawnVariant(QObject):
             scene = scene.with_items(badges)
         layers = self._controller.layers
         self._view.canvas.unpickable_layers = elements_in_layers(design, layers.locked)
+        # A drawing by hand is fitted with room for what is still to come, so that the view need not move for it.
+        sheet = Rect(SHEET.x, SHEET.y, SHEET.width, SHEET.height)
+        self._view.extent = around((sheet, scene.bounds) if scene.items else (sheet,)) if is_on_sheet(design) else None
         self._view.show_scene(without_layers(scene, design, layers.hidden))
         self._view.canvas.raise_elements(self._controller.selection)
         self.composed.emit()

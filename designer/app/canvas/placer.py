@@ -11,6 +11,7 @@ from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.layout.bounds import Box, boxes
+from designer.editing.layout.slots import card_slot
 from designer.editing.support.allowed_connections import placement_refusal
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
@@ -75,30 +76,34 @@ class Placeable:
     def command(self, design: Design, x: int, y: int, *, settles: bool = False) -> AddElement | MacroCommand:
         """Return the command that centres the element at (x, y), snapped to the grid, or adds it to the host there.
 
-        Outside the sites, it goes to a free position in the nearest site if that site would otherwise grow over
-        another. With ``settles``, the point only selects the site and the layout chooses the position. The first node
-        or array of an empty design also creates its site.
+        Sites go to their usual places, and a node or array to the free place in its site that is nearest to the point.
+        With ``settles``, the point only selects the site. The first node or array of an empty design also creates its
+        site.
         """
         if self.kind in _SITED and all(site.role is SiteRole.THIRD for site in design.sites):
             return self._with_site(design, x, y)
-        width, height = _SIZES.get(self.kind, (0, 0))
-        left, top = (round((value - half) / 8) * 8 for value, half in ((x, width // 2), (y, height // 2)))
         host = self._host(design, x, y)
-        is_free = not (settles and host is not None) and not _would_overlap_site(
-            design, host, Box(left, top, width, height)
-        )
-        has_place = self.has_own_position and is_free
+        left, top = (None, None) if settles and self.kind is not ElementKind.NOTE else self._corner(design, host, x, y)
         adding = AddElement(
             design.id,
             self.kind,
-            x=left if has_place else None,
-            y=top if has_place else None,
+            x=left,
+            y=top,
             inside=host,
             role=self.role,
             witness_kind=self.witness_kind,
             workload_kind=self.workload_kind,
         )
         return self._with_preset(design, adding) if self.facts else adding
+
+    def _corner(self, design: Design, host: str | None, x: int, y: int) -> tuple[int | None, int | None]:
+        if self.kind in _SITED and host is not None:
+            slot = card_slot(design, host, Node if self.kind is ElementKind.NODE else Array, near=(x, y))
+            return slot.x, slot.y
+        if not self.has_own_position or self.kind is ElementKind.SITE:
+            return None, None
+        width, height = _SIZES[self.kind]
+        return round((x - width // 2) / 8) * 8, round((y - height // 2) / 8) * 8
 
     def _with_site(self, design: Design, x: int, y: int) -> MacroCommand:
         site = PLACEABLES[0].command(design, x, y)
@@ -140,19 +145,6 @@ class Placeable:
     @property
     def _is_share(self) -> bool:
         return self.kind is ElementKind.WITNESS and self.witness_kind is WitnessKind.FILE_SHARE
-
-
-def _would_overlap_site(design: Design, host: str | None, wanted: Box) -> bool:
-    """Return whether the site would overlap another site once enlarged to hold ``wanted``."""
-    if host is None or not isinstance(design.by_id[host], Site):
-        return False
-    found = boxes(design)
-    grown = found[host].around(wanted)
-    others = (found[site.id] for site in design.sites if site.id != host)
-    return any(
-        grown.x < other.right and other.x < grown.right and grown.y < other.bottom and other.y < grown.bottom
-        for other in others
-    )
 
 
 def _role(kind: WorkloadKind, text: Message, action: str) -> Placeable:

@@ -6,6 +6,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.layout import bounds
 from designer.editing.layout.shifting import pinned, with_places
+from designer.editing.layout.slots import kept_level
 from designer.editing.layout.spacing import uncovered, with_free_positions
 from designer.editing.support import allowed_connections, new_elements
 from designer.editing.support.cabling import cabled
@@ -79,7 +80,7 @@ class AddElement:
 
     @refusing
     def apply(self, project: Project) -> Project:
-        return in_design(project, self.design_id, self._added)
+        return in_design(project, self.design_id, lambda design: kept_level(design, self._added(design)))
 
     def new_id(self, project: Project) -> str:
         """Return the id that the element will get; for a VM with its LUN and group, the VM's id."""

@@ -8,7 +8,8 @@ from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.collision import FreeSpace, free_space_for
 from designer.editing.layout.shifting import shifted, with_places
-from designer.model.auto_layout import COLUMN_GAP, EMPTY_HEIGHT, EMPTY_WIDTH, MARGIN, SITE_GAP, SITE_HEAD, SITE_PADDING
+from designer.editing.layout.slots import slot_of
+from designer.model.auto_layout import COLUMN_GAP, MARGIN, SITE_GAP, SITE_HEAD, SITE_PADDING
 from designer.model.design import Design
 from designer.model.layout import Place
 from designer.model.site import Site, SiteRole
@@ -162,35 +163,25 @@ def offset_into_site(design: Design, element_ids: tuple[str, ...], site_id: str)
 def with_free_positions(design: Design, fresh: Iterable[str]) -> Design:
     """Give each new symbol without a position a free one in its site, next to the others.
 
-    A design without stored positions is left to the automatic layout.
+    A design without stored positions is left to the automatic layout, unless this is its first symbol.
     """
     for element_id in fresh:
-        if design.layout.place_of(element_id) is not None or not design.layout.places:
+        if design.layout.place_of(element_id) is not None or not bounds.has_place(design.by_id[element_id]):
             continue
-        if not bounds.has_place(design.by_id[element_id]):
+        if not design.layout.places and bounds.positioned_ids(design) != [element_id]:
             continue
-        box = bounds.boxes(design)[element_id]
-        if isinstance(site := design.by_id[element_id], Site):
-            box = _new_site_box(design, site, box)
+        slot = slot_of(design, element_id)
+        box = slot or bounds.boxes(design)[element_id]
         frame, obstacles = surroundings(design, (element_id,))
-        if frame is not None and not _is_inside(box, frame):
+        if slot is None and frame is not None and not _is_inside(box, frame):
             box = Box(frame.x + SITE_PADDING, frame.y + SITE_HEAD, box.width, box.height)
-        dx, dy = free_offset(box, obstacles, frame)
-        design = with_places(design, [Place(element=element_id, x=box.x + dx, y=box.y + dy)])
+        is_free = slot is not None and not any(slot.meets(obstacle) for obstacle in obstacles)
+        dx, dy = (0, 0) if is_free else free_offset(box, obstacles, frame)
+        place = Place(element=element_id, x=box.x + dx, y=box.y + dy)
+        if isinstance(design.by_id[element_id], Site):
+            place = place.evolve(width=box.width, height=box.height)
+        design = with_places(design, [place])
     return design
-
-
-def _new_site_box(design: Design, site: Site, box: Box) -> Box:
-    """Position a new site in the row of the others, primary first; a third site goes above the row."""
-    found = bounds.boxes(design)
-    lanes = [found[other.id] for other in design.sites if other.role is not SiteRole.THIRD and other.id != site.id]
-    if not lanes:
-        return box
-    row, (width, height) = lanes[0].around(lanes[-1]), (EMPTY_WIDTH, EMPTY_HEIGHT)
-    if site.role is SiteRole.THIRD:
-        return Box(row.x + (row.width - width) // 2, row.y - MARGIN - height, width, height)
-    x = row.x - SITE_GAP - width if site.role is SiteRole.PRIMARY else row.right + SITE_GAP
-    return Box(x, row.y, width, height)
 
 
 def uncovered(design: Design, element_id: str) -> Design:

@@ -1,0 +1,154 @@
+"""Tidy places for new symbols, chosen so that nothing already drawn has to move."""
+
+from collections.abc import Iterator
+from itertools import count
+
+from designer.editing.layout import bounds
+from designer.editing.layout.bounds import Box
+from designer.editing.layout.shifting import with_places
+from designer.model.array import Array
+from designer.model.auto_layout import (
+    ARRAY_HEIGHT,
+    COLUMN_GAP,
+    MARGIN,
+    NODE_HEIGHT,
+    NODE_WIDTH,
+    ROW_GAP,
+    SITE_GAP,
+    SITE_HEAD,
+    SITE_PADDING,
+    STORAGE_GAP,
+    WITNESS_HEIGHT,
+    WITNESS_WIDTH,
+)
+from designer.model.design import Design
+from designer.model.mediator import Mediator
+from designer.model.node import Node
+from designer.model.site import Site, SiteRole
+from designer.model.witness import Witness
+
+_COLUMN, _ROW = NODE_WIDTH + COLUMN_GAP, NODE_HEIGHT + ROW_GAP
+_THIRD_SITE = bounds.padded(Box(0, 0, WITNESS_WIDTH, WITNESS_HEIGHT))
+_FIRST_SITE = Box(
+    0,
+    _THIRD_SITE.height + MARGIN,
+    2 * SITE_PADDING + _COLUMN + NODE_WIDTH,
+    SITE_HEAD + NODE_HEIGHT + STORAGE_GAP + ARRAY_HEIGHT + 2 * SITE_PADDING,
+)
+"""A new site has room for two nodes and an array, so it need not grow while they are added."""
+SHEET = Box(0, 0, 2 * _FIRST_SITE.width + SITE_GAP, _FIRST_SITE.bottom + _ROW)
+"""The area in which a drawing starts: two sites with up to four nodes each, and a witness above them."""
+
+
+def is_on_sheet(design: Design) -> bool:
+    """Whether the design is empty, or was started on the empty canvas and its first site has not been moved."""
+    if not (lanes := _lane_ids(design)):
+        return True
+    places = (design.layout.place_of(site_id) for site_id in lanes)
+    return any(place is not None and (place.x, place.y) == (_FIRST_SITE.x, _FIRST_SITE.y) for place in places)
+
+
+def slot_of(design: Design, element_id: str) -> Box | None:
+    """Return the place for a symbol that has none yet; None if any free place will do."""
+    element = design.by_id[element_id]
+    match element:
+        case Node() | Array():
+            return card_slot(design, element.site, type(element), without=element_id)
+        case Site() if element.role is SiteRole.THIRD:
+            return _above(_row(design), _THIRD_SITE.width, _THIRD_SITE.height)
+        case Site():
+            return _lane_slot(design, element)
+        case Witness() if bounds.witness_site(design) is None:
+            return _above(_row(design), WITNESS_WIDTH, WITNESS_HEIGHT)
+        case Mediator(site=None):
+            row = _row(design)
+            return Box(_centred(row, WITNESS_WIDTH), row.bottom + MARGIN, WITNESS_WIDTH, WITNESS_HEIGHT)
+        case _:
+            return None
+
+
+def card_slot(
+    design: Design, site_id: str, kind: type[Node | Array], *, near: tuple[int, int] | None = None, without: str = ""
+) -> Box:
+    """Return a free place for a node or an array, in line with the others of its kind.
+
+    A site fills its rows first (nearest to ``near``, else from the left), then grows down, and if arrays are in the
+    way, outward: away from the other site. ``without`` is a member that does not count.
+    """
+    found, frame = bounds.boxes(design), bounds.frame_without(design, site_id, (without,))
+    members = [key for key in bounds.members_of(design, site_id) if key != without]
+    nodes, arrays = ([found[key] for key in members if type(design.by_id[key]) is each] for each in (Node, Array))
+    if kind is Node:
+        alike = nodes or [Box(frame.x + SITE_PADDING, frame.y + SITE_HEAD, NODE_WIDTH, NODE_HEIGHT)]
+    else:
+        alike = arrays or [Box(_centred(frame, NODE_WIDTH), _array_row(design, frame, nodes), NODE_WIDTH, ARRAY_HEIGHT)]
+    first, rows = alike[0], sorted({box.y for box in alike})
+
+    def free(columns: range, tops: list[int]) -> Iterator[Box]:
+        slots = (Box(first.x + column * _COLUMN, y, first.width, first.height) for y in tops for column in columns)
+        return (slot for slot in slots if not any(slot.meets(found[key]) for key in members))
+
+    left = min(0, -((first.x - frame.x - SITE_PADDING) // _COLUMN))
+    inside = range(left, max(0, (frame.right - SITE_PADDING - first.right) // _COLUMN) + 1)
+    slots = list(free(inside, rows))
+    if not slots and kind is Node and all(array.y < rows[-1] for array in arrays):
+        slots = list(free(inside, [rows[-1] + _ROW]))
+    if slots:
+        return slots[0] if near is None else min(slots, key=lambda slot: slot.gap(*near))
+    is_left = any(found[key].x > frame.x for key in _lane_ids(design) if key != site_id) or (
+        len(_lane_ids(design)) == 1 and design.site(site_id).role is SiteRole.PRIMARY
+    )
+    outward = count(inside.start - 1, -1) if is_left else count(inside.stop)
+    return next(slot for column in outward for slot in free(range(column, column + 1), rows))
+
+
+def kept_level(before: Design, after: Design) -> Design:
+    """If the two sites were level and equally tall, stretch one to follow the other's growth."""
+    lanes = _lane_ids(before)
+    if not lanes[1:] or not after.layout.places:
+        return after
+    old, new, known = bounds.boxes(before), bounds.boxes(after), bounds.places(after)
+    if len({(old[key].y, old[key].height) for key in lanes}) > 1:
+        return after
+    row = new[lanes[0]].around(new[lanes[1]])
+    short = (key for key in lanes if new[key].height < row.height and not known[key].locked)
+    return with_places(after, [known[key].evolve(y=row.y, height=row.height) for key in short])
+
+
+def _lane_ids(design: Design) -> list[str]:
+    return [site.id for site in design.sites if site.role is not SiteRole.THIRD]
+
+
+def _lane_slot(design: Design, site: Site) -> Box:
+    """Return the frame beside the other site, as tall as it, with the primary site on the left."""
+    width, is_left = _FIRST_SITE.width, site.role is SiteRole.PRIMARY
+    others = [bounds.boxes(design)[key] for key in _lane_ids(design) if key != site.id]
+    if is_left and not others:
+        return _FIRST_SITE
+    other = others[0] if others else _FIRST_SITE
+    return Box(other.x - SITE_GAP - width if is_left else other.right + SITE_GAP, other.y, width, other.height)
+
+
+def _row(design: Design) -> Box:
+    """Return the gap between the two sites, or where it will be."""
+    found = bounds.boxes(design)
+    lanes = sorted((found[key] for key in _lane_ids(design)), key=lambda box: box.x) or [_FIRST_SITE]
+    whole = lanes[0].around(lanes[-1])
+    return Box(lanes[0].right, whole.y, lanes[1].x - lanes[0].right if lanes[1:] else SITE_GAP, whole.height)
+
+
+def _array_row(design: Design, frame: Box, nodes: list[Box]) -> int:
+    """Return the top of a site's first array: below its nodes, and level with the other site's if that is inside."""
+    top = max((node.bottom for node in nodes), default=frame.y + SITE_HEAD + NODE_HEIGHT) + STORAGE_GAP
+    placed = (design.layout.place_of(element.id) for element in design.arrays)
+    lowest_node = max((place.y for node in design.nodes if (place := design.layout.place_of(node.id))), default=frame.y)
+    rows = [top, lowest_node + NODE_HEIGHT + STORAGE_GAP] if lowest_node < frame.bottom else [top]
+    return max([*rows, *(place.y for place in placed if place is not None and place.y < frame.bottom)])
+
+
+def _above(row: Box, width: int, height: int) -> Box:
+    return Box(_centred(row, width), row.y - MARGIN - height, width, height)
+
+
+def _centred(outer: Box, width: int) -> int:
+    return (outer.x + (outer.width - width) // 2) // 8 * 8

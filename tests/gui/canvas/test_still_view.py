@@ -1,0 +1,38 @@
+"""The view stays still while a cluster is drawn on the empty canvas."""
+
+from PySide6.QtCore import QMimeData, QPoint, QPointF, Qt
+from PySide6.QtGui import QDropEvent
+
+from designer.app.canvas.placer import MIME_TYPE
+from designer.editing.layout.bounds import boxes
+from designer.model.design import Design
+from designer.model.project import Project
+
+_LEFT, _RIGHT, _ABOVE = (0.25, 0.5), (0.75, 0.5), (0.5, 0.15)
+"""Where the user aims, as parts of the view."""
+
+
+def test_no_drop_pans_or_zooms_and_tidy_is_one_step(open_window, workspace) -> None:
+    window = open_window(Project(designs=(Design(id="d", label="d"),)))
+    view, controller = window.canvas.view, workspace.controller
+    seen = view.seen()
+    drops = [("site", _LEFT), ("site", _RIGHT), ("node", _LEFT), ("node", _LEFT), ("node", _RIGHT)]
+
+    for entry, (across, down) in [*drops, ("array", _LEFT), ("array", _RIGHT), ("vm", _LEFT), ("witness", _ABOVE)]:
+        data = QMimeData()
+        data.setData(MIME_TYPE, entry.encode())
+        at = QPointF(QPoint(round(across * view.width()), round(down * view.height())))
+        view.dropEvent(
+            QDropEvent(at, Qt.DropAction.CopyAction, data, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
+        )
+        assert view.seen() == seen, entry
+
+    drawn = controller.design
+    assert [len(drawn.nodes_in(site.id)) for site in drawn.sites[:2]] == [2, 1]
+    assert all(seen.x < box.x and box.right < seen.right and seen.y < box.y for box in boxes(drawn).values())
+
+    window.actions_set.trigger("arrange.auto")
+    assert controller.design != drawn
+    assert view.seen() != seen
+    controller.undo()
+    assert controller.design == drawn
