@@ -13,6 +13,7 @@ from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.texts import Message, msg
 from designer.model.array import Array, ConsistencyGroup, LunPair
+from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.layout import Layout
 from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
@@ -95,6 +96,8 @@ class Design(Frozen):
     notes: tuple[Note, ...] = Field(default=(), fail_fast=True)
     waivers: tuple[Waiver, ...] = Field(default=(), fail_fast=True)
     layout: Layout = Layout()
+    platform: Platform | None = None
+    """What the first nodes and arrays of a design that is drawn by hand will be."""
 
     @model_validator(mode="after")
     def _validate(self) -> Self:

@@ -23,6 +23,7 @@ from designer.editing.commands.variants import (
     RemoveDesign,
     RenameDesign,
 )
+from designer.model.design_platform import Platform
 from designer.model.site import SiteRole
 
 if TYPE_CHECKING:
@@ -172,7 +173,7 @@ class VariantHandlers(QObject):
 
     def add_empty(self) -> None:
         """Add a variant with nothing in it and show it."""
-        self._add_and_show(AddEmptyDesign())
+        self._add_and_show(AddEmptyDesign(platform=Platform()))
 
     def duplicate(self) -> None:
         """Add a copy of the shown variant and show it."""

@@ -7,6 +7,7 @@ from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Point
 from designer.editing.commands.connections import Connect
 from designer.editing.layout.bounds import boxes
+from designer.editing.support.allowed_connections import are_connected
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array
@@ -31,15 +32,10 @@ def insertion(
         return placeable.command(design, home.x + home.width // 2, home.y + home.height // 2)
     placing = placeable.command(design, round(at.x), round(at.y))
     new_id = placing.new_id(project)
-    if _has_san_link(placing.apply(project).design(design.id), source.id, new_id):
+    if are_connected(placing.apply(project).design(design.id), source.id, new_id):
         return placing
     name = msg("Add {what} to {element}", what=placeable.text, element=design.name_of(source.id))
     return MacroCommand((placing, Connect(design.id, source.id, new_id)), name, makes=new_id)
-
-
-def _has_san_link(design: Design, a: str, b: str) -> bool:
-    """Return whether a SAN link connects the two; elements added to a site are cabled to its storage automatically."""
-    return any({link.node, link.array} == {a, b} for link in design.san_links)
 
 
 def joinable(project: Project, design: Design, at: Point, source: str) -> tuple[Placeable, ...]:

@@ -93,6 +93,7 @@ class Placeable:
             role=self.role,
             witness_kind=self.witness_kind,
             workload_kind=self.workload_kind,
+            wired=True,
         )
         return self._with_preset(design, adding) if self.facts else adding
 

@@ -23,6 +23,7 @@ from designer.base.record import record
 from designer.base.texts import msg
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.model.blueprint import Blueprint, build
+from designer.model.design_platform import Platform
 from designer.model.project import Project, new_project
 from designer.persistence.codec import decode
 from designer.persistence.files import DAMAGED, backup_paths, load
@@ -78,7 +79,7 @@ class ProjectLoader(QObject):
     def load(self, request: Request) -> None:
         match request.what:
             case Wanted.BLANK:
-                self._controller.adopt(AddEmptyDesign().apply(Project()), None)
+                self._controller.adopt(AddEmptyDesign(platform=Platform()).apply(Project()), None)
             case Wanted.BLUEPRINT if request.blueprint is not None:
                 self._load_blueprint(request.blueprint)
             case Wanted.MADE if request.project is not None:

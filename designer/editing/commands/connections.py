@@ -3,7 +3,7 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support import allowed_connections
-from designer.editing.support.allowed_connections import LinkKind, link_kind
+from designer.editing.support.allowed_connections import LinkKind, lan_end, link_kind
 from designer.editing.support.allowed_connections import refusal as joining_refusal
 from designer.editing.support.lookups import (
     LINK_TYPES,
@@ -22,6 +22,7 @@ from designer.model.layout import Route
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.note import Note
+from designer.model.planning.platforms import platform_of, template
 from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
@@ -39,8 +40,8 @@ _ENDS: dict[type, tuple[str, ...]] = {
 class Connect:
     """Connect two elements, in either order; their types determine the type of link.
 
-    Node and array: SAN. Two arrays: replication. Two sites: LAN with all networks of the design. Site and witness
-    or mediator: witness path. A note and another element: callout.
+    Node and array: SAN. Two arrays: replication. Two sites, or a node at each: LAN with all networks of the design.
+    Site and witness or mediator: witness path. A note and another element: callout.
     """
 
     design_id: str
@@ -92,7 +93,7 @@ class Connect:
             case LinkKind.REPLICATION:
                 return _replication(design, self.a, self.b)
             case LinkKind.LAN:
-                return _lan(design, self.a, self.b)
+                return _lan(design, lan_end(first), lan_end(second))
             case _:
                 return _path(design, self.a if isinstance(first, Site) else self.b)
 
@@ -255,7 +256,11 @@ def _replication(design: Design, a: str, b: str) -> ReplicationLink:
 def _lan(design: Design, a: str, b: str) -> NetworkLink:
     networks = tuple(network.id for network in design.networks)
     name = free_name("LAN", names_in(design))
-    return NetworkLink(id=free_id("link-lan", design.by_id), name=name, a=a, b=b, networks=networks)
+    link = NetworkLink(id=free_id("link-lan", design.by_id), name=name, a=a, b=b, networks=networks)
+    if design.platform is None:
+        return link
+    usual = template(platform_of(design)).network_links[0]
+    return link.evolve(rate_mbit=usual.rate_mbit, rtt_us=usual.rtt_us, distance_km=usual.distance_km)
 
 
 def _path(design: Design, site_id: str) -> WitnessPath:

@@ -8,7 +8,7 @@ from designer.editing.layout import bounds
 from designer.editing.layout.shifting import pinned, with_places
 from designer.editing.layout.slots import kept_level
 from designer.editing.layout.spacing import uncovered, with_free_positions
-from designer.editing.support import allowed_connections, new_elements
+from designer.editing.support import allowed_connections, auto_wiring, new_elements
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import (
     captions,
@@ -27,9 +27,10 @@ from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.array import Array
 from designer.model.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
-from designer.model.design import Design
+from designer.model.design import Design, Element
 from designer.model.layout import Place
 from designer.model.link import SanLink
+from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.project import Project
@@ -37,6 +38,14 @@ from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine, WorkloadKind
 from designer.resilience.storage.follow_vms import with_storage_following
+
+_TYPES: dict[ElementKind, type[Element]] = {
+    ElementKind.ARRAY: Array,
+    ElementKind.VM: VirtualMachine,
+    ElementKind.WITNESS: Witness,
+    ElementKind.MEDIATOR: Mediator,
+}
+"""The type of each kind of element that can bring others, which are listed before it."""
 
 
 @record
@@ -50,6 +59,9 @@ class AddElement:
     else the first host. A VM comes with its LUN pair and resource group, the first node with the default networks.
     ``name`` is the text of a note. ``role`` applies only to sites, ``witness_kind`` only to the witness.
     ``workload_kind`` makes a VM another clustered role, such as a file server.
+
+    With ``wired``, as in the window, the element follows the design's platform and brings its links, volumes, mediator
+    or third site (see :mod:`designer.editing.support.auto_wiring`).
     """
 
     design_id: str
@@ -62,6 +74,7 @@ class AddElement:
     witness_kind: WitnessKind = WitnessKind.FILE_SHARE
     wording: DefaultNames = ENGLISH_NAMES
     workload_kind: WorkloadKind = WorkloadKind.VIRTUAL_MACHINE
+    wired: bool = False
 
     @property
     def merge_key(self) -> MergeKey:
@@ -75,7 +88,7 @@ class AddElement:
             after = self.apply(project).design(self.design_id)
         except DesignerError:
             return what
-        name = after.name_of(_new_id(project.design(self.design_id), after))
+        name = after.name_of(_new_id(project.design(self.design_id), after, self.kind))
         return msg("{step} {name}", step=what, name=shortened(name))
 
     @refusing
@@ -84,10 +97,17 @@ class AddElement:
 
     def new_id(self, project: Project) -> str:
         """Return the id that the element will get; for a VM with its LUN and group, the VM's id."""
-        return _new_id(project.design(self.design_id), self.apply(project).design(self.design_id))
+        return _new_id(project.design(self.design_id), self.apply(project).design(self.design_id), self.kind)
 
     @memoize_last  # new_id, apply and label are called in succession
     def _added(self, design: Design) -> Design:
+        if not self.wired:
+            return self._placed(design)
+        design = auto_wiring.prepared(design)
+        after = self._placed(design)
+        return auto_wiring.wired(design, after, _new_id(design, after, self.kind), self.wording)
+
+    def _placed(self, design: Design) -> Design:
         after, new_id = self._create(design)
         if new_id is None:
             return after
@@ -163,10 +183,10 @@ class AddElement:
         return None if self.x is None or self.y is None else (self.x, self.y)
 
 
-def _new_id(before: Design, after: Design) -> str:
-    """Return the id of the added element, preferring a VM to its LUN and group."""
+def _new_id(before: Design, after: Design, kind: ElementKind) -> str:
+    """Return the id of the added element, not of those that came with it."""
     fresh = [element for element in after.elements() if element.id not in before.by_id]
-    return next((element.id for element in fresh if isinstance(element, VirtualMachine)), fresh[0].id)
+    return next((element.id for element in fresh if isinstance(element, _TYPES.get(kind, ()))), fresh[0].id)
 
 
 @record

@@ -37,4 +37,6 @@ class ChangeStorage:
             changed = with_storage(design, self.choice, self.wording)
         except DesignerError as error:
             raise refusal(error.code, error.message, *error.subjects) from error
+        if design.platform is not None:
+            changed = changed.evolve(platform=design.platform.evolve(storage=self.choice.product.id))
         return project if changed == design else without_stale_scenarios(project, project.with_design(changed))

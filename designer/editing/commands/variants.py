@@ -7,9 +7,11 @@ from designer.base.texts import Message, msg
 from designer.editing.layout.bounds import positioned_ids
 from designer.editing.support.lookups import design_for_label, in_design, shortened
 from designer.editing.support.naming import copied_id, free_id, free_name
+from designer.editing.support.platform_change import started_on
 from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
+from designer.model.design_platform import Platform
 from designer.model.note import Waiver
 from designer.model.priorities import Weight
 from designer.model.project import Project
@@ -59,9 +61,10 @@ class AddDesign:
 
 @record
 class AddEmptyDesign:
-    """Append an empty variant."""
+    """Append an empty variant; with a ``platform``, it has the wizard's cluster settings for it."""
 
     label_text: str = ""
+    platform: Platform | None = None
 
     @property
     def merge_key(self) -> MergeKey:
@@ -73,6 +76,7 @@ class AddEmptyDesign:
     @refusing
     def apply(self, project: Project) -> Project:
         design = Design(id=self.new_id(project), label=free_label(project, self.label_text.strip() or "Design"))
+        design = design if self.platform is None else started_on(design, self.platform)
         return project.evolve(designs=(*project.designs, design))
 
     def new_id(self, project: Project) -> str:

@@ -38,6 +38,8 @@ def link_kind(first: Element | None, second: Element | None) -> LinkKind | None:
                 return LinkKind.REPLICATION
             case Site(), Site():
                 return LinkKind.LAN
+            case Node(site=site), Node(site=other_site) if site != other_site:
+                return LinkKind.LAN
             case Site(), Witness() | Mediator():
                 return LinkKind.WITNESS_PATH
     return None
@@ -60,7 +62,7 @@ def refusal(design: Design, a: str, b: str) -> Message | None:
         case LinkKind.REPLICATION:
             return _replication_refusal(design, first, second)
         case LinkKind.LAN:
-            return None  # parallel inter-site links are allowed: each has its own cable route
+            return _lan_refusal(design, first, second)
         case LinkKind.WITNESS_PATH:
             return _path_refusal(design, first, second)
         case LinkKind.CALLOUT:
@@ -72,6 +74,27 @@ def refusal(design: Design, a: str, b: str) -> Message | None:
                 a=design.name_of(a),
                 b=design.name_of(b),
             )
+
+
+def are_connected(design: Design, a: str, b: str) -> bool:
+    """Whether the link that a drag between the two elements would draw exists."""
+    first, second = design.by_id[a], design.by_id[b]
+    match link_kind(first, second):
+        case LinkKind.SAN:
+            return any({link.node, link.array} == {a, b} for link in design.san_links)
+        case LinkKind.REPLICATION:
+            return any({link.a, link.b} == {a, b} for link in design.replication_links)
+        case LinkKind.LAN:
+            return any({link.a, link.b} == {lan_end(first), lan_end(second)} for link in design.network_links)
+        case LinkKind.WITNESS_PATH:
+            return any(path.site in {a, b} for path in design.witness_paths)
+        case _:
+            return False
+
+
+def lan_end(element: Element) -> str:
+    """Return the site at which a LAN link ends that is drawn to this site or node."""
+    return element.site if isinstance(element, Node) else element.id
 
 
 def placement_refusal(design: Design, kind: type[Element], site_id: str) -> Message | None:
@@ -122,9 +145,15 @@ def _san_refusal(design: Design, first: Element, second: Element) -> Message | N
 
 
 def _replication_refusal(design: Design, first: Element, second: Element) -> Message | None:
-    ends = {first.id, second.id}
-    if any({link.a, link.b} == ends for link in design.replication_links):
+    if are_connected(design, first.id, second.id):
         return _already_connected(design.name_of(first.id), design.name_of(second.id))
+    return None
+
+
+def _lan_refusal(design: Design, first: Element, second: Element) -> Message | None:
+    """Allow parallel links, each with its own cable route, only between the sites themselves."""
+    if isinstance(first, Node) and are_connected(design, first.id, second.id):
+        return _already_connected(design.name_of(lan_end(first)), design.name_of(lan_end(second)))
     return None
 
 

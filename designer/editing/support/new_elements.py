@@ -227,7 +227,8 @@ def new_mediator(design: Design, site_id: str | None, name: str) -> Mediator:
     if design.mediator is not None:
         message = msg("The design {design} already has a mediator.", design=design.label)
         raise refusal("mediator-twice", message, design.mediator.id)
-    arbitration = next((product.arbitration for product in products_of(design) if product.arbitration), None)
+    products = products_of(design) or (() if design.platform is None else (design.platform.product,))
+    arbitration = next((product.arbitration for product in products if product.arbitration), None)
     if arbitration is None:
         message = msg("Only active-active arrays have a mediator. Change the storage product first.")
         raise refusal("no-arbitration", message)

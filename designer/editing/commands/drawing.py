@@ -1,0 +1,86 @@
+"""Commands for a design that is drawn by hand: choose its platform, and wire what is still loose."""
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.support.auto_storage import with_wired_storage
+from designer.editing.support.auto_wiring import prepared, with_lan, with_witness_paths
+from designer.editing.support.lookups import in_design
+from designer.editing.support.platform_change import with_platform
+from designer.editing.support.stale_scenarios import without_stale_scenarios
+from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.design import Design
+from designer.model.design_platform import Platform
+from designer.model.planning.platforms import platform_of
+from designer.model.project import Project
+from designer.model.storage_choice import misfit, usual_choice
+
+
+@record
+class SetPlatform:
+    """Set the Windows version and storage product. What is drawn is converted, and what is added next follows."""
+
+    design_id: str
+    platform: Platform
+    wording: DefaultNames = ENGLISH_NAMES
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return None
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Change the platform to {platform}", platform=self.platform.label)
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        """Refuse a product that does not run on the Windows version."""
+        if self.platform == platform_of(project.design(self.design_id)):
+            return project
+        reason = misfit(usual_choice(self.platform.product, 1, 1), self.platform.era)
+        if reason is not None:
+            raise refusal("storage-misfit", reason, self.design_id)
+        return without_stale_scenarios(project, in_design(project, self.design_id, self._changed))
+
+    def _changed(self, design: Design) -> Design:
+        return with_platform(prepared(design), self.platform, self.wording)
+
+
+@record
+class LinkSites:
+    """Link the primary and the secondary site with the platform's usual LAN, unless they are linked."""
+
+    design_id: str
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return None
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Add a LAN link between the sites")
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        return in_design(project, self.design_id, with_lan)
+
+
+@record
+class WireStorage:
+    """Give the VMs volumes, and set up the replication or the pool if both sites can hold a copy."""
+
+    design_id: str
+    wording: DefaultNames = ENGLISH_NAMES
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return None
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Set up the volumes and their replication")
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        return without_stale_scenarios(project, in_design(project, self.design_id, self._wired))
+
+    def _wired(self, design: Design) -> Design:
+        after = with_wired_storage(design, self.wording)
+        return after if after.mediator == design.mediator else with_witness_paths(after)

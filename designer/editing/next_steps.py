@@ -1,0 +1,126 @@
+"""What a design still lacks to be a two-site cluster, each part with the command that adds it."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from designer.base.errors import EditRefused
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.commands.drawing import LinkSites, WireStorage
+from designer.editing.commands.elements import AddElement
+from designer.editing.fixes import fix_for
+from designer.editing.layout import bounds
+from designer.editing.layout.bounds import Box
+from designer.editing.quick_fixes import missing_parts
+from designer.editing.support.auto_storage import has_storage_at_both_sites, is_replicated
+from designer.editing.support.auto_wiring import are_sites_linked
+from designer.editing.support.new_elements import ElementKind
+from designer.editing.undo.command import Command
+from designer.editing.undo.macro import MacroCommand
+from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.design import Design
+from designer.model.era import facts
+from designer.model.planning.platforms import main_sites, platform_of
+from designer.model.project import Project
+from designer.model.storage.product import Switching
+
+
+@record
+class NextStep:
+    """One line of the checklist.
+
+    ``button`` says what ``command`` does. The command is None if the step is done or must wait for an earlier one.
+    ``outline`` is where the first new symbol would go.
+    """
+
+    id: str
+    title: Message
+    is_done: bool
+    button: Message
+    command: Command | None = None
+    outline: Box | None = None
+
+
+def next_steps(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[NextStep, ...]:
+    """Return the steps in the usual order of drawing.
+
+    The last, playing a live migration, is no edit and never done. The design is whole when all others are done.
+    """
+    play = msg("Play a live migration")
+    return (
+        _sites(design, words),
+        _nodes(design, words),
+        _vms(design, words),
+        *_storage(design, words),
+        *_quorum(design, words),
+        NextStep("migration", play, is_done=False, button=play),
+    )
+
+
+def _sites(design: Design, words: DefaultNames) -> NextStep:
+    sites = missing_parts.sites(design, words)
+    step = NextStep("sites", msg("Two linked sites"), are_sites_linked(design), msg("Add a LAN link between the sites"))
+    if not sites:
+        return step if step.is_done else replace(step, command=LinkSites(design.id))
+    button = msg("Add the second site") if len(sites) == 1 else msg("Add two sites")
+    return _adding(design, replace(step, button=button), sites)
+
+
+def _nodes(design: Design, words: DefaultNames) -> NextStep:
+    is_pooled = platform_of(design).product.switching is Switching.POOL
+    title = msg("Equal nodes in both racks") if is_pooled else msg("Nodes at both sites")
+    nodes = missing_parts.nodes(design, words)
+    button = msg("Add a node") if len(nodes) == 1 else msg("Add nodes")
+    return _adding(design, NextStep("nodes", title, len(main_sites(design)) == 2 and not nodes, button), nodes)
+
+
+def _vms(design: Design, words: DefaultNames) -> NextStep:
+    is_due = bool(design.nodes) and not design.vms
+    adding = AddElement(design.id, ElementKind.VM, wording=words, wired=True) if is_due else None
+    return NextStep("vms", msg("VMs"), bool(design.vms), msg("Add a VM"), adding)
+
+
+def _storage(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
+    is_done = is_replicated(design) and all(vm.luns for vm in design.vms)
+    wiring, wire = None if is_done else WireStorage(design.id, words), msg("Set up the volumes and their replication")
+    if platform_of(design).product.switching is Switching.POOL:
+        is_due = len({node.site for node in design.nodes}) == 2
+        return (NextStep("storage", msg("Storage pool"), is_done, wire, wiring if is_due else None),)
+    has_both, arrays = has_storage_at_both_sites(design), missing_parts.arrays(design, words)
+    first = msg("Add an array") if len(arrays) == 1 else msg("Add arrays")
+    button = msg("Add the second array") if design.arrays else first
+    return (
+        _adding(design, NextStep("storage", msg("Storage at both sites"), has_both, button), arrays),
+        NextStep("replication", msg("Replication"), is_done, wire, wiring if has_both else None),
+    )
+
+
+def _quorum(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
+    """Ask for a witness. Without dynamic witness its vote always counts, so it suits only an even number of others."""
+    step = NextStep("witness", msg("A witness"), design.witness is not None, msg("Add a witness"))
+    suits = facts(platform_of(design).era).dynamic_witness or sum(node.votes for node in design.nodes) % 2 == 0
+    if step.is_done:
+        project = Project(designs=(design,))
+        fix = None if suits else fix_for(project, design.id, "QU03")
+        if fix is None:
+            return (step,)
+        votes = NextStep("votes", msg("An odd number of votes"), is_done=False, button=fix.label(project), command=fix)
+        return step, votes
+    if len(main_sites(design)) < 2:
+        return (step,)
+    if not suits and not missing_parts.nodes(design, words):
+        return ()
+    return (_adding(design, step, [AddElement(design.id, ElementKind.WITNESS, wording=words, wired=True)]),)
+
+
+def _adding(design: Design, step: NextStep, parts: Sequence[AddElement]) -> NextStep:
+    """Give the step the command that adds the parts, and the outline of the first."""
+    if not parts:
+        return step
+    project = Project(designs=(design,))
+    try:
+        new_id, after = parts[0].new_id(project), parts[0].apply(project).design(design.id)
+    except EditRefused:
+        return step
+    command = MacroCommand(tuple(parts), step.button, makes=new_id)
+    return replace(step, command=command, outline=bounds.boxes(after)[new_id])

@@ -1,0 +1,44 @@
+"""The commands that add the sites, nodes and arrays that a half-drawn design lacks."""
+
+from designer.editing.commands.elements import AddElement
+from designer.editing.layout import bounds
+from designer.editing.support.new_elements import ElementKind
+from designer.model.auto_layout import NODE_HEIGHT, SITE_HEAD, SITE_PADDING, STORAGE_GAP
+from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.design import Design
+from designer.model.planning.platforms import main_sites, platform_of
+from designer.model.site import SiteRole
+from designer.model.storage.product import Switching
+
+
+def sites(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
+    roles = (role for role in (SiteRole.PRIMARY, SiteRole.SECONDARY) if design.site_with_role(role) is None)
+    return tuple(AddElement(design.id, ElementKind.SITE, role=role, wording=words, wired=True) for role in roles)
+
+
+def nodes(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
+    """Add a node to each site that has none; the racks of a pool get equal numbers."""
+    counts = {site.id: len(design.nodes_in(site.id)) for site in main_sites(design)}
+    wanted = max(1, *counts.values()) if counts and _is_pooled(design) else 1
+    return tuple(
+        AddElement(design.id, ElementKind.NODE, inside=site_id, wording=words, wired=True)
+        for site_id, count in counts.items()
+        for _ in range(wanted - count)
+    )
+
+
+def arrays(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
+    """Add an array to each site that has none, below its nodes and level with the other site's."""
+    bare = [] if _is_pooled(design) else [site for site in main_sites(design) if not design.arrays_in(site.id)]
+    boxes, adding = bounds.boxes(design) if bare else {}, []
+    for site in bare:
+        frame = boxes[site.id]
+        bottoms = [frame.y + SITE_HEAD + NODE_HEIGHT, *(boxes[node.id].bottom for node in design.nodes_in(site.id))]
+        levels = [boxes[array.id].y for array in design.arrays if boxes[array.id].y > max(bottoms)]
+        x, y = frame.x + SITE_PADDING, min(levels, default=max(bottoms) + STORAGE_GAP)
+        adding.append(AddElement(design.id, ElementKind.ARRAY, x, y, inside=site.id, wording=words, wired=True))
+    return tuple(adding)
+
+
+def _is_pooled(design: Design) -> bool:
+    return platform_of(design).product.switching is Switching.POOL

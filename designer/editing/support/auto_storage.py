@@ -1,0 +1,120 @@
+"""Automatic storage: volumes for the VMs, then replication, host paths and mediator, or the pool."""
+
+from dataclasses import replace
+
+from designer.editing.layout.spacing import with_free_positions
+from designer.editing.support.lookups import with_element, with_new
+from designer.editing.support.naming import free_id, free_name, names_in
+from designer.editing.support.new_elements import new_lun
+from designer.editing.support.volumes import shared_volume, volume_loads
+from designer.model.array import LunPair
+from designer.model.default_names import DefaultNames
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.planning.platforms import main_sites, platform_of
+from designer.model.sizing.packing import USUAL_DISK_GIB, volume_size_gib
+from designer.model.sizing.usage import volume_usage
+from designer.model.sizing.volumes import missing_logs, resized
+from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage_change import with_enough_drives, with_storage
+from designer.model.storage_choice import USUAL_VOLUMES, MediatorPlace, mediator_place, usual_choice, usual_copies
+from designer.model.workload import VirtualMachine
+from designer.resilience.storage.follow_vms import with_storage_following
+
+
+def has_storage_at_both_sites(design: Design) -> bool:
+    sites = main_sites(design)
+    return len(sites) == 2 and (design.pool is not None or all(design.arrays_in(site.id) for site in sites))
+
+
+def is_replicated(design: Design) -> bool:
+    """Whether there is a pool, or arrays at different sites are linked and mirror the volumes, if there are any."""
+    linked = any(design.array(link.a).site != design.array(link.b).site for link in design.replication_links)
+    return design.pool is not None or (linked and (not design.luns or any(lun.r2 for lun in design.luns)))
+
+
+def with_wired_storage(design: Design, words: DefaultNames) -> Design:
+    """Give the VMs volumes, and replicate them or build the pool as soon as both sites can hold a copy."""
+    product, sites = platform_of(design).product, main_sites(design)
+    holders = design.nodes_in if product.switching is Switching.POOL else design.arrays_in
+    design = with_volumes(design)
+    if product in OFFERED and len(sites) == 2 and all(holders(site.id) for site in sites) and not is_replicated(design):
+        return with_volumes(on_product(design, product, words))
+    return design
+
+
+def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> Design:
+    """Put a design with two sites on the product with its usual options. Every symbol stays where it is."""
+    choice = usual_choice(product, *(len(design.nodes_in(site.id)) for site in main_sites(design)))
+    csvs, place = sum(lun.csv for lun in design.luns), mediator_place(design)
+    in_cloud = product.arbitration is not None and product.arbitration.in_cloud
+    if place is not MediatorPlace.NONE and (in_cloud or place is not MediatorPlace.CLOUD):
+        choice = replace(choice, mediator=place)
+    after = with_storage(design, replace(choice, volumes=csvs if csvs > 1 else USUAL_VOLUMES), words)
+    after = after.evolve(layout=design.layout.without(frozenset(design.by_id.keys() - after.by_id.keys())))
+    return with_free_positions(after, [key for key in after.by_id if key not in design.by_id])
+
+
+def with_volumes(design: Design) -> Design:
+    """Give each VM and role without a disk a volume, if there is storage."""
+    if not design.arrays and design.pool is None:
+        return design
+    for vm in [vm for vm in design.vms if not vm.luns]:
+        design = with_volume_for(design, vm)
+    return design
+
+
+def with_volume_for(design: Design, vm: VirtualMachine) -> Design:
+    """Put the VM on a CSV that its site can write to, or on a LUN of its own, and make room for its disk."""
+    product, site_id = platform_of(design).product, design.node(vm.node).site
+    is_sharing = vm.is_vm and product.uses_csv and (design.platform is not None or any(lun.csv for lun in design.luns))
+    loads = volume_loads(design)
+    volume = shared_volume(design, site_id, loads) if is_sharing else None
+    if volume is None or (loads[volume.id] and _is_written_elsewhere(design, volume, site_id)):
+        volume = _new_volume(design, vm, product, shared=is_sharing)
+        design = with_new(design, [volume])
+    design = with_storage_following(with_element(design, vm.evolve(luns=(volume.id,))), {vm.id})
+    usage = volume_usage(design).get(volume.id)
+    if usage is not None and usage.is_overfull:
+        size_gib = volume_size_gib(usage.used_gib, shared=volume.csv)
+        design = with_element(design, resized(design.lun(volume.id), size_gib))
+    if product.switching is Switching.CLUSTER:
+        design = with_new(design, missing_logs(design.luns, design.vms, design.by_id))
+    return with_enough_drives(design)
+
+
+def with_node_storage(before: Design, design: Design, node: Node) -> Design:
+    """Give a new node the paths to the other site's array that its peers have, or its share of the pool."""
+    if design.pool is not None and before.pool is not None:
+        if design.pool.copies == _usual_copies(before):
+            design = with_element(design, design.pool.evolve(copies=_usual_copies(design)))
+        return with_enough_drives(design)
+    own = design.san_links_of(node.id)
+    is_uniform = not before.san_links or any(path.carried_by for path in before.san_links)
+    if platform_of(design).product.arbitration is None or not is_uniform or any(path.carried_by for path in own):
+        return design
+    for path in own:
+        for link in design.replication_links:
+            if path.array in {link.a, link.b}:
+                path_id, partner = free_id(f"{path.id[:56]}-remote", design.by_id), {link.a, link.b} - {path.array}
+                design = with_new(design, [path.evolve(id=path_id, array=partner.pop(), carried_by=link.id)])
+    return design
+
+
+def _usual_copies(design: Design) -> int:
+    return usual_copies(min((len(design.nodes_in(site.id)) for site in main_sites(design)), default=0))
+
+
+def _is_written_elsewhere(design: Design, volume: LunPair, site_id: str) -> bool:
+    is_one_sided = volume.r2 is not None and platform_of(design).product.arbitration is None
+    return is_one_sided and design.array(volume.writable_array).site != site_id
+
+
+def _new_volume(design: Design, vm: VirtualMachine, product: StorageProduct, *, shared: bool) -> LunPair:
+    store = design.pool or (*design.arrays_in(design.node(vm.node).site), *design.arrays)[0]
+    lun = new_lun(design, store)
+    name = free_name("CSV-01" if shared else "LUN-01", names_in(design))
+    size_gib = volume_size_gib(vm.disk_gib or USUAL_DISK_GIB, shared=shared)
+    second = lun.r2 if is_replicated(design) else None
+    return resized(lun.evolve(name=name, csv=shared, technology=product.technology, r2=second), size_gib)

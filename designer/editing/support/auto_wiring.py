@@ -1,0 +1,164 @@
+"""Wire a new element as the New cluster wizard would, whatever was drawn before it.
+
+Only what concerns the new element is added, so a link that the user removed does not return with the next VM.
+"""
+
+from designer.editing.layout import bounds
+from designer.editing.layout.bounds import Box
+from designer.editing.layout.shifting import with_places
+from designer.editing.layout.spacing import with_free_positions
+from designer.editing.support import auto_storage
+from designer.editing.support.cabling import cabled
+from designer.editing.support.lookups import with_element, with_new
+from designer.editing.support.naming import ROLE_LETTERS, free_id, free_name, names_in
+from designer.editing.support.new_elements import new_site
+from designer.editing.support.platform_change import started_on
+from designer.editing.support.removal import without
+from designer.model.array import Array
+from designer.model.default_names import DefaultNames
+from designer.model.design import Design
+from designer.model.layout import Place
+from designer.model.link import WitnessPath
+from designer.model.mediator import Mediator
+from designer.model.node import Nic, Node
+from designer.model.planning.platforms import main_sites, platform_of, template
+from designer.model.site import Site, SiteRole
+from designer.model.sizing.packing import USUAL_DISK_GIB
+from designer.model.storage.product import Switching
+from designer.model.witness import Witness, WitnessKind
+from designer.model.workload import VirtualMachine
+
+
+def prepared(design: Design) -> Design:
+    """Start a design that has no hardware yet on the wizard's platform, unless it has one."""
+    if design.platform is not None or design.nodes or design.arrays or design.pools:
+        return design
+    return started_on(design, platform_of(design))
+
+
+def wired(before: Design, after: Design, element_id: str, words: DefaultNames) -> Design:
+    """Return ``after``, which is ``before`` with the element, with all that the element needs."""
+    match element := after.by_id[element_id]:
+        case Site(role=role) if role is not SiteRole.THIRD:
+            return with_witness_paths(with_lan(after))
+        case Node():
+            return _with_node(before, after, element, words)
+        case Array():
+            return _with_array(before, after, element, words)
+        case VirtualMachine():
+            return _with_vm(before, after, element)
+        case Witness(kind=WitnessKind.FILE_SHARE, site=None):
+            return with_witness_paths(_at_third_site(after, element, words))
+        case Mediator(site=None) if not _has_cloud_mediator(after):
+            return with_witness_paths(_at_third_site(after, element, words))
+        case Witness() | Mediator():
+            return with_witness_paths(after)
+        case _:
+            return after
+
+
+def are_sites_linked(design: Design) -> bool:
+    ends = {site.id for site in main_sites(design)}
+    return any({link.a, link.b} == ends for link in design.network_links)
+
+
+def with_lan(design: Design) -> Design:
+    """Link the primary and the secondary site, if both exist, with a LAN that carries all networks."""
+    sites = main_sites(design)
+    if len(sites) < 2 or are_sites_linked(design):
+        return design
+    usual = template(platform_of(design)).network_links[0]
+    lan = usual.evolve(
+        id=free_id(usual.id, design.by_id),
+        name=free_name(usual.name, names_in(design)),
+        a=sites[0].id,
+        b=sites[1].id,
+        networks=tuple(network.id for network in design.networks),
+    )
+    return with_new(design, [lan])
+
+
+def with_witness_paths(design: Design) -> Design:
+    """Give both sites a path to a witness or mediator outside them."""
+    sites, witness = main_sites(design), design.witness
+    homes = {mediator.site for mediator in design.mediators}
+    homes |= set() if witness is None or witness.kind is WitnessKind.DISK else {witness.site}
+    if homes <= {site.id for site in sites}:
+        return design
+    for site in sites:
+        if all(path.site != site.id for path in design.witness_paths):
+            letter = ROLE_LETTERS[site.role]
+            name = free_name(f"Path {letter.upper()}", names_in(design))
+            path = WitnessPath(id=free_id(f"path-{letter}", design.by_id), name=name, site=site.id)
+            design = with_new(design, [path])
+    return design
+
+
+def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) -> Design:
+    platform = platform_of(before)
+    usual = template(platform)
+    if not before.nodes:
+        design = design if before.networks else design.evolve(networks=usual.networks)
+        nics = tuple(Nic(network=nic.network, rate_mbit=usual.nodes[0].nics[0].rate_mbit) for nic in node.nics)
+        node = usual.nodes[0].evolve(id=node.id, name=node.name, site=node.site, nics=nics)
+        slow = tuple(path.id for path in design.san_links_of(node.id))
+        design = cabled(with_element(without(design, slow), node), (node.id,))
+    if (
+        design.platform is not None
+        and design.site(node.site).role is SiteRole.PRIMARY
+        and not before.nodes_in(node.site)
+    ):
+        preferred = usual.cluster.quorum.preferred_site and node.site
+        quorum = design.cluster.quorum.evolve(preferred_site=preferred, core_group_site=node.site)
+        design = design.evolve(cluster=design.cluster.evolve(quorum=quorum))
+    design = auto_storage.with_node_storage(before, design, node)
+    is_pool_due = platform.product.switching is Switching.POOL and design.pool is None
+    return auto_storage.with_wired_storage(design, words) if is_pool_due else design
+
+
+def _with_array(before: Design, design: Design, array: Array, words: DefaultNames) -> Design:
+    usual = template(platform_of(before)).arrays
+    if not usual or before.arrays_in(array.site):
+        return design
+    if not before.arrays:
+        design = with_element(design, usual[0].evolve(id=array.id, name=array.name, site=array.site))
+    witness = design.witness
+    design = auto_storage.with_wired_storage(design, words)
+    return design if (witness, before.mediator) == (None, design.mediator) else with_witness_paths(design)
+
+
+def _with_vm(before: Design, design: Design, vm: VirtualMachine) -> Design:
+    usual, group = template(platform_of(before)), design.group_of(vm.id)
+    if design.platform is not None and group is not None:
+        has_enabler = usual.groups[0].cluster_enabler_resource
+        design = with_element(
+            design, group.evolve(cluster_enabler_resource=has_enabler, disk_depends_on_enabler=has_enabler)
+        )
+        if vm.is_vm and vm.disk_gib is None:
+            vm = vm.evolve(guest_os=usual.vms[0].guest_os, disk_gib=USUAL_DISK_GIB)
+    if design.platform is None and not any(lun.csv for lun in design.luns):
+        return design
+    design = with_element(design, vm.evolve(luns=())).evolve(luns=before.luns)
+    return auto_storage.with_volume_for(design, design.vm(vm.id)) if design.arrays or design.pools else design
+
+
+def _has_cloud_mediator(design: Design) -> bool:
+    arbitration = platform_of(design).product.arbitration
+    return arbitration is not None and arbitration.in_cloud
+
+
+def _at_third_site(design: Design, element: Witness | Mediator, words: DefaultNames) -> Design:
+    """Put the element into the third site. A new one is drawn around it if there is room, else above the others."""
+    third, boxes = design.site_with_role(SiteRole.THIRD), bounds.boxes(design)
+    frame: Box | None = None
+    if third is None:
+        third = new_site(design, SiteRole.THIRD, "", words)
+        frame = bounds.padded(boxes.pop(element.id)) if design.layout.place_of(element.id) else None
+        design = with_new(design, [third])
+    design = with_element(design, element.evolve(site=third.id))
+    if frame is not None and not any(map(frame.meets, boxes.values())):
+        return with_places(
+            design, [Place(element=third.id, x=frame.x, y=frame.y, width=frame.width, height=frame.height)]
+        )
+    design = design.evolve(layout=design.layout.without(frozenset({element.id})))
+    return with_free_positions(design, (third.id, element.id))

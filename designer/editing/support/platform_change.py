@@ -1,0 +1,84 @@
+"""Put a design on another Windows version or storage product, however much of it is drawn."""
+
+from typing import TypeVar
+
+from designer.base.frozen import Frozen
+from designer.editing.support.auto_storage import has_storage_at_both_sites, on_product, with_wired_storage
+from designer.editing.support.removal import without
+from designer.model.default_names import DefaultNames
+from designer.model.design import Design
+from designer.model.design_platform import Platform
+from designer.model.era_change import in_era
+from designer.model.node import Node
+from designer.model.planning.platforms import platform_of, template
+from designer.model.policy import ClusterSettings
+
+_Value = TypeVar("_Value", bound=Frozen)
+
+
+def started_on(design: Design, platform: Platform) -> Design:
+    """Give a design without nodes or storage the wizard's cluster settings; entered ones are kept."""
+    old = ClusterSettings() if design.platform is None else _settings(design.platform)
+    return design.evolve(platform=platform, cluster=_rebased(design.cluster, old, _settings(platform)))
+
+
+def with_platform(design: Design, platform: Platform, words: DefaultNames) -> Design:
+    """Return the design on the platform. Values at the old platform's default take the new default."""
+    old = platform_of(design)
+    if old.storage != platform.storage:
+        design = _with_product(design, old, old.evolve(storage=platform.storage), words)
+        old = old.evolve(storage=platform.storage)
+    if not design.nodes:
+        return started_on(design, platform)
+    if old.era is not platform.era:
+        design = in_era(design, platform.era)[0]
+        design = design if design.platform is None else _with_defaults(design, old, platform)
+    return design.evolve(platform=platform)
+
+
+def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNames) -> Design:
+    if has_storage_at_both_sites(design):
+        design = on_product(design, new.product, words)
+        return design.evolve(platform=new, networks=_with_defaults(design, old, new).networks)
+    usual = template(new).arrays
+    gone = [lun.id for lun in design.luns] + ([] if usual else [array.id for array in design.arrays])
+    gone += [mediator.id for mediator in design.mediators if new.product.arbitration is None]
+    design = _with_defaults(without(design, tuple(gone)), old, new)
+    arrays = tuple(usual[0].evolve(id=array.id, name=array.name, site=array.site) for array in design.arrays)
+    return with_wired_storage(design.evolve(arrays=arrays, platform=new), words)
+
+
+def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
+    before, after = template(old), template(new)
+
+    def refitted(node: Node) -> Node:
+        return _rebased(node, before.nodes[0], after.nodes[0])
+
+    return design.evolve(
+        cluster=_rebased(design.cluster, _settings(old), _settings(new)),
+        nodes=tuple(map(refitted, design.nodes)),
+        vms=tuple(_rebased(vm, before.vms[0], after.vms[0].evolve(luns=before.vms[0].luns)) for vm in design.vms),
+        groups=tuple(_rebased(group, before.groups[0], after.groups[0]) for group in design.groups),
+        networks=after.networks if design.networks == before.networks else design.networks,
+        network_links=tuple(
+            _rebased(link, before.network_links[0], after.network_links[0]) for link in design.network_links
+        ),
+    )
+
+
+def _settings(platform: Platform) -> ClusterSettings:
+    """Return the wizard's cluster settings, without those that depend on sites and a witness."""
+    cluster = template(platform).cluster
+    return cluster.evolve(quorum=ClusterSettings().quorum.evolve(dynamic=cluster.quorum.dynamic))
+
+
+def _rebased(value: _Value, old: _Value, new: _Value) -> _Value:
+    """Merge three ways: each field that still has its ``old`` value takes the ``new`` one."""
+    changes = {}
+    for name in type(value).model_fields:
+        own, before, after = getattr(value, name), getattr(old, name), getattr(new, name)
+        if own == before:
+            changes[name] = after
+        elif isinstance(own, Frozen) and type(own) is type(before) is type(after):
+            changes[name] = _rebased(own, before, after)
+    return value.evolve(**changes)

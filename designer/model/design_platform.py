@@ -1,0 +1,33 @@
+"""The Windows version and storage product on which a design is drawn."""
+
+from pydantic import field_validator
+
+from designer.base.frozen import Frozen
+from designer.base.texts import Message, msg
+from designer.model.era import Era, facts
+from designer.model.storage.catalogue import OFFERED, PRODUCTS
+from designer.model.storage.product import StorageProduct
+
+_BY_ID = {product.id: product for product in PRODUCTS}
+
+
+class Platform(Frozen):
+    """A Windows version and the id of a storage product; by default those of the New cluster wizard."""
+
+    era: Era = OFFERED[0].usual_era
+    storage: str = OFFERED[0].id
+
+    @field_validator("storage")
+    @classmethod
+    def _is_known(cls, storage: str) -> str:
+        if storage not in _BY_ID:
+            raise ValueError(f"unknown storage product {storage!r}")
+        return storage
+
+    @property
+    def product(self) -> StorageProduct:
+        return _BY_ID[self.storage]
+
+    @property
+    def label(self) -> Message:
+        return msg("{os} · {product}", os=facts(self.era).label, product=self.product.label)
