@@ -14,7 +14,7 @@ from designer.model.project import Project
 from designer.persistence.codec import encode
 from designer.report.appendices import LONG_ROWS, with_appendices
 from designer.report.authored import authored_chapter
-from designer.report.chapter import Chapter
+from designer.report.chapter import Chapter, variants_heading
 from designer.report.citations import with_sources
 from designer.report.content import Block, Document, Landscape, PageMarks, Text, numbered, pruned, texts_in
 from designer.report.evidence import Evidence
@@ -212,5 +212,5 @@ def _reasons(evidence: Evidence) -> tuple[Message, ...]:
 
 def _options(evidence: Evidence) -> Block:
     if not evidence.is_comparison:
-        return target_section(evidence.chosen, msg("Design overview"))
+        return target_section(evidence.chosen, variants_heading(Profile.HLD, is_comparison=False))
     return variants_section(evidence, comparison_section(evidence), compared_failures_section(evidence))

@@ -56,7 +56,7 @@ _TITLES = {
     Chapter.CURRENT_STATE: msg("Current state"),
     Chapter.REGISTERS: msg("Requirements, assumptions and risks"),
     Chapter.CHANGES: msg("Changes"),
-    Chapter.VARIANTS: msg("Variants and diagrams"),
+    Chapter.VARIANTS: msg("Options considered"),
     Chapter.ARCHITECTURE: msg("Architecture"),
     Chapter.SITES: msg("Sites, nodes and networks"),
     Chapter.NODES: msg("Node configuration"),
@@ -154,6 +154,13 @@ _CHAPTERS = {
         Chapter.ACCEPTANCE,
     ),
 }
+
+
+def variants_heading(profile: Profile, *, is_comparison: bool) -> Message:
+    """Return the heading of the chapter with the diagrams, which depends on what it holds."""
+    if profile is not Profile.HLD:
+        return Chapter.ARCHITECTURE.heading
+    return Chapter.VARIANTS.heading if is_comparison else msg("Design overview")
 
 
 def chapters_of(profile: Profile) -> tuple[Chapter, ...]:

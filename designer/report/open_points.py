@@ -36,7 +36,7 @@ def open_points(project: Project, profile: Profile, design_id: str | None = None
         for finding in findings
         if finding.severity is Severity.ERROR and not finding.waived
     )
-    unfinished = [*_missing(project, profile), *_placeholders(project, profile)]
+    unfinished = [*_missing(project), *_placeholders(project, profile)]
     is_unexplained = profile is Profile.HLD and design_id is None and not project.recommendation_reason.strip()
     if is_unexplained and (better := favoured_instead(project)):
         unfinished.append(msg("The figures favour {label}, and the recommendation has no reason.", label=better.label))
@@ -51,9 +51,9 @@ def favoured_instead(project: Project) -> Design | None:
     return None if first is None or first.design == project.recommended else project.design(first.design)
 
 
-def _missing(project: Project, profile: Profile) -> Iterator[Message]:
+def _missing(project: Project) -> Iterator[Message]:
     details = project.document
-    for name in ("customer", "author", *(("summary", "decision_asked") if profile is Profile.HLD else ())):
+    for name in ("customer", "author"):  # the summary and the decision are generated if they are empty
         if not getattr(details, name).strip():
             yield msg("The field “{field}” is empty.", field=field_label(name))
 

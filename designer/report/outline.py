@@ -5,8 +5,9 @@ from itertools import count
 
 from designer.base.texts import Message, msg
 from designer.model.authoring import OWN_PREFIX, ChapterText, Outline
+from designer.model.project import Project
 from designer.model.register import DocumentDetails
-from designer.report.chapter import Chapter, chapters_of
+from designer.report.chapter import Chapter, chapters_of, variants_heading
 from designer.report.profile import Profile
 
 
@@ -39,6 +40,13 @@ def chapter_title(details: DocumentDetails, key: str) -> Message | str:
     """Return the architect's title, or else the default one."""
     chapter = generated_chapter(key)
     return details.text_of(key).title or (msg("New chapter") if chapter is None else chapter.heading)
+
+
+def listed_title(project: Project, profile: Profile, key: str, design_id: str | None = None) -> Message | str:
+    """Return the heading that the chapter has in the document of all designs, or of ``design_id``."""
+    if key != Chapter.VARIANTS or project.document.text_of(key).title:
+        return chapter_title(project.document, key)
+    return variants_heading(profile, is_comparison=design_id is None and len(project.designs) > 1)
 
 
 def arranged(

@@ -676,3 +676,19 @@ def test_a_copy_onto_the_own_file_is_a_save(shell: Shell, file_of) -> None:
     shell.shown.watch.look()
 
     assert (shell.shown.controller.is_clean, shell.shown.watch.is_changed) == (True, False)
+
+
+def test_a_new_theme_reaches_a_background_tab_only_when_it_is_shown(qtbot, shell, preferences, file_of):
+    shell.open_all((file_of("front"), file_of("back")))
+    front, back = shell.workspaces
+    waiting = back.window
+
+    with qtbot.waitSignal(front.window_built):
+        preferences.theme = Theme.DARK
+    qtbot.waitUntil(lambda: not back._rebuild_soon.isActive())
+    assert front.context.is_dark
+    assert back.window is waiting
+
+    shell.show(back)
+    assert back.context.is_dark
+    assert back.window.isVisible()

@@ -104,6 +104,9 @@ class FileHandlers(QObject):
 
     def ask_print(self) -> None:
         """Open the print preview: the variant in Design mode, otherwise the design document."""
+        self._document().when_status_decided(self._open_print_preview)
+
+    def _open_print_preview(self) -> None:
         from designer.app.printing.print_dialog import PrintDialog  # noqa: PLC0415 - loads printing
 
         subject = Subject.VARIANT if self._controller.mode is Mode.DESIGN else None

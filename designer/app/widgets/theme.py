@@ -10,7 +10,7 @@ from string import Template
 
 from PySide6.QtCore import QTemporaryDir
 from PySide6.QtGui import QColor, QPalette
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.assets.loader import resource_bytes
@@ -31,14 +31,20 @@ _IMAGES = {
 
 
 def apply_theme(application: QApplication, ink: Palette) -> None:
-    """Apply the palette to the whole application, unless it is already applied: restyling is slow."""
+    """Set the application's palette, and its style sheet only once: replacing that restyles every hidden window too."""
+    if application.palette() != (palette := widget_palette(ink)):
+        application.setPalette(palette)
+    if not application.styleSheet():
+        application.setStyleSheet(style_sheet(ink, _icon_files(ink)))
+        # Last, because the first style sheet restores the platform's own fonts for menus, item views and headers.
+        application.setFont(interface_font(WINDOW_POINTS))
+
+
+def style_window(application: QApplication, window: QWidget, ink: Palette) -> None:
+    """Override the application's style sheet in a window of another theme."""
     sheet = style_sheet(ink, _icon_files(ink))
-    if application.styleSheet() == sheet:
-        return
-    application.setPalette(widget_palette(ink))
-    application.setStyleSheet(sheet)
-    # Last, because the first style sheet restores the platform's own fonts for menus, item views and headers.
-    application.setFont(interface_font(WINDOW_POINTS))
+    if application.styleSheet() != sheet:
+        window.setStyleSheet(sheet)
 
 
 def _icon_files(ink: Palette) -> dict[str, str]:

@@ -264,6 +264,7 @@ class Shell(QObject):
         if former is workspace:
             workspace.window.activateWindow()
             return
+        workspace.update_appearance()
         if former is None:
             workspace.show()
             return
@@ -280,7 +281,7 @@ class Shell(QObject):
             name = (
                 workspace.window.files.shown_name()
                 if workspace.controller.is_open
-                else workspace.context.text(msg("Welcome"))
+                else (self._shown or workspace).context.text(msg("Welcome"))
             )
             names.append(name + star)
             tips.append(str(workspace.controller.path or name))

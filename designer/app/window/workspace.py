@@ -1,4 +1,4 @@
-"""One open document with its window, which is rebuilt when the language or theme changes."""
+"""One open document with its window, which is rebuilt for a new language or theme once it is in sight."""
 
 from contextlib import suppress
 from dataclasses import replace
@@ -19,7 +19,7 @@ from designer.app.services.context import AppContext, build_context
 from designer.app.services.notices import Notice, Severity
 from designer.app.services.preferences import Preferences
 from designer.app.services.qt_texts import QtTexts
-from designer.app.widgets.theme import apply_theme
+from designer.app.widgets.theme import apply_theme, style_window
 from designer.app.window.main_window import MainWindow
 from designer.base.texts import Message, msg, msg_n
 from designer.persistence.discarded import DAYS_KEPT, has_discarded, restore_discarded
@@ -53,6 +53,7 @@ class Workspace(QObject):
         self._qt_texts: QtTexts | None = None
         self._recovery_folder = recovery_folder
         self._pending_recovery: Recoverable | None = None
+        self._is_outdated = False
         self.controller = DocumentController(parent=self)
         self.checks = LiveChecks(self.controller, self._tasks, self)
         self.recovery = Autosave(self.controller, recovery_folder, self, run=run)
@@ -62,7 +63,7 @@ class Workspace(QObject):
         self.window = self._build_window()
         self._rebuild_soon = QTimer(self)
         self._rebuild_soon.setSingleShot(True)
-        self._rebuild_soon.timeout.connect(self._rebuild_when_free)
+        self._rebuild_soon.timeout.connect(self._on_appearance_changed)
         self.watch.changed_outside.connect(self._on_changed_outside)
         self.watch.gone.connect(self._on_file_gone)
         preferences.changed.connect(self._follow_preference)
@@ -172,10 +173,21 @@ class Workspace(QObject):
         self.window.deleteLater()
         self.deleteLater()
 
+    def update_appearance(self) -> None:
+        """Rebuild an outdated window, but only once no modal dialog is open, whose input would be lost."""
+        if not self._is_outdated:
+            return
+        modal = (dialog for dialog in self.window.findChildren(QDialog) if dialog.isVisible() and dialog.isModal())
+        if any(dialog.objectName() != "preferencesDialog" for dialog in modal):
+            self._rebuild_soon.start(_ASK_AGAIN_MS)
+        else:
+            self.rebuild()
+
     def rebuild(self) -> None:
         """Rebuild the window around the same document."""
         from designer.app.dialogs.preferences import PreferencesDialog  # noqa: PLC0415 - loads the report
 
+        self._is_outdated = False
         self.controller.open_field.take()
         old = self.window
         preferences = next((dialog for dialog in old.findChildren(PreferencesDialog) if dialog.isVisible()), None)
@@ -211,6 +223,7 @@ class Workspace(QObject):
 
     def _build_window(self) -> MainWindow:
         window = MainWindow(self.controller, self._context)
+        style_window(self._application, window, self._context.ink)
         window.files.external.watch = self.watch
         self.watch.restored_outside.connect(window.strip.prune_persistent)
         self.watch.left_alone.connect(window.strip.prune_persistent)
@@ -231,27 +244,27 @@ class Workspace(QObject):
         apply_theme(self._application, context.ink)
         language = context.translator.language
         QLocale.setDefault(QLocale(language))
-        if self._qt_texts is not None:
-            self._application.removeTranslator(self._qt_texts)
-            self._qt_texts = None
+        self._remove_qt_texts()
         if language != "en":
             self._qt_texts = QtTexts(context.translator)
             self._application.installTranslator(self._qt_texts)
         return context
 
+    def _remove_qt_texts(self) -> None:
+        if self._qt_texts is not None:
+            self._application.removeTranslator(self._qt_texts)
+            self._qt_texts = None
+
+    def _on_appearance_changed(self) -> None:
+        self._is_outdated = True
+        if self.window.isVisible():
+            self.update_appearance()
+        else:
+            self._remove_qt_texts()  # they would translate the window in sight too
+
     def _follow_preference(self, name: str) -> None:
         if name in _REBUILDS:
             self._rebuild_soon.start(_SETTLE_MS)
-
-    def _rebuild_when_free(self) -> None:
-        """Rebuild unless a modal dialog is open, whose input would be lost; the system theme can change at any time."""
-        modal_dialogs = (
-            dialog for dialog in self.window.findChildren(QDialog) if dialog.isVisible() and dialog.isModal()
-        )
-        if any(dialog.objectName() != "preferencesDialog" for dialog in modal_dialogs):
-            self._rebuild_soon.start(_ASK_AGAIN_MS)
-        else:
-            self.rebuild()
 
     def _follow_system(self) -> None:
         if self._context.is_dark != self._preferences.is_dark:

@@ -18,6 +18,10 @@ def test_finished_texts_are_not_listed():
     assert _placeholders(summary="Is it ready? See [the plan](https://example.com) and Mr Todorov.") == []
 
 
+def test_texts_that_the_document_generates_are_not_called_empty():
+    assert _placeholders(summary="", decision_asked="") == []
+
+
 def test_empty_fields_and_markers_are_listed():
     assert _placeholders(customer="", author="Ann ???") == ["The field “Customer” is empty.", "Placeholder: Ann ???"]
 

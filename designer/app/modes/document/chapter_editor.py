@@ -5,6 +5,7 @@ from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
+from designer.app.modes.document.chapter_list import ChapterList
 from designer.app.modes.document.text_area import TextArea
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
@@ -14,7 +15,6 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.authoring import SetChapterText
 from designer.model.authoring import ChapterText
 from designer.report.chapter import Chapter
-from designer.report.outline import chapter_title
 
 _PAUSE_MS = 400
 
@@ -22,10 +22,10 @@ _PAUSE_MS = 400
 class ChapterEditor(QWidget):
     """All typing until the focus leaves is one undo step."""
 
-    def __init__(self, controller: DocumentController, context: AppContext) -> None:
+    def __init__(self, controller: DocumentController, context: AppContext, chapters: ChapterList) -> None:
         super().__init__()
         self._controller = controller
-        self._context = context
+        self._chapters = chapters
         self._chapter = Chapter.SUMMARY.value
         self._stored = ""
         self._is_typed = False
@@ -57,6 +57,7 @@ class ChapterEditor(QWidget):
             self.commit()
             self._chapter = chapter
             self._load()
+        self._title.setText(self._chapters.title_of(chapter))
 
     def commit(self) -> None:
         """Store the text now and end the undo step."""
@@ -84,7 +85,7 @@ class ChapterEditor(QWidget):
         details = self._controller.project.document
         if details.text_of(self._chapter).markdown != self._stored:
             self._load()
-        self._title.setText(self._context.text(chapter_title(details, self._chapter)))
+        self._title.setText(self._chapters.title_of(self._chapter))
 
     def _load(self) -> None:
         details = self._controller.project.document
@@ -93,4 +94,4 @@ class ChapterEditor(QWidget):
         self._stored = details.text_of(self._chapter).markdown
         with QSignalBlocker(self.area):
             self.area.setPlainText(self._stored)  # also clears the area's undo history of the previous chapter
-        self._title.setText(self._context.text(chapter_title(details, self._chapter)))
+        self._title.setText(self._chapters.title_of(self._chapter))

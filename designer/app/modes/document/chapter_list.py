@@ -25,7 +25,7 @@ from designer.model.register import DocumentDetails
 from designer.report.chapter import Chapter
 from designer.report.outline import (
     arranged,
-    chapter_title,
+    listed_title,
     omitted_chapters,
     ordered_chapters,
     with_own_chapter,
@@ -50,6 +50,7 @@ class ChapterList(QWidget):
         self._controller = controller
         self._context = context
         self._profile = Profile.HLD
+        self._design_id: str | None = None
         self._shown: object = None
         self._keys: dict[str, QToolButton] = {}
         self.list = QListWidget()
@@ -91,9 +92,12 @@ class ChapterList(QWidget):
         """The current chapter's key."""
         return str(self.list.currentItem().data(_KEY)) if self.list.count() else ""
 
-    def show_profile(self, profile: Profile) -> None:
-        self._profile = profile
+    def show_profile(self, profile: Profile, design_id: str | None = None) -> None:
+        self._profile, self._design_id = profile, design_id
         self.refresh()
+
+    def title_of(self, key: str) -> str:
+        return self._context.text(listed_title(self._controller.project, self._profile, key, self._design_id))
 
     def omitted_locally(self) -> frozenset[Chapter]:
         """The chapters that an earlier version switched off in the preferences; the next change stores them."""
@@ -105,7 +109,7 @@ class ChapterList(QWidget):
         details = self._controller.project.document
         keys = ordered_chapters(details, self._profile)
         omitted = omitted_chapters(details, self._profile) | self.omitted_locally()
-        rows = [(key, self._title(details, key), key in omitted, bool(details.text_of(key).markdown)) for key in keys]
+        rows = [(key, self.title_of(key), key in omitted, bool(details.text_of(key).markdown)) for key in keys]
         if rows == self._shown:
             return
         self._shown = rows
@@ -135,9 +139,6 @@ class ChapterList(QWidget):
         if event.type() is QEvent.Type.KeyPress:
             button.click()
         return True
-
-    def _title(self, details: DocumentDetails, key: str) -> str:
-        return self._context.text(chapter_title(details, key))
 
     def _tool(self, icon: str, text: Message, keys: str, slot: Callable[[], None]) -> QToolButton:
         button = QToolButton()
@@ -185,7 +186,7 @@ class ChapterList(QWidget):
 
     def _on_item_changed(self, item: QListWidgetItem) -> None:
         key, title = item.data(_KEY), item.text()
-        if title == self._title(self._controller.project.document, key):
+        if title == self.title_of(key):
             self._store_rows()
             return
         details = self._details()

@@ -81,6 +81,7 @@ class DocumentPage(QWidget):
         self._warnings: tuple[Message, ...] = ()
         self._awaited = ""
         """The chapter to scroll to once the preview has it."""
+        self._after_decision: Callable[[], None] | None = None
         self._debounce = QTimer(self)
         self._debounce.setSingleShot(True)
         self._debounce.setInterval(_DEBOUNCE_MS)
@@ -123,13 +124,15 @@ class DocumentPage(QWidget):
 
     def export(self, kind: "DocumentKind") -> None:
         """Ask for a file and export the document in the background."""
-        project = self._controller.project
-        if not project.designs:
-            self._controller.notify(Notice(msg("The project has no variant, so there is nothing to print.")))
-            return
-        path = self.ask_path(kind)
-        if path is not None:
-            self.export_to(path, kind)
+        self.when_status_decided(partial(self._ask_and_export, kind))
+
+    def when_status_decided(self, action: Callable[[], None]) -> None:
+        """Run the action now or, while Final is being checked, once the document is Final; "Keep editing" drops it."""
+        if self.settings.is_deciding_status:
+            self._after_decision = action
+            self._controller.notify(Notice(msg("Checking the document before it is marked Final…")))
+        else:
+            action()
 
     def export_to(self, path: Path, kind: "DocumentKind" = "pdf") -> None:
         """Export the current document, reusing the preview if it is up to date."""
@@ -175,6 +178,7 @@ class DocumentPage(QWidget):
         across.addWidget(self._build_centre())
         self.settings = DocumentSettings(self._controller, self._context, self.chapters)
         self.settings.order_changed.connect(self.refresh)
+        self.settings.status_decided.connect(self._on_status_decided)
         self.settings.export.clicked.connect(self.export_pdf)
         self.settings.export_word.clicked.connect(self._export_word)
         self.settings.export_excel.clicked.connect(self._export_excel)
@@ -270,6 +274,20 @@ class DocumentPage(QWidget):
         button.setAccessibleName(button.toolTip())
         button.clicked.connect(slot)
         return button
+
+    def _on_status_decided(self, is_final: bool) -> None:
+        action, self._after_decision = self._after_decision, None
+        if action is not None and is_final:
+            action()
+
+    def _ask_and_export(self, kind: "DocumentKind") -> None:
+        project = self._controller.project
+        if not project.designs:
+            self._controller.notify(Notice(msg("The project has no variant, so there is nothing to print.")))
+            return
+        path = self.ask_path(kind)
+        if path is not None:
+            self.export_to(path, kind)
 
     def _export_word(self) -> None:
         self.export("docx")

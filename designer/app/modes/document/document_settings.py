@@ -55,6 +55,8 @@ class DocumentSettings(QWidget):
 
     order_changed = Signal()
     """The profile, language, variants or collector's output have changed."""
+    status_decided = Signal(bool)
+    """The check for Final is over; carries whether the document has become Final."""
 
     def __init__(self, controller: DocumentController, context: AppContext, chapters: ChapterList) -> None:
         super().__init__()
@@ -65,6 +67,8 @@ class DocumentSettings(QWidget):
         self.setMinimumWidth(272)
         self._names: list[QLabel] = []
         self._collected: CollectedCluster | None = None
+        self.is_deciding_status = False
+        """Whether Final is chosen and awaits the check or the user's answer."""
         self.chapters = chapters
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
@@ -75,6 +79,7 @@ class DocumentSettings(QWidget):
         inner.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
         inner.setSpacing(6)
         self._build_order(inner)
+        self.designs.activated.connect(self._show_order)
         inner.addSpacing(6)
         self._build_details(inner)
         widest = max(name.sizeHint().width() for name in self._names)
@@ -109,6 +114,7 @@ class DocumentSettings(QWidget):
     def choose_design(self, design_id: str) -> None:
         """Select one variant; the caller refreshes the preview."""
         self.designs.setCurrentIndex(max(0, self.designs.findData(design_id)))
+        self._show_order()
 
     def open_template(self) -> None:
         dialog = TemplateDialog(self._controller, self._context, self)
@@ -135,7 +141,7 @@ class DocumentSettings(QWidget):
 
     def _build_tabs(self, details: QWidget) -> QWidget:
         context, chapters = self._context, self.chapters
-        self.editor = ChapterEditor(self._controller, context)
+        self.editor = ChapterEditor(self._controller, context, chapters)
         self.editor.show_chapter(chapters.current)
         chapters.current_changed.connect(self.editor.show_chapter)
         self.tabs = QTabWidget(documentMode=True)
@@ -173,8 +179,8 @@ class DocumentSettings(QWidget):
         self.template.clicked.connect(self.open_template)
         column.addWidget(self.template)
         self._order_form = form
-        self.profile.currentIndexChanged.connect(self._on_profile_changed)
-        self._on_profile_changed()
+        self.profile.currentIndexChanged.connect(self._show_order)
+        self._show_order()
 
     def _build_details(self, column: QVBoxLayout) -> None:
         column.addWidget(section_head(self._context, msg("Cover and document control")))
@@ -254,9 +260,9 @@ class DocumentSettings(QWidget):
         field.setAccessibleName(name.text())
         form.addRow(name, field)
 
-    def _on_profile_changed(self) -> None:
+    def _show_order(self) -> None:
         profile = Profile(self.profile.currentData())
-        self.chapters.show_profile(profile)
+        self.chapters.show_profile(profile, self.designs.currentData() or None)
         self._order_form.setRowVisible(self.collected, profile is Profile.AS_BUILT)
 
     def _choose_collected(self, path: Path | None) -> None:
@@ -312,34 +318,45 @@ class DocumentSettings(QWidget):
 
     def _set_status(self) -> None:
         """Set the status; Final only after the open points have been checked."""
-        self._context.tasks.forget(_FINAL_CHECK)
         wanted = self.status.currentData()
+        self._context.tasks.forget(_FINAL_CHECK)
+        self._decide_status(is_final=False)
         self._controller.open_field.take()
         project, order = self._controller.project, self.order()
         if wanted != DocumentStatus.FINAL or project.document.status is DocumentStatus.FINAL:
             self._set("status", wanted, None)
             return
+        self.is_deciding_status = True
+        self._load_status()
         today = QDate.currentDate().toString(Qt.DateFormat.ISODate)
         job = partial(open_points, project, order.profile, order.design_id, today)
         self._context.tasks.submit(_FINAL_CHECK, job, self._on_checked, name=msg("Checking the document"), heavy=True)
 
     def _on_checked(self, outcome: Outcome[OpenPoints]) -> None:
-        self._load_details()
         points = outcome.value
         if outcome.refusal is not None:
             self._controller.notify(notice_of(outcome.refusal))
-        if points is None:
-            return
-        if not (points.errors or points.placeholders):
-            self._mark_final()
+        if points is None or not (points.errors or points.placeholders):
+            self._decide_status(is_final=points is not None)
             return
         dialog = FinalDialog(self._context, points, self)
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        dialog.accepted.connect(self._mark_final)
+        dialog.finished.connect(self._on_answered)
         dialog.open()
 
-    def _mark_final(self) -> None:
-        self._set("status", DocumentStatus.FINAL.value, None)
+    def _on_answered(self, result: int) -> None:
+        self._decide_status(is_final=result == FinalDialog.DialogCode.Accepted)
+
+    def _decide_status(self, *, is_final: bool) -> None:
+        self.is_deciding_status = False
+        if is_final:
+            self._set("status", DocumentStatus.FINAL.value, None)
+        self._load_status()
+        self.status_decided.emit(is_final)
+
+    def _load_status(self) -> None:
+        status = DocumentStatus.FINAL if self.is_deciding_status else self._controller.project.document.status
+        self.status.setCurrentIndex(self.status.findData(status.value))
 
     def _set(self, name: str, value: str, field: QLineEdit | None) -> None:
         """Set one detail; a validation error stays under the fields until a valid value is entered."""
@@ -362,6 +379,7 @@ class DocumentSettings(QWidget):
     def _on_document_opened(self) -> None:
         self._written.hide()
         self._context.tasks.forget(_FINAL_CHECK)
+        self._decide_status(is_final=False)
         self._collected = None
         self.collected.show_name("")
         for field in self.fields.values():
@@ -377,10 +395,10 @@ class DocumentSettings(QWidget):
                 field.setCursorPosition(0)
                 field.setToolTip(field.text())
         self._show_number()
-        self.status.setCurrentIndex(self.status.findData(details.status.value))
+        self._load_status()
         kept = self.designs.currentData() or _ALL
         self.designs.clear()
         self.designs.addItem(self._context.text(msg("All variants")), _ALL)
         for design in self._controller.project.designs:
             self.designs.addItem(design.label, design.id)
-        self.designs.setCurrentIndex(max(0, self.designs.findData(kept)))
+        self.choose_design(kept)

@@ -160,6 +160,20 @@ def test_final_first_lists_what_is_open(qtbot, page, controller, button, status)
     assert controller.project.document.status == page.settings.status.currentData() == status
 
 
+@pytest.mark.parametrize(("button", "exported_as"), [("back", []), ("anyway", [DocumentStatus.FINAL])])
+def test_an_export_waits_for_the_decision_on_final(qtbot, page, controller, monkeypatch, button, exported_as):
+    statuses = []
+    monkeypatch.setattr(page, "ask_path", lambda _kind: statuses.append(controller.project.document.status))
+    qtbot.keyClick(page.settings.status, _KEY.Key_Down)
+    qtbot.keyClick(page.settings.status, _KEY.Key_Down)
+
+    page.export_pdf()
+    assert statuses == []
+
+    qtbot.mouseClick(getattr(page.findChild(FinalDialog), button), _LEFT)
+    assert statuses == exported_as
+
+
 def test_only_a_recommendation_against_the_figures_asks_for_a_reason(qtbot, controller, context):
     project = Project(designs=(build(Blueprint(1, 1, vms=1)), build(Blueprint(2, 2, vms=1))))
     best, other = sorted(project.designs, key=lambda one: bool(favoured_instead(project.evolve(recommended=one.id))))
