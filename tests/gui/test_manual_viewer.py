@@ -6,7 +6,6 @@ import pytest
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QDesktopServices, QImage
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QMenu, QPushButton
 
 from designer.app.dialogs.manual import page_view
 from designer.app.dialogs.manual.viewer import ManualViewer
@@ -32,34 +31,6 @@ def test_f1_opens_the_contents(open_window, project) -> None:
     window = open_window(project)
     QTest.keyClick(window.canvas.view, Qt.Key.Key_F1)
     assert window.findChild(ManualViewer).page.toPlainText().startswith("Geocluster Designer manual")
-
-
-@pytest.mark.parametrize("way", ["key", "menu", "button", "link", "key in a card"])
-def test_a_finding_opens_its_rule(open_window, project, qtbot, way) -> None:
-    window = open_window(project)
-    panel = window.panels.each.problems
-    qtbot.waitUntil(lambda: bool(panel.findings))
-    window.actions_set.trigger("tools.next_problem")
-    rule = panel.chosen.rule
-    if way == "key":
-        panel.table.setFocus()
-        QTest.keyClick(panel.table, Qt.Key.Key_F1)
-    elif way == "menu":
-        panel.table.customContextMenuRequested.emit(panel.table.visualItemRect(panel.table.currentItem()).center())
-        panel.findChild(QMenu).actions()[-1].trigger()
-        panel.findChild(QMenu).close()
-    elif way == "button":
-        panel.bar.explain.click()
-    else:
-        rules = window.panels.each.rules
-        rules.refresh()
-        links = {button.accessibleName(): button for button in rules.findChildren(QPushButton)}
-        link = links[f"Explain rule {rule}"]
-        if way == "link":
-            link.click()
-        else:
-            QTest.keyClick(link.parentWidget().button, Qt.Key.Key_F1)
-    assert _heading_at_top(window.findChild(ManualViewer)) == rule
 
 
 def test_back_and_forward_restore_the_place(viewer) -> None:

@@ -48,7 +48,6 @@ class HelpHandlers(QObject):
         self._controller = controller
         self._context = context
         self._window = window
-        panels.each.rule_asked.connect(self.show_rule)
 
     def bind(self, actions: ActionSet) -> None:
         actions.bind("help.manual", self.show_manual)
@@ -95,10 +94,6 @@ class HelpHandlers(QObject):
 
     def show_manual(self) -> None:
         self._manual.visit()
-
-    def show_rule(self, rule_id: str) -> None:
-        """Open the manual at the rule's entry."""
-        self._manual.visit(f"rules.md#{rule_id.lower()}")
 
     def show_glossary(self, sought: str) -> None:
         """Open the glossary, at the term ``sought`` if it is not empty."""

@@ -97,6 +97,8 @@ class ImportHandlers(QObject):
 
         project = self._controller.project if self._controller.is_open else None
         dialog = ImportWizard(self._context, Path(path), project, self._window)
+        if self._controller.is_sample:
+            dialog.as_project.setChecked(True)
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.accepted.connect(partial(self._import, dialog))
         if then:

@@ -299,8 +299,8 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("view.theme_system", msg("System theme"), (), "sun-moon", is_checkable=True),
     ActionSpec("view.theme_light", msg("Light theme"), (), "sun", is_checkable=True),
     ActionSpec("view.theme_dark", msg("Dark theme"), (), "moon", is_checkable=True),
-    ActionSpec("view.language_en", msg("English"), (), None, is_checkable=True),
-    ActionSpec("view.language_cs", msg("Czech"), (), None, is_checkable=True),
+    ActionSpec("view.language_en", msg("{name}", name="English"), (), None, is_checkable=True, also=msg("English")),
+    ActionSpec("view.language_cs", msg("{name}", name="Čeština"), (), None, is_checkable=True, also=msg("Czech")),
     ActionSpec("view.full_screen", msg("Full screen"), ("F11",), "maximize", is_checkable=True),
     ActionSpec(
         "view.present",

@@ -108,6 +108,8 @@ class DocumentController(QObject):
         super().__init__(parent)
         self._session = Session(project or Project())
         self._path: Path | None = None
+        self.is_sample = False
+        """Whether the document is a sample that has not been saved as a file."""
         self._is_open = project is not None
         self._design_id = _first_design(self._session.project)
         self._selection: tuple[str, ...] = ()
@@ -268,7 +270,7 @@ class DocumentController(QObject):
         self.open_field.draft = None
         self.last_cut.forget()
         self._is_open = True
-        self._path = path
+        self._path, self.is_sample = path, False
         self._design_id = _first_design(project)
         self._selection = ()
         self._judgement = CheckResult(self._design_id, is_stale=bool(self._design_id))
@@ -284,7 +286,7 @@ class DocumentController(QObject):
         """Mark the document as saved to ``path``."""
         self._session.mark_saved()
         if path != self._path:
-            self._path = path
+            self._path, self.is_sample = path, False
             self.path_changed.emit(path)
         self.history_changed.emit(self.history_state())
 

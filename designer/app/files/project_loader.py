@@ -126,6 +126,7 @@ class ProjectLoader(QObject):
             self._controller.notify(notice_of(refusal))
             return
         self._controller.adopt(project, None)
+        self._controller.is_sample = True
         summary = next((sample.shows for sample in SAMPLES if sample.name == name), None)
         if summary is not None:
             self._controller.notify(Notice(summary, Severity.INFO))

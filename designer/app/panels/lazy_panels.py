@@ -12,7 +12,6 @@ from designer.app.services.context import AppContext
 if TYPE_CHECKING:
     from designer.app.panels.capacity import CapacityTable
     from designer.app.panels.findings.problems import ProblemsPanel
-    from designer.app.panels.findings.rules_panel import RulesPanel
     from designer.app.panels.history import HistoryPanel
     from designer.app.panels.layers_panel import LayersPanel
     from designer.app.panels.model_tree import ModelTree
@@ -34,8 +33,6 @@ class LazyPanels(QObject):
     subjects_shown = Signal(object)
     """Carries the element ids that a finding concerns."""
     fix_asked = Signal(object)
-    rule_asked = Signal(str)
-    """Carries the id of the rule to look up in the manual."""
     rename_asked = Signal(str)
     revealed = Signal(object)
     properties_asked = Signal()
@@ -69,7 +66,6 @@ class LazyPanels(QObject):
 
         panel = ProblemsPanel(self._controller, self._context)
         panel.shown.connect(self.subjects_shown)
-        panel.rule_asked.connect(self.rule_asked)
         panel.fix_asked.connect(self.fix_asked)
         panel.wizard_asked.connect(partial(self._actions.trigger, "variant.enabler"))
         panel.waive_asked.connect(self.waive_asked)
@@ -93,17 +89,6 @@ class LazyPanels(QObject):
         from designer.app.panels.layers_panel import LayersPanel
 
         return LayersPanel(self._controller, self._context)
-
-    @cached_property
-    def rules(self) -> "RulesPanel":
-        from designer.app.panels.findings.rules_panel import RulesPanel
-
-        panel = RulesPanel(self._controller, self._context)
-        panel.rule_asked.connect(self.rule_asked)
-        panel.era_asked.connect(partial(self._actions.trigger, "variant.era"))
-        panel.waive_asked.connect(self.waive_asked)
-        panel.unwaive_asked.connect(self.unwaive_asked)
-        return panel
 
     @cached_property
     def notes(self) -> "NotesPanel":

@@ -80,6 +80,15 @@ def test_a_dropped_inventory_becomes_a_variant_that_one_undo_takes_back(window, 
     assert controller.project is project
 
 
+def test_an_inventory_is_kept_apart_from_an_open_sample(workspace, export, qtbot):
+    workspace.window.welcome.sample_requested.emit("quorum")
+    qtbot.waitUntil(lambda: workspace.controller.is_open)
+    drop(workspace.window, export)
+
+    assert shown(workspace.window).as_project.isChecked()
+    shown(workspace.window).reject()
+
+
 def test_a_host_is_sent_elsewhere_and_the_picture_follows(window, export):
     drop(window, export)
     dialog = at_hosts(window)

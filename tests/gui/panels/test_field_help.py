@@ -8,6 +8,7 @@ from pytestqt.qtbot import QtBot
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.panels.properties.field_help import FieldCard
+from designer.app.panels.properties.fold import Fold
 from designer.app.panels.properties.inspector import Inspector
 
 pytestmark = pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")
@@ -19,6 +20,7 @@ def inspector(controller: DocumentController, context, qtbot: QtBot) -> Inspecto
     qtbot.addWidget(made)
     made.resize(344, 900)
     controller.select(("p1",))
+    made.form.findChild(Fold).head.click()
     made.show()
     made.activateWindow()
     qtbot.waitUntil(made.isActiveWindow)
@@ -79,4 +81,5 @@ def test_each_figure_of_a_preset_has_its_own_source_and_grade(inspector: Inspect
 
     assert "Intel: Xeon 5600 (published)" in told("cores_per_socket")
     assert "a typical size, as an example (estimate)" in told("memory_mib")
-    assert inspector.row("cores_per_socket").origin.toolTip() == "Intel: Xeon 5600 (published)"
+    assert "Origin\npreset" in told("cores_per_socket")
+    assert inspector.row("cores_per_socket").label.toolTip().endswith("Origin: preset")

@@ -12,9 +12,10 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.panels.fields.field_table import cluster_sections, sections_of, value_at
 from designer.app.panels.properties import field_rows
 from designer.app.panels.properties.field_rows import MIXED
+from designer.app.panels.properties.fold import Fold
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.panels.properties.kind_choice import KindChoice
-from designer.app.services.context import AppContext
+from designer.app.services.context import AppContext, build_context
 from designer.editing.commands.properties import SetProperty
 from designer.model.array import ConsistencyGroup
 from designer.model.blueprint import Blueprint, WitnessPlace, build
@@ -40,6 +41,7 @@ def inspector(qtbot: QtBot, controller: DocumentController, context: AppContext)
     inspector = Inspector(controller, context)
     qtbot.addWidget(inspector)
     inspector.resize(340, 900)
+    inspector.form.findChild(Fold).head.click()  # More settings
     with qtbot.waitActive(inspector):
         inspector.show()
         inspector.activateWindow()
@@ -65,8 +67,45 @@ def test_every_kind_of_element_shows_all_its_fields(inspector: Inspector, contro
         controller.select((element.id,))
 
         wanted = [spec.path for section in sections_of(design, element) for spec in section.fields]
-        assert [row.spec.path for row in inspector.rows] == wanted
+        assert sorted(row.spec.path for row in inspector.rows) == sorted(wanted)
         assert wanted
+
+
+def test_the_usual_settings_come_first_and_the_rest_on_request(inspector, controller) -> None:
+    controller.select(("p1",))
+    more = inspector.form.findChild(Fold).head
+    assert more.accessibleName() == "More settings"
+    assert line(inspector, "votes").isVisible()
+
+    more.click()
+
+    shown = [row.spec.path for row in inspector.rows if row.isVisible()]
+    assert shown == ["name", "site", "os", "memory_mib", "available", "sockets", "cores_per_socket"]
+
+
+@pytest.mark.parametrize("language", ["en", "cs"])
+def test_no_label_or_choice_is_cut_in_the_narrow_panel(controller, preferences, tasks, qtbot, language) -> None:
+    preferences.language = language
+    inspector = Inspector(controller, build_context(preferences, tasks))
+    qtbot.addWidget(inspector)
+    inspector.resize(272, 600)
+    inspector.show()
+    for selection in [(), *{type(element): (element.id,) for element in controller.design.elements()}.values()]:
+        controller.select(selection)
+        rows = inspector.rows
+        for fold in inspector.form.findChildren(Fold):
+            fold.head.setChecked(True)
+        qtbot.wait(10)
+
+        assert inspector.form.widget().width() <= inspector.form.viewport().width(), selection
+        for row in rows:
+            editor = row.editor
+            if isinstance(editor, QCheckBox):
+                assert editor.sizeHint().width() <= editor.width(), editor.text()
+            elif isinstance(editor, QComboBox):
+                assert editor.fontMetrics().horizontalAdvance(editor.currentText()) + 32 <= editor.width(), (
+                    row.spec.path
+                )
 
 
 def test_with_nothing_selected_the_settings_of_the_cluster_show(
@@ -74,7 +113,7 @@ def test_with_nothing_selected_the_settings_of_the_cluster_show(
 ) -> None:
     wanted = [spec.path for section in cluster_sections(controller.design) for spec in section.fields]
 
-    assert [row.spec.path for row in inspector.rows] == wanted
+    assert sorted(row.spec.path for row in inspector.rows) == sorted(wanted)
     assert line(inspector, "timings.vm_boot_ms").text() == "1\u00a0min"
 
 
@@ -192,7 +231,7 @@ def test_different_values_show_as_mixed_in_every_kind_of_field(
     controller.select(("p1", "s1"))
 
     row = inspector.row(path)
-    assert row.origin.text() == "mixed"
+    assert row.origin == "mixed"
     match row.editor:
         case QLineEdit() as field:
             assert field.text() == MIXED
@@ -205,7 +244,7 @@ def test_different_values_show_as_mixed_in_every_kind_of_field(
 def test_a_value_computed_alike_for_all_is_shown(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("p1", "p2"))
 
-    assert inspector.row("reserve_mib").origin.text() == "computed"
+    assert inspector.row("reserve_mib").origin == "computed"
     assert line(inspector, "reserve_mib").text() not in {"", MIXED}
 
 
@@ -222,12 +261,12 @@ def test_a_choice_is_committed_at_once(inspector: Inspector, controller: Documen
 
 def test_the_origin_says_typed_default_or_computed(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
-    assert inspector.row("memory_mib").origin.text() == "default"
-    assert inspector.row("reserve_mib").origin.text() == "computed"
+    assert inspector.row("memory_mib").origin == "default"
+    assert inspector.row("reserve_mib").origin == "computed"
 
     type_into(line(inspector, "memory_mib"), "64 GiB")
 
-    assert inspector.row("memory_mib").origin.text() == "entered"
+    assert inspector.row("memory_mib").origin == "entered"
 
 
 def test_undo_shows_the_former_value(inspector: Inspector, controller: DocumentController) -> None:
@@ -393,7 +432,7 @@ def test_a_choice_that_brings_more_fields_leaves_the_keyboard_in_its_field(inspe
     assert inspector.row("memory.kind").editor.hasFocus()
     assert inspector.form.verticalScrollBar().value() == 120
     QTest.keyClick(inspector.row("memory.kind").editor, Qt.Key.Key_Tab)
-    assert line(inspector, "memory.startup_mib").hasFocus()
+    assert line(inspector, "memory.minimum_mib").hasFocus()
 
 
 def test_what_is_half_typed_for_one_element_is_not_given_to_the_next(
@@ -446,11 +485,15 @@ def test_a_kind_comes_back_where_it_was_scrolled_to_with_the_facts_of_now(inspec
 def test_a_section_shut_for_one_kind_is_shut_for_one_seen_before(inspector, controller) -> None:
     controller.select(("p1",))
     controller.select(("array-p",))
-    next(widget for widget in inspector.form.findChildren(QToolButton) if widget.text() == "IDENTITY").click()
+    next(
+        widget
+        for widget in inspector.form.findChildren(QToolButton)
+        if widget.text() == "CAPACITY" and widget.isVisible()
+    ).click()
 
     controller.select(("p1",))
 
-    assert not line(inspector, "name").isVisible()
+    assert not line(inspector, "threads_per_core").isVisible()
 
 
 def test_other_elements_of_a_kind_are_named_as_they_are_called_now(inspector, controller) -> None:
@@ -557,4 +600,4 @@ def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot)
 
 
 def test_a_time_that_nobody_has_typed_is_called_assumed(inspector: Inspector) -> None:
-    assert inspector.row("timings.vm_boot_ms").origin.text() == "assumed"
+    assert inspector.row("timings.vm_boot_ms").origin == "assumed"

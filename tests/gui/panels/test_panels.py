@@ -173,14 +173,6 @@ def test_in_a_window_of_1280_pixels_the_canvas_has_three_fifths_and_the_inspecto
 
 
 @pytest.mark.quick
-def test_rules_show_what_concerns_the_selection(window: MainWindow, workspace: Workspace) -> None:
-    workspace.controller.select(("array-p",))
-
-    assert window.each.rules.findings
-    assert all("array-p" in finding.subjects for finding in window.each.rules.findings)
-
-
-@pytest.mark.quick
 def test_the_vote_table_counts_two_plus_one(window: MainWindow) -> None:
     window.sides["bottom"].raise_panel("votes")
 

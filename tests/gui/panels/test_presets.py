@@ -36,8 +36,8 @@ def test_choosing_a_preset_is_one_step_and_its_values_say_so(inspector, controll
 
     node = controller.design.node("p1")
     assert (node.sockets, node.cores_per_socket, node.memory_mib) == (4, 8, 256 * 1024)
-    assert inspector.row("memory_mib").origin.text() == "preset"
-    assert inspector.row("name").origin.text() == "set"
+    assert inspector.row("memory_mib").origin == "preset"
+    assert inspector.row("name").origin == "set"
     controller.undo()
     assert controller.project is before
 
@@ -49,7 +49,7 @@ def test_choosing_none_keeps_the_values_and_lets_go_of_the_preset(inspector, con
 
     node = controller.design.node("p1")
     assert (node.preset, node.sockets) == ("", 4)
-    assert inspector.row("memory_mib").origin.text() == "entered"
+    assert inspector.row("memory_mib").origin == "entered"
 
 
 def test_arrays_that_are_selected_together_take_a_preset_in_one_step(inspector, controller) -> None:
@@ -70,12 +70,12 @@ def test_a_value_typed_over_the_preset_goes_back_to_it(inspector, controller) ->
     assert row.reset.isHidden()
 
     row.committed.emit("memory_mib", 512 * 1024)
-    assert row.origin.text() == "entered"
+    assert row.origin == "entered"
     assert not row.reset.isHidden()
     QTest.mouseClick(row.reset, Qt.MouseButton.LeftButton)
 
     assert controller.design.node("p1").memory_mib == 256 * 1024
-    assert row.origin.text() == "preset"
+    assert row.origin == "preset"
     assert row.reset.isHidden()
 
 
@@ -108,7 +108,7 @@ def test_the_palette_offers_every_preset_with_its_source_and_grade(context, qtbo
 def test_an_assumption_of_the_program_says_so(inspector, controller) -> None:
     controller.select(("vm-01",))
 
-    assert inspector.row("dirty_mib_s").origin.text() == "assumed"
+    assert inspector.row("dirty_mib_s").origin == "assumed"
 
 
 @pytest.mark.parametrize(

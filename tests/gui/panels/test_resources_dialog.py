@@ -198,6 +198,30 @@ def test_the_context_menu_and_the_buttons_edit_the_selected_resource(dialog, con
     assert NAME in group_of(controller).settings
 
 
+def test_undo_and_redo_stay_within_the_dialog(dialog, controller):
+    opened = controller.project
+    assert not dialog.undo.isEnabled()
+    drag(dialog, box(A), box(NAME))
+    edited = controller.project
+
+    for _ in range(2):
+        QTest.keyClick(dialog.canvas, Key.Key_Z, Qt.KeyboardModifier.ControlModifier)
+        assert controller.project is opened
+    QTest.mouseClick(dialog.redo, LEFT)
+
+    assert controller.project is edited is not opened
+    assert not dialog.redo.isEnabled()
+
+
+def test_redo_does_not_bring_back_what_was_undone_outside(controller, context, qtbot):
+    controller.run(AddResource(controller.design_id, GROUP, FurtherKind("ip-address"), "IP"))
+    controller.undo()
+    dialog = ResourcesDialog(controller, context, GROUP)
+    qtbot.addWidget(dialog)
+
+    assert not dialog.redo.isEnabled()
+
+
 def test_the_engine_follows_the_drawn_order(dialog, controller):
     drag(dialog, box(A), box(NAME))
     drag(dialog, box("configuration"), box(A))

@@ -84,6 +84,7 @@ def _storage_facts(design: Design) -> dict[Message, _Values]:
     mediator = design.mediator
     return {
         msg("Storage product"): tuple(product.label for product in products_of(design)),
+        msg("Sites"): tuple(site.name for site in design.sites),
         msg("Arrays"): tuple(dict.fromkeys(array.model for array in design.arrays)),
         msg("Data copies"): tuple(str(pool.copies) for pool in design.pools),
         msg("Pool drives"): _counted(sum(node.drives for node in design.nodes)),

@@ -40,6 +40,7 @@ from designer.model.mediator import Mediator
 from designer.model.node import CpuVendor, Edition, Nic, Node
 from designer.model.note import Note
 from designer.model.policy import (
+    ClusterSettings,
     EnablerProduct,
     FailoverPolicy,
     Isolation,
@@ -102,6 +103,18 @@ _DYNAMIC = frozenset(
 )
 """Fields that apply only to Dynamic Memory."""
 
+_USUAL: dict[type, str] = {
+    Node: "name site os memory_mib available sockets cores_per_socket",
+    VirtualMachine: "name node memory.startup_mib vcpus luns disk_gib priority",
+    Array: "name site family model usable_gib",
+    LunPair: "name r1.size_gib r2.size_gib used used_percent mode writable",
+    ResourceGroup: "name preferred_owners possible_owners auto_failback",
+    ReplicationLink: "name protocol rate_mbit rtt_us distance_km paths",
+    NetworkLink: "name networks rate_mbit rtt_us distance_km",
+    ClusterSettings: "name targets.data_loss_s targets.recovery_s quorum.mode quorum.preferred_site",
+}
+"""The paths of the fields that are shown first. The other types have only a few fields, and show them all."""
+
 Options = Callable[[Design], tuple[tuple[str, str], ...]]
 """Returns the (id, name) pairs that a reference field offers."""
 
@@ -134,8 +147,6 @@ class FieldSpec:
     computed: Callable[[Design, Element], int] | None = None
     brief: Message | str = ""
     """A short label that overrides the table of short labels."""
-    is_wide: bool = False
-    """Whether the value is usually too long to fit beside the label."""
     entries: tuple[tuple[object, Message | str], ...] = ()
     """The values and names that a choice offers instead of all of ``choices``."""
     unset: Message | None = None
@@ -169,6 +180,15 @@ def sections_of(design: Design, element: Element) -> tuple[SectionSpec, ...]:
     return _reduced(_all_sections(design, element), product_fields.unused_fields(design, element))
 
 
+def split_usual(kind: type, sections: tuple[SectionSpec, ...]) -> tuple[tuple[FieldSpec, ...], tuple[SectionSpec, ...]]:
+    """Return the fields that are shown first for this type, and the sections without them."""
+    fields = tuple(spec for section in sections for spec in section.fields)
+    if kind not in _USUAL:
+        return fields, ()
+    usual = frozenset(_USUAL[kind].split())
+    return tuple(spec for spec in fields if spec.path in usual), _reduced(sections, usual)
+
+
 def _reduced(sections: tuple[SectionSpec, ...], unused: frozenset[str]) -> tuple[SectionSpec, ...]:
     return tuple(part for section in sections if (part := _without(section, unused)).fields) if unused else sections
 
@@ -191,7 +211,7 @@ def _all_sections(design: Design, element: Element) -> tuple[SectionSpec, ...]:
 
 def _role_sections(role: VirtualMachine) -> tuple[SectionSpec, ...]:
     """Return the sections of a role that is not a VM: no guest, no virtual hardware and no live migration."""
-    named = () if role.kind is WorkloadKind.FILE_SERVER else (_text("service_name", wide=True),)
+    named = () if role.kind is WorkloadKind.FILE_SERVER else (_text("service_name"),)
     memory = replace(_amount("memory.startup_mib", q.MEMORY), label=msg("Memory"))
     return (
         SectionSpec(_IDENTITY, (_text("name"), _ROLE_KIND, _reference("node", _nodes), *named)),
@@ -321,8 +341,8 @@ def _hosts(design: Design) -> tuple[tuple[str, str], ...]:
     return (*_nodes(design), *((vm.id, vm.name) for vm in design.vms))
 
 
-def _text(path: str, *, wide: bool = False) -> FieldSpec:
-    return FieldSpec(path, EditorKind.TEXT, is_wide=wide)
+def _text(path: str) -> FieldSpec:
+    return FieldSpec(path, EditorKind.TEXT)
 
 
 def _amount(
@@ -460,11 +480,12 @@ def _writable_side(design: Design, lun: LunPair) -> FieldSpec:
 
 
 def _lun_sections(design: Design, lun: LunPair) -> tuple[SectionSpec, ...]:
-    def copy(path: str) -> tuple[FieldSpec, ...]:
-        return (_reference(f"{path}.array", _arrays), _amount(f"{path}.size_gib", q.SPACE), _text(f"{path}.device"))
+    def copy(path: str, size_label: Message | None = None) -> tuple[FieldSpec, ...]:
+        size = _amount(f"{path}.size_gib", q.SPACE, label=size_label)
+        return (_reference(f"{path}.array", _arrays), size, _text(f"{path}.device"))
 
     product, titles = product_of(design, lun), product_fields.copy_titles(design, lun)
-    second = (SectionSpec(titles[1], copy("r2")),) if lun.r2 is not None else ()
+    second = (SectionSpec(titles[1], copy("r2", msg("Size of the other copy"))),) if lun.r2 is not None else ()
     return (
         SectionSpec(_IDENTITY, (_text("name"), _reference("consistency_group", _consistency_groups, optional=True))),
         SectionSpec(titles[0], copy("r1")),
@@ -557,7 +578,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
     VirtualMachine: (
         SectionSpec(
             _IDENTITY,
-            (_text("name"), _ROLE_KIND, _reference("node", _nodes), _text("guest_os", wide=True), _text("address")),
+            (_text("name"), _ROLE_KIND, _reference("node", _nodes), _text("guest_os"), _text("address")),
         ),
         SectionSpec(
             _CAPACITY,
@@ -632,7 +653,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
         SectionSpec(
             _NETWORK,
             (
-                _text("route", wide=True),
+                _text("route"),
                 _reference("carried_by", _network_links, optional=True),
                 _flag("shares_host_fabric"),
                 _amount("round_trips", optional=True),
@@ -657,7 +678,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
         SectionSpec(
             _NETWORK,
             (
-                _text("route", wide=True),
+                _text("route"),
                 _flag("firewalled"),
                 FieldSpec("open_ports", EditorKind.SEVERAL, choices=PortUse),
             ),

@@ -3,18 +3,15 @@
 from collections.abc import Callable, Iterable
 
 from PySide6.QtCore import Signal
-from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QComboBox, QHBoxLayout, QLineEdit, QPushButton, QToolButton, QWidget
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QComboBox, QHBoxLayout, QLineEdit, QMenu, QPushButton, QWidget
 
 from designer.analysis.finding import Finding, Severity
 from designer.app.panels.findings.problem_groups import GROUPING_NAMES, Grouping
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
-from designer.app.widgets.theme import ROW
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg
 
-_WIDE, _FULL_WIDTH, _NARROW = 760, 660, 560
-_LETTERS = {Severity.ERROR: "E", Severity.WARNING: "W", Severity.INFO: "i"}
 _NAMES = {Severity.ERROR: msg("Errors"), Severity.WARNING: msg("Warnings"), Severity.INFO: msg("Information")}
 _ENABLER_RULES = frozenset({"CL07", "CL08", "ST01", "ST02", "ST07"})
 
@@ -29,8 +26,7 @@ class ProblemBar(QWidget):
     fix_asked = Signal()
     wizard_asked = Signal()
     accept_asked = Signal()
-    zoom_asked = Signal()
-    rule_asked = Signal()
+    explain_asked = Signal()
 
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -46,11 +42,12 @@ class ProblemBar(QWidget):
         self.filter.setMaximumWidth(220)
         self.filter.textChanged.connect(self.changed)
         row.addWidget(self.filter)
-        self.severities = {severity: self._switch(_LETTERS[severity], _NAMES[severity]) for severity in Severity}
-        for button in self.severities.values():
-            row.addWidget(button)
-        self.accepted = self._switch(context.text(msg_in("findings", "Accepted")), msg("Accepted findings"))
-        row.addWidget(self.accepted)
+        self._kinds = QMenu(self)
+        self.severities = {severity: self._switch(_NAMES[severity]) for severity in Severity}
+        self.accepted = self._switch(msg("Accepted findings"))
+        kinds = QPushButton(context.text(msg("Severity")))
+        kinds.setMenu(self._kinds)
+        row.addWidget(kinds)
         row.addWidget(self._build_grouping())
         row.addStretch(1)
         self.wizard = self._button(msg("Wizard…"), msg("Open the Cluster Enabler wizard"), self.wizard_asked.emit)
@@ -58,18 +55,10 @@ class ProblemBar(QWidget):
         self.accept = self._button(
             msg("Accept…"), msg("Accept the finding with a justification, or revoke its waiver"), self.accept_asked.emit
         )
-        self.zoom = self._button(msg("Show"), msg("Zoom to the affected elements"), self.zoom_asked.emit)
-        self.explain = self._button(msg("Explain"), msg("Open the rule in the manual (F1)"), self.rule_asked.emit)
-        for action in (self.wizard, self.fix, self.accept, self.zoom, self.explain):
+        self.explain = self._button(msg("Explain"), msg("Show the remedy and sources (F1)"), self.explain_asked.emit)
+        for action in (self.wizard, self.fix, self.accept, self.explain):
             row.addWidget(action)
         self.wizard.hide()
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Hide optional buttons in a narrow panel; a click on a row also zooms."""
-        super().resizeEvent(event)
-        self.zoom.setVisible(self.width() >= _FULL_WIDTH)
-        self.explain.setVisible(self.width() >= _WIDE)
-        self.accepted.setVisible(self.width() >= _NARROW)
 
     @property
     def grouping(self) -> Grouping:
@@ -95,7 +84,6 @@ class ProblemBar(QWidget):
         self.fix.setEnabled(has_fix)
         self.accept.setEnabled(finding is not None)
         self.explain.setEnabled(finding is not None)
-        self.zoom.setEnabled(finding is not None and bool(finding.subjects))
         is_waived = finding is not None and finding.waived
         self.accept.setText(self._context.text(msg("Revoke waiver") if is_waived else msg("Accept…")))
 
@@ -113,16 +101,12 @@ class ProblemBar(QWidget):
         self._context.preferences.problem_order = self.grouping.value
         self.changed.emit()
 
-    def _switch(self, text: str, name: Message) -> QToolButton:
-        button = QToolButton()
-        button.setText(text)
-        button.setCheckable(True)
-        button.setChecked(True)
-        button.setFixedHeight(ROW)
-        button.setToolTip(self._context.text(name))
-        button.setAccessibleName(button.toolTip())
-        button.toggled.connect(self.changed)
-        return button
+    def _switch(self, name: Message) -> QAction:
+        action = self._kinds.addAction(self._context.text(name))
+        action.setCheckable(True)
+        action.setChecked(True)
+        action.toggled.connect(self.changed)
+        return action
 
     def _button(self, text: Message, tip: Message, slot: Callable[[], None]) -> QPushButton:
         button = QPushButton(self._context.text(text))

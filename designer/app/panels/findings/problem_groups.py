@@ -53,10 +53,16 @@ def rows_of(judged: Sequence[tuple[Design, Sequence[Finding]]], grouping: Groupi
         case Grouping.SITE:
             return _grouped(rows, _site_rank, _site_name)
         case Grouping.RULE:
-            return _grouped(rows, _rule, _rule_title)
+            return _grouped(rows, _rule, lambda row: title_of_rule(_rule(row)))
         case Grouping.VARIANT:
             order = [design.id for design, _ in judged]
             return _grouped(rows, lambda row: order.index(row.design.id), lambda row: row.design.label)
+
+
+def title_of_rule(rule_id: str) -> Message | str:
+    from designer.analysis.run import RULES  # noqa: PLC0415 - the check thread has imported it by now
+
+    return next((rule.title for rule in RULES if rule.id == rule_id), rule_id)
 
 
 def _grouped(
@@ -102,10 +108,3 @@ def _sites_of(design: Design, element_id: str) -> set[str]:
 
 def _rule(row: ProblemRow) -> str:
     return row.finding.rule if row.finding is not None else ""
-
-
-def _rule_title(row: ProblemRow) -> Message | str:
-    from designer.analysis.run import RULES  # noqa: PLC0415 - the check thread has imported it by now
-
-    title = next((rule.title for rule in RULES if rule.id == _rule(row)), "")
-    return msg("{rule}: {title}", rule=_rule(row), title=title)

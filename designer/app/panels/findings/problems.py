@@ -6,7 +6,7 @@ from functools import cached_property, partial
 from types import MappingProxyType
 
 from PySide6.QtCore import QEvent, QPoint, QRect, QSignalBlocker, QSize, Qt, QTimer, Signal
-from PySide6.QtGui import QFontMetrics, QIcon, QKeyEvent, QPixmap, QResizeEvent
+from PySide6.QtGui import QFontMetrics, QGuiApplication, QIcon, QKeyEvent, QPixmap, QResizeEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
     QHeaderView,
@@ -23,9 +23,11 @@ from designer.analysis.finding import Finding, Severity
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import titles_of
+from designer.app.panels.findings.explanation import explanation_of
 from designer.app.panels.findings.problem_bar import ProblemBar, offers_wizard
 from designer.app.panels.findings.problem_groups import Grouping, ProblemRow, rows_of
 from designer.app.panels.findings.variant_findings import VariantFindings
+from designer.app.panels.properties.field_help import FieldCard, FieldHelp
 from designer.app.services.context import AppContext
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import EmptyState
@@ -34,14 +36,15 @@ from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 
-_RULE, _OBJECT, _DESCRIPTION, _REMEDY = range(4)
+_SEVERITY, _OBJECT, _DESCRIPTION, _REMEDY, _RULE = range(5)
 _ICON = 18
 _CELL_EDGES = 23
 """A cell's horizontal padding in pixels, both sides together."""
 _LINES = 2
 """The text lines shown in an unselected row, so that a narrow list still shows several findings."""
 _ROW, _ROW_EDGES = 26, 9
-_RULE_WIDTH, _OBJECT_WIDTH, _REMEDY_WIDTH = 84, 150, 320
+_SEVERITY_WIDTH, _RULE_WIDTH, _OBJECT_WIDTH, _REMEDY_WIDTH = 120, 68, 150, 320
+_CARD_WIDTH = 480
 _MAX_NAMES = 12
 _OVERDUE_MS = 300
 """The delay before an outdated list is greyed out; it avoids flicker when the check is fast."""
@@ -58,8 +61,6 @@ class ProblemsPanel(QWidget):
     fix_asked = Signal(object)
     """The :class:`Finding` whose quick fix to preview."""
     wizard_asked = Signal()
-    rule_asked = Signal(str)
-    """The id of the rule to look up in the manual."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -77,7 +78,7 @@ class ProblemsPanel(QWidget):
         self._variants.arrived.connect(self._refresh)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         self.bar = ProblemBar(context)
-        self.table = QTableWidget(0, 4)
+        self.table = QTableWidget(0, 5)
         self.table.setObjectName("problems-table")
         self.table.setAccessibleName(context.text(msg("Problems")))
         self._set_up_table()
@@ -118,7 +119,7 @@ class ProblemsPanel(QWidget):
             wanted = next((place for place in reversed(places) if place < now), places[-1])
         else:
             wanted = next((place for place in places if place > now), places[0])
-        self.table.setCurrentCell(wanted, _RULE)
+        self.table.setCurrentCell(wanted, _SEVERITY)
         self.table.selectRow(wanted)
 
     @property
@@ -138,16 +139,16 @@ class ProblemsPanel(QWidget):
         if finding is not None:
             (self.unwaive_asked if finding.waived else self.waive_asked).emit(finding)
 
-    def ask_rule(self) -> None:
-        """Request the manual's entry for the selected finding's rule."""
-        if self.chosen is not None:
-            self.rule_asked.emit(self.chosen.rule)
+    def explain(self) -> None:
+        """Open the selected finding's explanation above the panel."""
+        if (card := self._explanation()) is not None:
+            FieldCard(self._context, card, self, width=_CARD_WIDTH).show_above(self.bar.explain)
 
     def event(self, event: QEvent) -> bool:
-        """Take F1 from the window's shortcut while a finding is selected, and explain its rule."""
+        """Take F1 from the window's shortcut while a finding is selected, and explain it."""
         if _is_f1(event) and self.chosen is not None:
             if event.type() == QEvent.Type.KeyPress:
-                self.ask_rule()
+                self.explain()
             event.accept()
             return True
         return super().event(event)
@@ -155,7 +156,7 @@ class ProblemsPanel(QWidget):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Redistribute the column widths and rewrap the texts."""
         super().resizeEvent(event)
-        room = self.width() - _RULE_WIDTH
+        room = self.width() - _SEVERITY_WIDTH - _RULE_WIDTH
         head = self.table.horizontalHeader()
         head.blockSignals(True)
         head.resizeSection(_OBJECT, min(_OBJECT_WIDTH, room * 22 // 100))
@@ -168,8 +169,7 @@ class ProblemsPanel(QWidget):
         self.bar.fix_asked.connect(self.ask_fix)
         self.bar.wizard_asked.connect(self.wizard_asked)
         self.bar.accept_asked.connect(self.ask_accept)
-        self.bar.rule_asked.connect(self.ask_rule)
-        self.bar.zoom_asked.connect(self._show_chosen)
+        self.bar.explain_asked.connect(self.explain)
         self.table.itemSelectionChanged.connect(self._update_actions)
         self.table.itemSelectionChanged.connect(self._fit_rows)
         self.table.itemSelectionChanged.connect(self._show_chosen)
@@ -177,7 +177,7 @@ class ProblemsPanel(QWidget):
         self.table.customContextMenuRequested.connect(self._open_menu)
 
     def _set_up_table(self) -> None:
-        names = (msg("Rule"), msg("Object"), msg("Description"), msg("Remedy"))
+        names = (msg("Severity"), msg("Object"), msg("Description"), msg("Remedy"), msg("Rule"))
         self.table.setHorizontalHeaderLabels([self._context.text(name) for name in names])
         self.table.setShowGrid(False)
         self.table.setWordWrap(True)
@@ -194,10 +194,8 @@ class ProblemsPanel(QWidget):
         head = self.table.horizontalHeader()
         head.setHighlightSections(False)
         head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
-        head.setSectionResizeMode(_RULE, QHeaderView.ResizeMode.Fixed)
-        head.setSectionResizeMode(_OBJECT, QHeaderView.ResizeMode.Interactive)
         head.setSectionResizeMode(_DESCRIPTION, QHeaderView.ResizeMode.Stretch)
-        head.setSectionResizeMode(_REMEDY, QHeaderView.ResizeMode.Interactive)
+        head.resizeSection(_SEVERITY, _SEVERITY_WIDTH)
         head.resizeSection(_RULE, _RULE_WIDTH)
         head.sectionResized.connect(self._on_column_resized)
 
@@ -277,7 +275,7 @@ class ProblemsPanel(QWidget):
                 self._fill_row(place, *content)
         self.table.clearSelection()
         again = next((place for place, row in enumerate(self._rows) if kept is not None and row.key == kept), -1)
-        self.table.setCurrentCell(again, _RULE if again >= 0 else -1)
+        self.table.setCurrentCell(again, _SEVERITY if again >= 0 else -1)
         if again >= 0:
             self.table.selectRow(again)
         self.table.blockSignals(False)
@@ -304,22 +302,26 @@ class ProblemsPanel(QWidget):
         cell = self._cell(self._context.text(row.heading), Role.DIM)
         cell.setFont(interface_font(9.0, Face.SEMIBOLD))
         cell.setFlags(Qt.ItemFlag.NoItemFlags)
-        self.table.setItem(place, _RULE, cell)
-        self.table.setSpan(place, _RULE, 1, self.table.columnCount())
+        self.table.setItem(place, _SEVERITY, cell)
+        self.table.setSpan(place, _SEVERITY, 1, self.table.columnCount())
 
     def _fill_row(self, row: int, finding: Finding, objects: str) -> None:
         role = Role.FAINT if finding.waived else Role.TEXT
-        rule = self._cell(finding.rule, Role.FAINT if finding.waived else SEVERITY_ROLE[finding.severity])
-        rule.setIcon(self._icons[finding.severity])
-        rule.setFont(interface_font(9.0, Face.SEMIBOLD))
-        description = msg("{severity} {rule}", severity=severity_name(finding.severity), rule=finding.rule)
-        rule.setData(Qt.ItemDataRole.AccessibleTextRole, self._context.text(description))
-        rule.setToolTip(self._context.text(finding.source_text))
+        name = self._context.text(severity_name(finding.severity))
+        severity = self._cell(name, Role.FAINT if finding.waived else SEVERITY_ROLE[finding.severity])
+        severity.setIcon(self._icons[finding.severity])
+        severity.setFont(interface_font(9.0, Face.SEMIBOLD))
         what = self._context.text(finding.message)
         if finding.waived:
             what = self._context.text(msg("Accepted: {text}", text=what))
         remedy = self._cell(self._context.text(finding.remedy), Role.DIM)
-        cells = (rule, self._cell(objects, role), self._cell(what, role), remedy)
+        cells = (
+            severity,
+            self._cell(objects, role),
+            self._cell(what, role),
+            remedy,
+            self._cell(finding.rule, Role.FAINT),
+        )
         for column, cell in enumerate(cells):
             self.table.setItem(row, column, cell)
 
@@ -413,6 +415,16 @@ class ProblemsPanel(QWidget):
         if self._controller.selection != finding.subjects:
             self.shown.emit(finding.subjects)
 
+    def _explanation(self) -> FieldHelp | None:
+        design, finding = self._controller.design, self.chosen
+        if design is None or finding is None:
+            return None
+        return explanation_of(self._context, finding, self._objects(design, finding))
+
+    def _copy(self) -> None:
+        if (explanation := self._explanation()) is not None:
+            QGuiApplication.clipboard().setText(explanation.spoken)
+
     def _open_menu(self, position: QPoint) -> None:
         finding = self.chosen
         if self.table.itemAt(position) is None or finding is None:
@@ -423,14 +435,10 @@ class ProblemsPanel(QWidget):
             menu.addAction(self._context.text(msg("Configure Cluster Enabler…"))).triggered.connect(self.wizard_asked)
         if self._has_fix(finding):
             menu.addAction(self._context.text(msg("Fix…"))).triggered.connect(self.ask_fix)
-        if finding.waived:
-            action = menu.addAction(self._context.text(msg("Revoke waiver")))
-            action.triggered.connect(self.ask_accept)
-        else:
-            action = menu.addAction(self._context.text(msg("Accept with justification…")))
-            action.triggered.connect(self.ask_accept)
-        explain = self._context.text(msg("Explain rule {rule}", rule=finding.rule))
-        menu.addAction(f"{explain}\tF1").triggered.connect(self.ask_rule)
+        accept = msg("Revoke waiver") if finding.waived else msg("Accept with justification…")
+        menu.addAction(self._context.text(accept), self.ask_accept)
+        menu.addAction(self._context.text(msg("Copy finding")), self._copy)
+        menu.addAction(f"{self.bar.explain.text()}\tF1", self.explain)
         menu.popup(self.table.viewport().mapToGlobal(position))
 
 

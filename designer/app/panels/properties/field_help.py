@@ -36,7 +36,9 @@ class FieldHelp:
     @property
     def spoken(self) -> str:
         """The help as running text for screen readers."""
-        return " ".join((f"{self.title}. {self.meaning}", *(f"{name}: {text}." for name, text in self.facts)))
+        return " ".join(
+            (f"{self.title}. {self.meaning}", *(f"{name}: {text.rstrip('.')}." for name, text in self.facts))
+        )
 
 
 def meaning_of(owner: object, path: str) -> Meaning | None:
@@ -49,13 +51,16 @@ def meaning_of(owner: object, path: str) -> Meaning | None:
     return ELEMENT_MEANINGS.get(name)
 
 
-def help_for(context: AppContext, owner: object, spec: FieldSpec, preset: Preset | None) -> FieldHelp | None:
+def help_for(
+    context: AppContext, owner: object, spec: FieldSpec, preset: Preset | None, *, origin: str
+) -> FieldHelp | None:
     """Build the help for a field of an element or of the cluster settings; None if there is none."""
     meaning = None if spec.look is EditorKind.COMPUTED else meaning_of(owner, spec.path)
     if meaning is None:
         return None
     text = context.text
     facts = [
+        (msg("Origin"), origin),
         (msg("Valid range"), _bounds(context, owner, spec)),
         (msg("Default"), _default(context, owner, spec, meaning)),
     ]
@@ -70,7 +75,7 @@ def help_for(context: AppContext, owner: object, spec: FieldSpec, preset: Preset
 class FieldCard(QFrame):
     """A help popup that closes on a key press or a click elsewhere."""
 
-    def __init__(self, context: AppContext, field_help: FieldHelp, parent: QWidget) -> None:
+    def __init__(self, context: AppContext, field_help: FieldHelp, parent: QWidget, *, width: int = _WIDTH) -> None:
         super().__init__(parent, Qt.WindowType.Popup)
         self.setObjectName("popup")
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
@@ -89,7 +94,7 @@ class FieldCard(QFrame):
             grid.addWidget(_label(name, "field"), line, 0, Qt.AlignmentFlag.AlignTop)
             grid.addWidget(_label(fact, "field"), line, 1)
         column.addLayout(grid)
-        self.setFixedWidth(_WIDTH)
+        self.setFixedSize(width, column.totalHeightForWidth(width))
 
     def show_beside(self, field: QWidget) -> None:
         """Open to the left of the field, clear of other fields and within the screen."""
@@ -99,8 +104,11 @@ class FieldCard(QFrame):
         """Open centred in a pane, below its tabs and within the screen."""
         self._show_at(pane, QPoint((pane.width() - _WIDTH) // 2, TABS + PADDING))
 
+    def show_above(self, button: QWidget) -> None:
+        """Open above the button, flush with its right edge and within the screen."""
+        self._show_at(button, QPoint(button.width() - self.width(), -self.height() - 4))
+
     def _show_at(self, widget: QWidget, place: QPoint) -> None:
-        self.adjustSize()
         room, corner = available_geometry(widget), widget.mapToGlobal(place)
         x = max(room.left(), min(corner.x(), room.right() - self.width()))
         y = max(room.top(), min(corner.y(), room.bottom() - self.height()))

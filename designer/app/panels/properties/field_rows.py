@@ -1,4 +1,4 @@
-"""Inspector rows: a label, an editor and the origin of the value.
+"""Inspector rows: a label above an editor, so that both have the panel's whole width.
 
 A row commits on Enter or focus loss, and during typing as soon as the text is valid. Escape restores the value that the
 field had before the edit. Validation errors appear under the field.
@@ -7,18 +7,19 @@ field had before the edit. Validation errors appear under the field.
 from abc import abstractmethod
 from collections.abc import Callable, Sequence
 from enum import Enum
+from textwrap import fill
 
-from PySide6.QtCore import QObject, QSize, Qt, Signal
-from PySide6.QtGui import QFontMetrics, QMouseEvent, QResizeEvent
+from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtGui import QFontMetrics, QMouseEvent
 from PySide6.QtWidgets import (
     QCheckBox,
-    QGridLayout,
     QHBoxLayout,
     QLabel,
     QMenu,
     QPushButton,
     QSizePolicy,
     QToolButton,
+    QVBoxLayout,
     QWidget,
 )
 
@@ -35,18 +36,15 @@ from designer.model.help.choice_labels import name_of_choice, short_name_of_choi
 from designer.model.note import Note
 
 MIXED = "–"
-LINES_OF_A_ROW = 3
-"""Grid lines per row: a long label, the editor and the validation error."""
-_CHOICE_WIDTH = 96
-"""Pixels available for a combo box text beside its label in the narrowest inspector."""
-_BOX_HEIGHT = 24
+_HALF_WIDTH = 112
+"""Pixels for a label above one of two editors that share a line, in the narrowest inspector."""
+_LINE_CHARACTERS = 32
+"""Where the text of a check box or button is wrapped; Qt wraps neither."""
 _EDGE = "\u2002"  # WORKAROUND(style sheets give a button with a menu no room at its left, PySide6 6.12)
-NAME_WIDTH = 116
-"""Pixels available for a label beside its editor; a longer label gets its own line."""
 
 
-class FieldRow(QObject):
-    """A row in the grid. ``committed`` carries path and value; ``left`` ends the merging of edits."""
+class FieldRow(QWidget):
+    """One field. ``committed`` carries path and value; ``left`` ends the merging of edits."""
 
     committed = Signal(str, object)
     left = Signal()
@@ -57,50 +55,48 @@ class FieldRow(QObject):
     help_wanted = Signal(str)
     """Show the help for the field at this path."""
 
-    def __init__(self, spec: FieldSpec, context: AppContext, grid: QGridLayout, line: int) -> None:
-        super().__init__(grid.parentWidget())
+    def __init__(self, spec: FieldSpec, context: AppContext, parent: QWidget | None) -> None:
+        super().__init__(parent)
         self.spec = spec
         self._context = context
         self._value: object = None
-        text = context.text(spec.text)
-        self.label = _HelpLabel(context.text(spec.short))
+        self.origin = ""
+        """Where the value comes from, such as "default" or "preset"; shown in the tooltip and the help."""
+        self._meaning = ""
+        self.label = _HelpLabel(context.text(spec.short), self)
         self.label.setProperty("role", "field")
         self.label.clicked.connect(self.ask_help)
-        self.origin = _HelpLabel()
-        self.origin.clicked.connect(self.ask_help)
-        self.origin.setProperty("role", "faint")
-        self.origin.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-        self.reset = QToolButton()
+        self.editor = self._build_editor()
+        self.editor.setParent(self)
+        self.editor.setAccessibleName(context.text(spec.text))
+        self.label.setBuddy(self.editor)
+        self.reset = QToolButton(self)
         self.reset.setIcon(context.icon("arrow-back-up"))
         self.reset.setIconSize(QSize(14, 14))
         self.reset.setFixedSize(20, 20)
         self.reset.setAccessibleName(context.text(msg("Reset to preset: {field}", field=spec.text)))
         self.reset.clicked.connect(self._ask_reset)
         self.reset.hide()
-        self.refusal = QLabel()
+        self.refusal = QLabel(self)
         self.refusal.setProperty("role", "error")
         self.refusal.setWordWrap(True)
         self.refusal.hide()
-        self.editor = self._build_editor()
-        self.editor.setAccessibleName(text)
-        self.label.setBuddy(self.editor)
-        self._add_to_grid(grid, line)
+        line = QHBoxLayout()
+        line.addWidget(self.editor, 1)
+        line.addWidget(self.reset)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 6)
+        column.setSpacing(2)
+        column.addWidget(self.label)
+        column.addLayout(line)
+        column.addWidget(self.refusal)
+        self.label.setHidden(spec.look is EditorKind.YES_NO)
 
-    def _add_to_grid(self, grid: QGridLayout, line: int) -> None:
-        if self.spec.look is EditorKind.LONG_TEXT:
-            grid.addWidget(self.editor, line, 0, 1, 3)
-        elif self.spec.look is EditorKind.YES_NO:
-            grid.addWidget(self.editor, line, 0, 1, 2)
-            grid.addLayout(self._origin_cell(), line, 2)
-        elif self._needs_a_line():
-            grid.addWidget(self.label, line, 0, 1, 2)
-            grid.addWidget(self.editor, line + 1, 0, 1, 2)
-            grid.addLayout(self._origin_cell(), line + 1, 2)
-        else:
-            grid.addWidget(self.label, line, 0)
-            grid.addWidget(self.editor, line, 1)
-            grid.addLayout(self._origin_cell(), line, 2)
-        grid.addWidget(self.refusal, line + 2, 0, 1, 3)
+    @property
+    def is_narrow(self) -> bool:
+        """Whether the field is a number whose label fits half a line."""
+        is_number = self.spec.look in {EditorKind.QUANTITY, EditorKind.COMPUTED}
+        return is_number and QFontMetrics(interface_font(9.0)).horizontalAdvance(self.label.text()) <= _HALF_WIDTH
 
     def show_values(
         self, design: Design, values: Sequence[object], elements: Sequence[Element], origin: Message | str
@@ -118,7 +114,10 @@ class FieldRow(QObject):
         if not self.is_being_typed and not self.refusal.isHidden():
             self.refuse(None)  # the rejected text has been replaced
         mixed = msg_in("origin of a value", "mixed")
-        self.origin.setText(self._context.text(origin if is_one and same else "" if same else mixed))
+        self.origin = self._context.text(origin if is_one and same else "" if same else mixed)
+        told = self.origin and self._context.text(msg("Origin: {origin}", origin=self.origin))
+        named = self.editor if self.spec.look is EditorKind.YES_NO else self.label
+        named.setToolTip(f"{self._meaning}\n{told}".strip())
 
     @property
     def is_being_typed(self) -> bool:
@@ -132,13 +131,10 @@ class FieldRow(QObject):
         """Discard pending input and the error message before the row shows another element."""
         self.refuse(None)
 
-    def offer_reset(self, tip: str, origin_tip: str) -> None:
+    def offer_reset(self, tip: str) -> None:
         """Show the reset button with the tooltip ``tip``; an empty ``tip`` hides it."""
-        if (tip, origin_tip) == (self.reset.toolTip(), self.origin.toolTip()):
-            return
         self.reset.setVisible(bool(tip))
         self.reset.setToolTip(tip)
-        self.origin.setToolTip(origin_tip)
 
     def refuse(self, message: Message | None) -> None:
         """Show a validation error under the field; None clears it."""
@@ -156,34 +152,13 @@ class FieldRow(QObject):
     def describe(self, meaning: str) -> None:
         """Set the field's description as tooltip and for screen readers."""
         self.editor.setAccessibleDescription(meaning)
-        (self.editor if self.spec.look is EditorKind.YES_NO else self.label).setToolTip(meaning)
+        self._meaning = meaning
 
     def ask_help(self) -> None:
         self.help_wanted.emit(self.spec.path)
 
-    def _origin_cell(self) -> QHBoxLayout:
-        cell = QHBoxLayout()
-        cell.setContentsMargins(0, 0, 0, 0)
-        cell.setSpacing(2)
-        cell.addStretch(1)
-        cell.addWidget(self.origin)
-        cell.addWidget(self.reset)
-        return cell
-
     def _ask_reset(self) -> None:
         self.reset_wanted.emit(self.spec.path)
-
-    def _needs_a_line(self) -> bool:
-        """Whether the label and the value are too wide to fit side by side."""
-        metrics = QFontMetrics(interface_font(9.0))
-        if self.spec.is_wide or self.spec.look in {EditorKind.SEVERAL, EditorKind.SEVERAL_REFERENCES}:
-            return True
-        if metrics.horizontalAdvance(self.label.text()) > NAME_WIDTH:
-            return True
-        if self.spec.choices is None:
-            return False
-        names = (self._context.text(short_name_of_choice(choice)) for choice in self.spec.choices)
-        return max(metrics.horizontalAdvance(name) for name in names) > _CHOICE_WIDTH
 
     @abstractmethod
     def _build_editor(self) -> QWidget:
@@ -340,11 +315,9 @@ class YesNoRow(FieldRow):
     """A check box."""
 
     def _build_editor(self) -> QWidget:
-        self._check = _ElidedCheckBox(self.label.text())
-        self._check.setMinimumHeight(_BOX_HEIGHT)
+        self._check = QCheckBox(fill(self.label.text(), _LINE_CHARACTERS))
+        self._check.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._check.clicked.connect(self._accept)
-        self.label.setParent(self._check)
-        self.label.hide()
         return self._check
 
     def _show(self, design: Design, element: Element | None, *, same: bool) -> None:
@@ -380,9 +353,10 @@ class SeveralRow(FieldRow):
         names = dict(self._listed)
         shown = ", ".join(names.get(value, value) for value in chosen) if same else MIXED
         text = shown or self._context.text(msg("none"))
-        room = max(60, self._button.width() - 28)
-        elided = QFontMetrics(self._button.font()).elidedText(text, Qt.TextElideMode.ElideRight, room)
-        self._button.setText(f"{_EDGE}{elided}")
+        lines = fill(
+            text, _LINE_CHARACTERS, initial_indent=_EDGE, subsequent_indent=_EDGE, max_lines=4, placeholder="…"
+        )
+        self._button.setText(lines)
         self._button.setToolTip(text)
 
     def _fill_menu(self) -> None:
@@ -413,7 +387,7 @@ class SeveralRow(FieldRow):
         self.left.emit()
 
 
-ROWS: dict[EditorKind, Callable[[FieldSpec, AppContext, QGridLayout, int], FieldRow]] = {
+ROWS: dict[EditorKind, Callable[[FieldSpec, AppContext, QWidget | None], FieldRow]] = {
     EditorKind.TEXT: TextRow,
     EditorKind.QUANTITY: TextRow,
     EditorKind.COMPUTED: TextRow,
@@ -426,19 +400,17 @@ ROWS: dict[EditorKind, Callable[[FieldSpec, AppContext, QGridLayout, int], Field
 }
 
 
-class _ElidedCheckBox(QCheckBox):
-    """A check box that elides its text instead of widening the inspector."""
-
-    def __init__(self, text: str) -> None:
-        super().__init__(text)
-        self._full_text = text
-        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
-        self.setMinimumWidth(60)
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        room = event.size().width() - _BOX_HEIGHT
-        self.setText(self.fontMetrics().elidedText(self._full_text, Qt.TextElideMode.ElideRight, room))
+def add_rows(column: QVBoxLayout, rows: Sequence[FieldRow]) -> None:
+    """Stack the rows; two narrow neighbours share a line."""
+    waiting = list(rows)
+    while waiting:
+        line = QHBoxLayout()
+        line.setSpacing(8)
+        column.addLayout(line)
+        count = 2 if all(row.is_narrow for row in waiting[:2]) else 1
+        for row in waiting[:count]:
+            line.addWidget(row, 1, Qt.AlignmentFlag.AlignTop)
+        del waiting[:count]
 
 
 class _HelpLabel(QLabel):
@@ -446,8 +418,9 @@ class _HelpLabel(QLabel):
 
     clicked = Signal()
 
-    def __init__(self, text: str = "") -> None:
-        super().__init__(text)
+    def __init__(self, text: str, parent: QWidget) -> None:
+        super().__init__(text, parent)
+        self.setWordWrap(True)
         self.setCursor(Qt.CursorShape.WhatsThisCursor)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:

@@ -2,9 +2,7 @@
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import (
-    QWidget,
-)
+from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.panels.properties.field_rows import FieldRow
@@ -38,7 +36,7 @@ class Inspector(QWidget):
         self._context = context
         self._forms: dict[_FormKey, InspectorForm] = {}
         """Least recently used first."""
-        self._collapsed: dict[str, bool] = {}
+        self._expanded: dict[str, bool] = {}
         self._shown: tuple[str, ...] = ()
         self._design: Design | None = None
         self.form: InspectorForm | None = None
@@ -120,7 +118,7 @@ class Inspector(QWidget):
         return form
 
     def _new_form(self) -> InspectorForm:
-        form = InspectorForm(self._controller, self._context, self._collapsed, self)
+        form = InspectorForm(self._controller, self._context, self._expanded, self)
         form.presets_changed.connect(self.presets_changed)
         form.roles_asked.connect(self.roles_asked)
         form.storage_asked.connect(self.storage_asked)

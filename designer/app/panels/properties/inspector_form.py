@@ -6,17 +6,8 @@ from html import escape
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import (
-    QFrame,
-    QGridLayout,
-    QLabel,
-    QPushButton,
-    QScrollArea,
-    QToolButton,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QScrollArea, QVBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import count_of, kind_of, place_of, title_of, titles_of
@@ -28,10 +19,12 @@ from designer.app.panels.fields.field_table import (
     command_for,
     default_at,
     sections_of,
+    split_usual,
     value_at,
 )
 from designer.app.panels.properties.field_help import FieldCard, help_for, meaning_of
-from designer.app.panels.properties.field_rows import LINES_OF_A_ROW, NAME_WIDTH, ROWS, FieldRow
+from designer.app.panels.properties.field_rows import ROWS, FieldRow, add_rows
+from designer.app.panels.properties.fold import Fold
 from designer.app.panels.properties.kind_choice import KindChoice
 from designer.app.panels.properties.preset_bar import PresetBar
 from designer.app.services.context import AppContext
@@ -56,16 +49,14 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 if TYPE_CHECKING:
     from designer.app.panels.properties.after_loss import AfterLoss
 
-_ORIGIN_WIDTH = 52
 _MAX_NAMES = 12
 """The maximum number of selected elements listed by name."""
-_USUAL_WIDTH, _NARROW_NAMES = 320, 92
 _ASSUMED = ("timings.", "migration.", "dirty_mib_s", "hot_set_mib", "repair_mib_s")
 """Fields whose defaults are this program's assumptions, not product defaults."""
 
 
 class InspectorForm(QScrollArea):
-    """A form for the current selection. ``shut`` holds the collapsed state of sections, shared by all forms."""
+    """A form for the current selection. ``expanded`` holds the state of sections, shared by all forms."""
 
     presets_changed = Signal()
     roles_asked = Signal()
@@ -73,14 +64,15 @@ class InspectorForm(QScrollArea):
     preset_name_asked = Signal(str)
 
     def __init__(
-        self, controller: DocumentController, context: AppContext, shut: dict[str, bool], parent: QWidget
+        self, controller: DocumentController, context: AppContext, expanded: dict[str, bool], parent: QWidget
     ) -> None:
         super().__init__(parent)
         self._controller = controller
         self._context = context
-        self._collapsed = shut
-        self._folds: list[_Fold] = []
-        self._grids: list[QGridLayout] = []
+        self._expanded = expanded
+        self._folds: list[Fold] = []
+        self._built: list[FieldRow] = []
+        """The rows built so far; a section builds its rows when first expanded."""
         self._after_loss: AfterLoss | None = None
         self._links = QVBoxLayout()
         self._heading = QLabel()
@@ -124,7 +116,7 @@ class InspectorForm(QScrollArea):
         """The current rows, including those of collapsed sections."""
         for fold in self._folds:
             fold.build()
-        return self._built
+        return tuple(self._built)
 
     def focus_default(self) -> None:
         """Focus the first field."""
@@ -139,21 +131,9 @@ class InspectorForm(QScrollArea):
         if owner is None or row is None:
             return
         preset = None if isinstance(owner, ClusterSettings) else self._context.presets.preset_of(owner)
-        field_help = help_for(self._context, owner, row.spec, preset)
+        field_help = help_for(self._context, owner, row.spec, preset, origin=row.origin)
         if field_help is not None:
-            FieldCard(self._context, field_help, row.editor).show_beside(
-                row.label if row.label.isVisible() else row.editor
-            )
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Narrow the label column in a narrow window."""
-        super().resizeEvent(event)
-        for grid in self._grids:
-            grid.setColumnMinimumWidth(0, self._name_width)
-
-    @property
-    def _name_width(self) -> int:
-        return NAME_WIDTH if self.width() >= _USUAL_WIDTH else _NARROW_NAMES
+            FieldCard(self._context, field_help, row.editor).show_beside(row)
 
     def event(self, event: QEvent) -> bool:
         """Override the window's F1 shortcut while a field has focus."""
@@ -210,14 +190,16 @@ class InspectorForm(QScrollArea):
             kinds = KindChoice(self._context, elements)
             kinds.chosen.connect(self._controller.select)
             column.addWidget(kinds)
+        usual, others = split_usual(type(elements[0]) if elements else ClusterSettings, sections_for(design, elements))
+        self._add_fields(usual, column)
         self._add_preset_bar(elements, column)
-        for section in sections_for(design, elements):
-            self._add_section(section, column)
         if len(elements) == 1 and isinstance(elements[0], Node):
             from designer.app.panels.properties.after_loss import AfterLoss  # noqa: PLC0415 - not needed at startup
 
             self._after_loss = AfterLoss(self._controller, self._context, "", body)
             column.addWidget(self._after_loss)
+        if others:
+            self._add_fold(msg("More settings"), partial(self._add_sections, others), column)
         column.addStretch(1)
 
     def _title(self, design: Design, elements: tuple[Element, ...]) -> str:
@@ -292,42 +274,21 @@ class InspectorForm(QScrollArea):
         name = self.sender().objectName()
         self._controller.select((name.removeprefix("way:"),))
 
-    def _add_section(self, section: SectionSpec, column: QVBoxLayout) -> None:
-        title = self._context.text(section.title)
-        head = QToolButton()
-        head.setProperty("kind", "section")
-        head.setText(title.upper())
-        head.setAccessibleName(title)
-        head.setCheckable(True)
-        head.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextBesideIcon)
-        body = QWidget(column.parentWidget())  # without a parent it would be shown as a window of its own
-        grid = QGridLayout(body)
-        grid.setContentsMargins(0, 0, 0, 4)
-        grid.setHorizontalSpacing(8)
-        grid.setVerticalSpacing(3)
-        grid.setColumnMinimumWidth(0, self._name_width)
-        self._grids.append(grid)
-        grid.setColumnStretch(1, 1)
-        grid.setColumnMinimumWidth(2, _ORIGIN_WIDTH)
-        is_open = not self._collapsed.get(section.title.text, not section.is_open)
-        head.setChecked(is_open)
-        body.setVisible(is_open)
-        make = partial(self._make_rows, section, grid)
-        fold = _Fold(head, body, self._context, key=section.title.text, shut=self._collapsed, make=make)
-        fold.setParent(head)
+    def _add_fold(self, title: Message, fill: Callable[[QVBoxLayout], None], column: QVBoxLayout) -> None:
+        fold = Fold(self._context, title, self._expanded, fill, parent=column.parentWidget())
         self._folds.append(fold)
-        if is_open:
-            fold.build()
-        fold.made.connect(self._fill_new_rows)
-        column.addSpacing(4)
-        column.addWidget(head)
-        column.addWidget(body)
+        column.addWidget(fold)
+        fold.follow()
 
-    def _make_rows(self, section: SectionSpec, grid: QGridLayout) -> tuple[FieldRow, ...]:
-        made = []
-        owner = self._owner()
-        for number, spec in enumerate(section.fields):
-            row = ROWS[spec.look](spec, self._context, grid, LINES_OF_A_ROW * number)
+    def _add_sections(self, sections: tuple[SectionSpec, ...], column: QVBoxLayout) -> None:
+        for section in sections:
+            self._expanded.setdefault(section.title.text, section.is_open)
+            self._add_fold(section.title, partial(self._add_fields, section.fields), column)
+
+    def _add_fields(self, fields: tuple[FieldSpec, ...], column: QVBoxLayout) -> None:
+        owner, design = self._owner(), self._controller.design
+        rows = [ROWS[spec.look](spec, self._context, column.parentWidget()) for spec in fields]
+        for spec, row in zip(fields, rows, strict=True):
             row.committed.connect(self._commit)
             row.reset_wanted.connect(self._reset)
             row.help_wanted.connect(self.show_help)
@@ -336,13 +297,10 @@ class InspectorForm(QScrollArea):
                 row.describe(self._context.text(meaning.text))
             row.left.connect(self._end_typing)
             row.withdrawn.connect(self._roll_back)
-            made.append(row)
-        return tuple(made)
-
-    @property
-    def _built(self) -> tuple[FieldRow, ...]:
-        """The rows built so far; a section builds its rows when first expanded."""
-        return tuple(row for fold in self._folds for row in fold.rows)
+        add_rows(column, rows)
+        self._built += rows
+        if design is not None:
+            self._show_rows(rows, design, selected(self._controller))
 
     def _names_of(self, design: Design, elements: tuple[Element, ...]) -> str:
         """List the first names of the selection and count the rest."""
@@ -361,7 +319,7 @@ class InspectorForm(QScrollArea):
             self.preset_bar.show_elements(elements)
         self._show_rows(self._built, design, elements)
 
-    def _show_rows(self, rows: tuple[FieldRow, ...], design: Design, elements: tuple[Element, ...]) -> None:
+    def _show_rows(self, rows: list[FieldRow], design: Design, elements: tuple[Element, ...]) -> None:
         owners: tuple[object, ...] = elements or (design.cluster,)
         presets = tuple(self._context.presets.preset_of(element) for element in elements)
         for row in rows:
@@ -388,8 +346,7 @@ class InspectorForm(QScrollArea):
             tip = msg("Reset to the value of {name}", name=differing.pop())
         elif differing:
             tip = msg("Reset to preset values")
-        origin_tip = given[0][0].field_source_text(path) if given and len(presets) == 1 else ""
-        row.offer_reset(self._context.text(tip), self._context.text(origin_tip))
+        row.offer_reset(self._context.text(tip))
 
     def _reset(self, path: str) -> None:
         design, row = self._controller.design, self.sender()
@@ -447,12 +404,6 @@ class InspectorForm(QScrollArea):
         for row in self._built:
             row.commit_pending()
 
-    def _fill_new_rows(self, rows: tuple[FieldRow, ...]) -> None:
-        """Fill the rows of a section that was just expanded."""
-        design = self._controller.design
-        if design is not None:
-            self._show_rows(rows, design, selected(self._controller))
-
     def _refresh_quietly(self) -> None:
         design = self._controller.design
         if design is not None and not self._is_inactive:
@@ -480,60 +431,6 @@ def sections_for(design: Design, elements: tuple[Element, ...]) -> tuple[Section
         for part in sections_of(design, elements[0])
     )
     return tuple(part for part in parts if part.fields)
-
-
-class _Fold(QWidget):
-    """Expands and collapses one section and remembers its state. Builds the rows on first expansion."""
-
-    made = Signal(object)
-    """Carries the newly built, still empty rows."""
-
-    def __init__(
-        self,
-        head: QToolButton,
-        body: QWidget,
-        context: AppContext,
-        *,
-        key: str,
-        shut: dict[str, bool],
-        make: Callable[[], tuple[FieldRow, ...]],
-    ) -> None:
-        super().__init__()
-        self.rows: tuple[FieldRow, ...] = ()
-        self._make = make
-        self._head, self._body, self._context, self._key, self._collapsed = head, body, context, key, shut
-        head.toggled.connect(self._fold)
-        self._show_arrow()
-        self.hide()
-
-    def build(self) -> None:
-        """Build the rows once."""
-        if not self.rows:
-            self.rows = self._make()
-            self._set_tab_order()
-            self.made.emit(self.rows)
-
-    def follow(self) -> None:
-        """Adopt the state that a section of the same title has in other forms."""
-        self._head.setChecked(not self._collapsed.get(self._key, not self._head.isChecked()))
-
-    def _set_tab_order(self) -> None:
-        """Insert lazily built rows into the tab order after their section's heading."""
-        before: QWidget = self._head
-        for widget in self._body.findChildren(QWidget):
-            if widget.focusPolicy() is not Qt.FocusPolicy.NoFocus and widget.window() is before.window():
-                QWidget.setTabOrder(before, widget)
-                before = widget
-
-    def _fold(self, is_open: bool) -> None:
-        if is_open:
-            self.build()
-        self._body.setVisible(is_open)
-        self._collapsed[self._key] = not is_open
-        self._show_arrow()
-
-    def _show_arrow(self) -> None:
-        self._head.setIcon(self._context.icon("chevron-down" if self._head.isChecked() else "chevron-right"))
 
 
 def _names_label() -> QLabel:

@@ -3,12 +3,13 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
-from PySide6.QtWidgets import QComboBox, QHBoxLayout, QLabel, QMenu, QToolButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QLabel, QMenu, QToolButton, QVBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.services.presets import kind_of
+from designer.app.widgets.choice_box import ChoiceBox
 from designer.base.texts import msg
 from designer.editing.commands.properties import SetProperty
 from designer.editing.undo.macro import MacroCommand
@@ -41,11 +42,8 @@ class PresetBar(QWidget):
         """The state for which the combo box was last filled; most edits do not change it."""
         name = QLabel(context.text(msg("Preset")))
         name.setProperty("role", "field")
-        name.setMinimumWidth(96)
-        self.choice = QComboBox()
+        self.choice = ChoiceBox()
         self.choice.setAccessibleName(name.text())
-        self.choice.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
-        self.choice.setMinimumContentsLength(10)
         name.setBuddy(self.choice)
         self.more = QToolButton()
         self.more.setIcon(context.icon("dots"))
@@ -58,12 +56,12 @@ class PresetBar(QWidget):
         self._description.setWordWrap(True)
         row = QHBoxLayout()
         row.setSpacing(8)
-        row.addWidget(name)
         row.addWidget(self.choice, 1)
         row.addWidget(self.more)
         column = QVBoxLayout(self)
-        column.setContentsMargins(0, 2, 0, 2)
+        column.setContentsMargins(0, 0, 0, 2)
         column.setSpacing(2)
+        column.addWidget(name)
         column.addLayout(row)
         column.addWidget(self._description)
         self.choice.activated.connect(self._apply_preset)

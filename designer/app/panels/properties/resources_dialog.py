@@ -16,6 +16,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app.document.dialog_history import DialogHistory
 from designer.app.document.document_controller import DocumentController
 from designer.app.panels.dependencies.tree_canvas import DependencyCanvas
 from designer.app.panels.dependencies.tree_edits import Choice, TreeEdits, fill_menu
@@ -46,6 +47,7 @@ class ResourcesDialog(Dialog):
         self._controller = controller
         self._context = context
         self._group_id = group_id
+        self._history = DialogHistory(controller, self)
         self.setObjectName("resources")
         self.resize(980, 680)
         self.canvas = DependencyCanvas(context)
@@ -64,8 +66,8 @@ class ResourcesDialog(Dialog):
             "Drag from a resource to its provider to add a dependency (AND). Drop a resource on a line or on an OR "
             "junction to make it an alternative (OR). Providers come online first and go offline last."
         )
-        self.undo = self._button(msg("Undo"), QKeySequence.StandardKey.Undo, controller.undo, self)
-        self.redo = self._button(msg("Redo"), QKeySequence.StandardKey.Redo, controller.redo, self)
+        self.undo = self._button(msg("Undo"), QKeySequence.StandardKey.Undo, self._history.undo, self)
+        self.redo = self._button(msg("Redo"), QKeySequence.StandardKey.Redo, self._history.redo, self)
         close = QPushButton(context.text(msg("Close")))
         close.setAutoDefault(False)
         close.clicked.connect(self.reject)
@@ -84,9 +86,8 @@ class ResourcesDialog(Dialog):
         self._show_error(None)
         self.canvas.show_group(design, group)
         self.canvas.select(self.canvas.selected)
-        history = self._controller.history_state()
-        self.undo.setEnabled(history.undo is not None)
-        self.redo.setEnabled(history.redo is not None)
+        self.undo.setEnabled(self._history.can_undo)
+        self.redo.setEnabled(self._history.can_redo)
 
     # Widgets
 
@@ -259,7 +260,7 @@ class ResourcesDialog(Dialog):
     def _run(self, command: Command) -> bool:
         """Run the command and return whether it succeeded; on failure show the reason."""
         try:
-            self._controller.attempt(command)
+            self._history.attempt(command)
         except DesignerError as refusal:
             self._show_selection()
             self._show_error(refusal.message)

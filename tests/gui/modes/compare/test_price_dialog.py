@@ -8,6 +8,7 @@ from designer.app.modes.compare.prices.price_dialog import PriceDialog
 from designer.app.modes.compare.prices.price_entry import parse_amount
 from designer.app.modes.compare.prices.price_table import FIRST_PRICE, FIRST_VARIANT
 from designer.base.errors import EditRefused
+from designer.editing.commands.elements import RenameElement
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 
@@ -82,6 +83,17 @@ def test_enter_sets_the_price_moves_down_and_can_be_undone(qtbot, dialog, contro
     dialog.undo_button.click()
 
     assert totals(dialog) == ["–"] * 3
+
+
+def test_undo_leaves_an_edit_made_behind_the_dialog(qtbot, dialog, controller):
+    dialog.table.enter(0, FIRST_PRICE, [["100"]])
+    controller.run(RenameElement(controller.design_id, "p1", "Alpha"))
+    renamed = controller.project
+
+    qtbot.keyClick(dialog.table, Qt.Key.Key_Z, Qt.KeyboardModifier.ControlModifier)
+
+    assert controller.project is renamed
+    assert not dialog.undo_button.isEnabled()
 
 
 def test_a_pasted_block_is_one_undo_step(qtbot, dialog, controller):

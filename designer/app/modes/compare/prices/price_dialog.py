@@ -5,6 +5,7 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QSizePolicy, QSpinBox, QWidget
 
 from designer.analysis.bom.costs import cost_terms
+from designer.app.document.dialog_history import DialogHistory
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.prices.price_table import PriceTable
 from designer.app.services.context import AppContext
@@ -35,6 +36,7 @@ class PriceDialog(Dialog):
         super().__init__(parent)
         self._controller = controller
         self._context = context
+        self._history = DialogHistory(controller, self)
         self.setObjectName("prices")
         self.setWindowTitle(context.text(msg("Prices")))
         self.resize(1100, 690)
@@ -74,7 +76,7 @@ class PriceDialog(Dialog):
                 self.currency.setText(currency)
             with QSignalBlocker(self.years):
                 self.years.setValue(years)
-        self.undo_button.setEnabled(self._controller.history_state().undo is not None)
+        self.undo_button.setEnabled(self._history.can_undo)
 
     def _terms(self) -> QWidget:
         terms = QWidget()
@@ -96,9 +98,9 @@ class PriceDialog(Dialog):
         self.table.refused.connect(self._show_error)
         self.currency.textEdited.connect(lambda text: self._run(SetCurrency(text.strip())))
         self.years.valueChanged.connect(lambda years: self._run(SetCostPeriod(years)))
-        self.undo_button.clicked.connect(controller.undo)
-        QShortcut(QKeySequence.StandardKey.Undo, self).activated.connect(controller.undo)
-        QShortcut(QKeySequence.StandardKey.Redo, self).activated.connect(controller.redo)
+        self.undo_button.clicked.connect(self._history.undo)
+        QShortcut(QKeySequence.StandardKey.Undo, self).activated.connect(self._history.undo)
+        QShortcut(QKeySequence.StandardKey.Redo, self).activated.connect(self._history.redo)
         controller.document_changed.connect(self.refresh)
         controller.document_opened.connect(self.close)
 
@@ -109,7 +111,7 @@ class PriceDialog(Dialog):
     def _run(self, command: Command) -> None:
         self.error_label.hide()
         try:
-            self._controller.attempt(command, self)
+            self._history.attempt(command)
         except DesignerError as refusal:
             self._show_error(refusal.message)
 
