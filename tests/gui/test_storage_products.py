@@ -160,7 +160,7 @@ def test_the_storage_product_is_changed_in_one_undo_step(open_window, workspace)
 
     choose(dialog.storage.product, S2D_CAMPUS.id)
     assert "Pure ActiveCluster → Storage Spaces Direct campus" in dialog.changes.text()
-    assert "Third site → Rack 1, Rack 2" in dialog.changes.text()
+    assert "Third site → Rack 1 and Rack 2" in dialog.changes.text()
     QTest.mouseClick(dialog.confirm, Qt.MouseButton.LeftButton)
 
     assert products_of(workspace.controller.design) == (S2D_CAMPUS,)

@@ -74,7 +74,7 @@ def test_every_kind_of_element_shows_all_its_fields(inspector: Inspector, contro
 def test_the_usual_settings_come_first_and_the_rest_on_request(inspector, controller) -> None:
     controller.select(("p1",))
     more = inspector.form.findChild(Fold).head
-    assert more.accessibleName() == "More settings"
+    assert more.text() == "More settings"
     assert line(inspector, "votes").isVisible()
 
     more.click()
@@ -488,7 +488,7 @@ def test_a_section_shut_for_one_kind_is_shut_for_one_seen_before(inspector, cont
     next(
         widget
         for widget in inspector.form.findChildren(QToolButton)
-        if widget.text() == "CAPACITY" and widget.isVisible()
+        if widget.text() == "Capacity" and widget.isVisible()
     ).click()
 
     controller.select(("p1",))

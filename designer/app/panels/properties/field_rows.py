@@ -38,7 +38,7 @@ from designer.model.note import Note
 MIXED = "–"
 _HALF_WIDTH = 112
 """Pixels for a label above one of two editors that share a line, in the narrowest inspector."""
-_LINE_CHARACTERS = 32
+LINE_CHARACTERS = 32
 """Where the text of a check box or button is wrapped; Qt wraps neither."""
 _EDGE = "\u2002"  # WORKAROUND(style sheets give a button with a menu no room at its left, PySide6 6.12)
 
@@ -315,7 +315,7 @@ class YesNoRow(FieldRow):
     """A check box."""
 
     def _build_editor(self) -> QWidget:
-        self._check = QCheckBox(fill(self.label.text(), _LINE_CHARACTERS))
+        self._check = QCheckBox(fill(self.label.text(), LINE_CHARACTERS))
         self._check.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._check.clicked.connect(self._accept)
         return self._check
@@ -353,9 +353,7 @@ class SeveralRow(FieldRow):
         names = dict(self._listed)
         shown = ", ".join(names.get(value, value) for value in chosen) if same else MIXED
         text = shown or self._context.text(msg("none"))
-        lines = fill(
-            text, _LINE_CHARACTERS, initial_indent=_EDGE, subsequent_indent=_EDGE, max_lines=4, placeholder="…"
-        )
+        lines = fill(text, LINE_CHARACTERS, initial_indent=_EDGE, subsequent_indent=_EDGE, max_lines=4, placeholder="…")
         self._button.setText(lines)
         self._button.setToolTip(text)
 

@@ -29,8 +29,7 @@ class Fold(QWidget):
         self._fill: Callable[[QVBoxLayout], None] | None = fill
         self.head = QToolButton(self)
         self.head.setProperty("kind", "section")
-        self.head.setText(context.text(title).upper())
-        self.head.setAccessibleName(context.text(title))
+        self.head.setText(context.text(title))
         self.head.setIcon(context.icon("chevron-right"))
         self.head.setCheckable(True)
         self.head.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextBesideIcon)

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 from html import escape
+from textwrap import fill
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, Qt, Signal
@@ -23,7 +24,7 @@ from designer.app.panels.fields.field_table import (
     value_at,
 )
 from designer.app.panels.properties.field_help import FieldCard, help_for, meaning_of
-from designer.app.panels.properties.field_rows import ROWS, FieldRow, add_rows
+from designer.app.panels.properties.field_rows import LINE_CHARACTERS, ROWS, FieldRow, add_rows
 from designer.app.panels.properties.fold import Fold
 from designer.app.panels.properties.kind_choice import KindChoice
 from designer.app.panels.properties.preset_bar import PresetBar
@@ -244,7 +245,7 @@ class InspectorForm(QScrollArea):
             self._add_link(msg("Change storage product…"), "changeStorage").clicked.connect(self.storage_asked)
 
     def _add_link(self, text: Message, name: str) -> QPushButton:
-        button = QPushButton(self._context.text(text))
+        button = QPushButton(fill(self._context.text(text), LINE_CHARACTERS))
         button.setProperty("kind", "link")
         button.setObjectName(name)
         self._links.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
@@ -274,8 +275,8 @@ class InspectorForm(QScrollArea):
         name = self.sender().objectName()
         self._controller.select((name.removeprefix("way:"),))
 
-    def _add_fold(self, title: Message, fill: Callable[[QVBoxLayout], None], column: QVBoxLayout) -> None:
-        fold = Fold(self._context, title, self._expanded, fill, parent=column.parentWidget())
+    def _add_fold(self, title: Message, build: Callable[[QVBoxLayout], None], column: QVBoxLayout) -> None:
+        fold = Fold(self._context, title, self._expanded, build, parent=column.parentWidget())
         self._folds.append(fold)
         column.addWidget(fold)
         fold.follow()
