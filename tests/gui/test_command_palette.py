@@ -81,7 +81,7 @@ def test_layout_means_the_drawing_before_the_panels(
 
     QTest.keyClicks(window.search.box.field, "layout")
 
-    assert window.search.box.shown[0] == "Auto-layout"
+    assert window.search.box.shown[0] == "Tidy"
 
 
 def test_what_is_named_but_cannot_be_done_goes_before_what_fits_by_letters() -> None:

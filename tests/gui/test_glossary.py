@@ -72,8 +72,7 @@ def test_shift_f1_tells_what_the_panel_with_the_keyboard_is_for(open_window, pro
     window = open_window(project)
     window._controller.select(("lun-01",))
     tabs = next(window.sides[side] for side, names in PANELS.items() if name in names)
-    tabs.raise_panel(name)
-    tabs.tabBar().setFocus()
+    window.actions_set.trigger(f"panel.{name}")
 
     window.actions_set.trigger("help.whats_this")
 

@@ -159,8 +159,10 @@ def _name(widget: QWidget) -> str:
 
 def test_f6_leads_into_each_part_of_the_window_and_back(open_window, project) -> None:
     window = open_window(project)
+    window.panels.show_panel("bottom", "problems")
+    window.panels.show_panel("left", "model")
     window.canvas.view.setFocus()
-    parts = (window.sides["right"], window.sides["bottom"], window.sides["left"], window.canvas)
+    parts = (window.sides["right"], window.sides["bottom"], window.sides["left"], window.rail, window.canvas)
 
     for part in parts:
         QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_F6)

@@ -152,7 +152,7 @@ def test_every_key_of_the_program_is_pressed_here() -> None:
 
 
 def test_letters_typed_into_a_field_are_text(pressed: Keyboard) -> None:
-    field = pressed.window.each.palette.findChild(QLineEdit)
+    field = pressed.window.panels.show_panel("left", "model").findChild(QLineEdit)
 
     assert [pressed(keys, field) for keys in ("N", "S", "Shift+A")] == [[], [], []]
     assert field.text().lower() == "nsa"

@@ -27,10 +27,12 @@ def _heading_at_top(viewer: ManualViewer) -> str:
     return viewer.page.textCursor().block().text()
 
 
-def test_f1_opens_the_contents(open_window, project) -> None:
+@pytest.mark.parametrize(("mode", "page"), [("design", "window.md"), ("simulate", "animation.md")])
+def test_f1_opens_the_page_of_the_mode(open_window, project, mode, page) -> None:
     window = open_window(project)
-    QTest.keyClick(window.canvas.view, Qt.Key.Key_F1)
-    assert window.findChild(ManualViewer).page.toPlainText().startswith("Geocluster Designer manual")
+    window.actions_set.trigger(f"mode.{mode}")
+    QTest.keyClick(window, Qt.Key.Key_F1)
+    assert window.findChild(ManualViewer).address == page
 
 
 def test_back_and_forward_restore_the_place(viewer) -> None:

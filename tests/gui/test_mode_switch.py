@@ -47,14 +47,15 @@ def test_a_panel_that_was_put_away_stays_away_until_it_is_wanted(
     open_window: Callable[[Project], MainWindow], workspace: Workspace, project: Project
 ) -> None:
     window = open_window(project)
-    window.actions_set.trigger("window.bottom")
+    window.actions_set.trigger("window.right")
+    window.actions_set.trigger("window.left")
 
     workspace.set_mode(Mode.COMPARE)
     workspace.set_mode(Mode.DESIGN)
-    assert [side for side, dock in window.docks.items() if dock.isVisible()] == ["left", "right"]
+    assert [side for side, dock in window.docks.items() if dock.isVisible()] == ["left"]
 
     workspace.rebuild()
-    assert not workspace.window.docks["bottom"].isVisible()
+    assert [side for side, dock in workspace.window.docks.items() if dock.isVisible()] == ["left"]
 
     workspace.window.status.votes.click()
     assert workspace.window.docks["bottom"].isVisible()
@@ -64,9 +65,9 @@ def test_the_panels_in_front_are_there_again_at_the_next_start(
     open_window: Callable[[Project], MainWindow], workspace: Workspace, project: Project
 ) -> None:
     window = open_window(project)
-    window.sides["left"].raise_panel("model")
+    window.panels.show_panel("left", "model")
     window.store_layout()
-    window.sides["left"].raise_panel("palette")
+    window.panels.show_panel("left", "layers")
 
     window.restore_layout()
 

@@ -1,16 +1,15 @@
 """Messages go with what they speak of."""
 
 import pytest
-from PySide6.QtCore import Qt
-from PySide6.QtGui import QGuiApplication
+from PySide6.QtCore import QPoint, QRect, Qt, QUrl
+from PySide6.QtGui import QDesktopServices, QGuiApplication
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QPushButton
 
-from designer.app.canvas.overlays.layer_notice import LayerNotice
 from designer.app.services.notices import Notice, Severity, notice_of
 from designer.app.window.main_window import MainWindow
 from designer.base.errors import ProjectUnwritable
 from designer.base.texts import msg
-from designer.drawing.diagram.layers import Layer
 from designer.editing.commands.elements import AddElement
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
@@ -76,18 +75,24 @@ def test_a_question_waits_for_its_answer(window: MainWindow, qtbot, other, stays
     assert window.strip._leave.isActive() is not stays
 
 
-@pytest.mark.parametrize("comes_first", [True, False])
-def test_a_passing_notice_covers_no_control_of_the_canvas(window: MainWindow, workspace, qtbot, comes_first) -> None:
-    window.resize(1024, 700)
+def test_a_passing_notice_covers_neither_the_canvas_nor_the_counter(window: MainWindow, qtbot) -> None:
+    window.strip.show_notice(Notice(msg("Show all layers"), stands=True))
+    window.strip.show_notice(Notice(msg("Show all layers"), Severity.INFO, action_text=msg("Undo")))
+    window.resize(1366, 768)
     qtbot.wait(20)
-    steps = [
-        lambda: workspace.controller.layers.lock(Layer.NOTES, locked=True),
-        lambda: window.strip.show_notice(Notice(msg("Show all layers"), severity=Severity.INFO)),
-    ]
-    for step in steps[:: 1 if comes_first else -1]:
-        step()
 
-    chip = window.canvas.findChild(LayerNotice)
-    assert chip.isVisible()
     assert window.strip.isVisible()
-    assert window.strip.mapToGlobal(window.strip.rect().bottomLeft()).y() < chip.mapToGlobal(chip.rect().topLeft()).y()
+    assert window.rect().contains(window.strip.geometry())
+    for part in (window.canvas, window.status.problems):
+        assert not window.strip.geometry().intersects(QRect(part.mapTo(window, QPoint()), part.size()))
+
+
+def test_an_exported_file_opens_from_its_notice(window: MainWindow, tmp_path, monkeypatch) -> None:
+    opened = []
+    monkeypatch.setattr(QDesktopServices, "openUrl", opened.append)
+    window.document.export_to(tmp_path / "plan.xlsx", "xlsx")
+    QApplication.processEvents()
+
+    next(button for button in window.strip.findChildren(QPushButton) if button.text() == "Open").click()
+
+    assert opened == [QUrl.fromLocalFile(tmp_path / "plan.xlsx")]

@@ -51,11 +51,11 @@ def _type(window: MainWindow, controller: DocumentController, field: str) -> Non
     if field in {"name", "note"}:
         window.canvas.rename(subject)
     elif field == "cell":
-        table = window.sides["bottom"].raise_panel("tables").table
+        table = window.panels.show_panel("bottom", "tables").table
         table.setFocus()
         table.choose(0)
     elif field == "description":
-        window.sides["right"].raise_panel("notes").description.setFocus()
+        window.panels.show_panel("bottom", "notes").description.setFocus()
     elif field.startswith("inspector"):
         window.each.inspector.focus_default()
     else:

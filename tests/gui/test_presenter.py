@@ -27,7 +27,10 @@ def window(open_window: Callable[[Project], MainWindow]) -> MainWindow:
 
 
 def _frame(window: MainWindow) -> list[bool]:
-    return [one.isVisible() for one in (window.menuBar(), window.statusBar(), window.variants, *window.docks.values())]
+    return [
+        one.isVisible()
+        for one in (window.menuBar(), window.statusBar(), window.variants, window.rail, window.docks["right"])
+    ]
 
 
 @pytest.mark.quick

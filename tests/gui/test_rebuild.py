@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QTabBar
+from PySide6.QtWidgets import QApplication
 
 from designer.app.dialogs.preferences import PreferencesDialog
 from designer.app.document.document_controller import Mode
@@ -41,13 +41,13 @@ def test_another_theme_keeps_the_window_as_it_is(open_window, workspace, qtbot, 
     window.resizeDocks([window.docks["right"]], [290], Qt.Orientation.Horizontal)
     qapp.processEvents()
     window.open_preferences()
-    sizes, pills = window.dock_sizes(), pills_of(window)
+    sizes, counter = window.dock_sizes(), window.status.problems.text()
 
     workspace.context.preferences.theme = Theme.DARK
     qtbot.waitUntil(lambda: workspace.window is not window)
 
-    assert pills
-    assert pills_of(workspace.window) == pills
+    assert "error" in counter
+    assert workspace.window.status.problems.text() == counter
     assert workspace.window.dock_sizes() == pytest.approx(sizes, abs=2)
     dialog = workspace.window.findChild(PreferencesDialog)
     assert dialog.isVisible()
@@ -71,9 +71,3 @@ def test_the_keyboard_stays_in_the_field_that_builds_the_window_anew(open_window
     assert workspace.context.preferences.theme is Theme.LIGHT
     assert workspace.context.preferences.language == "en"
     dialog.close()
-
-
-def pills_of(window):
-    bar = window.sides["bottom"].tabBar()
-    holder = bar.tabButton(0, QTabBar.ButtonPosition.RightSide)
-    return [] if holder is None else [label.text() for label in holder.findChildren(QLabel)]

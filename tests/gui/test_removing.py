@@ -45,7 +45,7 @@ def controller(workspace: Workspace) -> DocumentController:
 
 def _place(window: MainWindow, name: str) -> QWidget:
     if name in {"canvas", "problems", "tree"}:
-        window.sides["left"].raise_panel("model")
+        window.panels.show_panel("left", "model")
         return {"canvas": window.canvas.view, "problems": window.each.problems.table, "tree": window.each.tree.tree}[
             name
         ]
@@ -120,7 +120,7 @@ def test_cutting_a_node_spares_the_vms_of_a_locked_layer_and_the_clipboard(windo
 def test_no_panel_removes_from_a_locked_layer(window, controller) -> None:
     controller.layers.lock(Layer.STORAGE, locked=True)
     controller.layers.lock(Layer.COMPUTE, locked=True)
-    tables = window.sides["bottom"].raise_panel("tables")
+    tables = window.panels.show_panel("bottom", "tables")
     tables.table.choose(0)
 
     tables.delete_rows()
@@ -179,7 +179,7 @@ def test_redo_selects_the_new_vm_without_its_lun(window, controller) -> None:
 
 
 def test_delete_removes_nothing_from_a_tab_or_a_button(window, controller) -> None:
-    tables = window.sides["bottom"].raise_panel("tables")
+    tables = window.panels.show_panel("bottom", "tables")
     controller.select(("p1",))
 
     for widget in (window.findChild(QWidget, "search"), tables.kinds, tables.add, window.variants):
@@ -190,7 +190,7 @@ def test_delete_removes_nothing_from_a_tab_or_a_button(window, controller) -> No
 
 
 def test_a_row_is_not_left_selected_when_nothing_is(window, controller) -> None:
-    tables = window.sides["bottom"].raise_panel("tables")
+    tables = window.panels.show_panel("bottom", "tables")
     window.canvas.view.setFocus()
     controller.select(("p1",))
 
@@ -201,7 +201,7 @@ def test_a_row_is_not_left_selected_when_nothing_is(window, controller) -> None:
 
 @pytest.mark.parametrize("where", ["table", "canvas"])
 def test_a_vm_that_is_cut_as_a_row_comes_back_with_its_lun(window, controller, where) -> None:
-    before, tables = controller.design, window.sides["bottom"].raise_panel("tables")
+    before, tables = controller.design, window.panels.show_panel("bottom", "tables")
     tables.show_rows(Rows.VMS)
     tables.table.setFocus()
     tables.table.selectRow(0)
@@ -255,7 +255,7 @@ def test_a_node_of_a_locked_layer_moves_with_its_site_only(window, controller) -
 
 @pytest.fixture
 def vms(window: MainWindow) -> TableEditor:
-    tables = window.sides["bottom"].raise_panel("tables")
+    tables = window.panels.show_panel("bottom", "tables")
     tables.show_rows(Rows.VMS)
     tables.table.setFocus()
     return tables

@@ -664,7 +664,7 @@ def test_presets_that_are_kept_in_two_tabs_are_in_both(shell: Shell, file_of) ->
 
     for space in (first, second):
         assert [one.name for one in space.context.presets.all() if one.is_own] == ["Dell", "HP"]
-    assert any("HP" in row.id for row in first.window.each.palette.rows)
+    assert any("HP" in placeable.id for placeable in first.window.canvas.placer.offered)
 
 
 def test_a_copy_onto_the_own_file_is_a_save(shell: Shell, file_of) -> None:

@@ -33,7 +33,7 @@ def tick(dialog: ToolsDialog, text: str) -> None:
 
 def test_usual_tools_keep_their_order_and_others_come_after_them():
     assert arranged(["mine", "edit.redo", "yours", "edit.undo"]) == (("edit.undo", "edit.redo"), ("mine", "yours"))
-    assert arranged([one for group in DEFAULT_TOOLS for one in group]) == DEFAULT_TOOLS
+    assert arranged(DEFAULT_TOOLS) == (("file.open", "file.save"), ("edit.undo", "edit.redo"))
 
 
 def test_a_ticked_tool_stands_in_the_bar_at_once_and_works(qtbot: QtBot, window: MainWindow, context: AppContext):

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QComboBox, QDialogButtonBox, QFileDialog, QLineEdit
+from PySide6.QtWidgets import QComboBox, QDialogButtonBox, QFileDialog, QLineEdit, QPushButton
 
 from designer.app.services.notices import Notice
 from designer.app.window.main_window import MainWindow
@@ -19,12 +19,11 @@ Show = Callable[[Project], MainWindow]
 
 
 def _click_entry(window: MainWindow, action_id: str) -> QFileDialog:
-    """Click the entry in the open File menu; the dialog that comes of it."""
-    bar, action = window.menuBar(), window.actions_set.action(action_id)
-    heading = next(one for one in bar.actions() if one.menu() and action in one.menu().actions())
-    QTest.mouseClick(bar, Qt.MouseButton.LeftButton, pos=bar.actionGeometry(heading).center())
-    menu = heading.menu()
-    assert menu.isVisible()
+    """Click the entry in the toolbar's Export menu, or in its submenu; the dialog that comes of it."""
+    menu, action = window.findChild(QPushButton, "export").menu(), window.actions_set.action(action_id)
+    if action not in menu.actions():
+        menu = menu.actions()[-1].menu()
+    menu.popup(window.geometry().center())
     QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(action).center())
     dialog = window.findChild(QFileDialog)
     assert isinstance(dialog, QFileDialog)

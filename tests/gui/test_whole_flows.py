@@ -74,7 +74,7 @@ def test_the_article_is_edited_undone_redone_saved_and_reopened(
     type_into(window.canvas.findChild(QLineEdit, "name-editor"), "HV-B1")
     type_into(window.each.inspector.row("memory_mib").editor, "96 GiB")
     window.canvas.view.fit()
-    node = next(row.placeable for row in window.each.palette.rows if row.placeable and row.placeable.id == "node")
+    node = window.rail.buttons["node"].placeable
     window.canvas.view.setFocus()
     window.canvas.use_place(node)
     site = window.canvas.picture.symbol_of("site-s").bounds
@@ -147,7 +147,7 @@ def test_a_failure_chosen_in_compare_is_played_in_simulate(open_window: Show, wo
 
 def test_a_palette_row_dropped_on_the_canvas_adds_its_element(open_window: Show, project: Project) -> None:
     window = open_window(project)
-    row = next(row for row in window.each.palette.rows if row.placeable and row.placeable.id == "array")
+    row = window.rail.buttons["array"]
     tool = window.canvas.view._tool
     at = Point(*window.canvas.picture.symbol_of("site-s").outline.bounds().centre)
 
@@ -461,7 +461,7 @@ def test_the_status_bar_says_when_nothing_is_left_to_save(
     window.actions_set.trigger("edit.delete")
     assert window.status.saved.text() == "unsaved changes"
     workspace.recovery.write_now()
-    assert window.status.saved.text().startswith("recovery copy saved")
+    assert window.status.saved.toolTip().startswith("recovery copy saved")
 
     window.actions_set.trigger("file.save")
 

@@ -24,6 +24,12 @@ from designer.persistence.log_file import log_path
 if TYPE_CHECKING:
     from designer.app.dialogs.manual.viewer import ManualViewer
 
+_PAGES = {
+    Mode.DESIGN: "window.md",
+    Mode.COMPARE: "compare.md",
+    Mode.SIMULATE: "animation.md",
+    Mode.DOCUMENT: "document.md",
+}
 _TERMS: dict[type, str] = {
     LunPair: "LUN",
     Network: "Heartbeat",
@@ -93,7 +99,8 @@ class HelpHandlers(QObject):
         return ManualViewer(self._context, self._window)
 
     def show_manual(self) -> None:
-        self._manual.visit()
+        """Open the manual at the page of the current mode, or at its contents while no project is open."""
+        self._manual.visit(_PAGES[self._controller.mode] if self._controller.is_open else "README.md")
 
     def show_glossary(self, sought: str) -> None:
         """Open the glossary, at the term ``sought`` if it is not empty."""

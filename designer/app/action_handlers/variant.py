@@ -1,4 +1,4 @@
-"""Action handlers for the Variant menu."""
+"""Action handlers for variants."""
 
 from functools import partial
 from typing import TYPE_CHECKING

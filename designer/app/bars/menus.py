@@ -15,306 +15,153 @@ from designer.app.services.context import AppContext
 from designer.assets.samples import SAMPLES
 from designer.base.texts import Message, msg, msg_in
 
-SEPARATOR = "-"
-_INSERTS = (
-    "insert.site",
-    "insert.third_site",
-    SEPARATOR,
-    "insert.node",
-    "insert.vm",
-    "insert.file_server",
-    "insert.sql_server",
-    "insert.generic_service",
-    SEPARATOR,
-    "insert.array",
-    "insert.lun",
-    "insert.mediator",
-    SEPARATOR,
-    "insert.witness",
-    "insert.network",
-    "insert.note",
-)
-_ALIGNS = (
-    "arrange.left",
-    "arrange.centre",
-    "arrange.right",
-    SEPARATOR,
-    "arrange.top",
-    "arrange.middle",
-    "arrange.bottom",
-    SEPARATOR,
-    "arrange.across",
-    "arrange.down",
-    "arrange.centres_across",
-    "arrange.centres_down",
-)
-_LAYERS = (
-    "view.layers",
-    "view.all_layers",
-    SEPARATOR,
-    "layer.compute",
-    "layer.vms",
-    "layer.storage",
-    "layer.replication",
-    "layer.heartbeat",
-    "layer.notes",
-)
-_PANELS = tuple(entry for titles in PANELS.values() for entry in (*(f"panel.{name}" for name in titles), SEPARATOR))[
-    :-1
-]
-_EXPORTS = (
-    "file.export_pdf",
-    "file.export_word",
-    "file.export_excel",
-    SEPARATOR,
-    "file.export_picture",
-    "file.export_animation",
-    "file.export_drawing",
-)
-_MENUS: tuple[tuple[Message, tuple[str, ...]], ...] = (
+_Groups = tuple[str, ...]
+"""The groups of a menu. Each lists action ids and names of submenus, separated by spaces."""
+_PANELS = tuple(" ".join(f"panel.{name}" for name in titles) for titles in PANELS.values())
+_SUBMENUS: dict[str, tuple[Message, _Groups]] = {
+    "export": (
+        msg_in("action", "Export"),
+        ("file.export_pdf file.export_word file.export_excel", "file.export_picture file.export_animation", "exports"),
+    ),
+    "exports": (
+        msg_in("palette", "More"),
+        ("file.export_view file.export_selection file.export_drawing file.runbook",),
+    ),
+    "special": (
+        msg("Copy and paste special"),
+        ("edit.copy_picture edit.copy_view edit.copy_table", "edit.paste_properties"),
+    ),
+    "select": (
+        msg_in("menu", "Select"),
+        ("edit.select_all edit.select_none", "edit.select_kind edit.select_connected edit.select_site"),
+    ),
+    "find": (msg_in("action", "Search"), ("tools.palette edit.find edit.find_next edit.find_previous",)),
+    "zoom": (
+        msg("Zoom"),
+        ("view.zoom_in view.zoom_out view.actual_size", "view.fit view.fit_selection view.fit_site view.fit_problem"),
+    ),
+    "canvas": (msg("Canvas tools"), ("tool.select tool.pan", "view.grid view.snap view.rulers view.minimap")),
+    "layers": (
+        msg_in("menu", "Layers"),
+        (
+            "view.layers view.all_layers",
+            "layer.compute layer.vms layer.storage layer.replication layer.heartbeat layer.notes",
+        ),
+    ),
+    "panels": (msg("Panels"), (*_PANELS, "window.left window.right window.bottom window.reset")),
+    "window": (
+        msg_in("menu", "Window"),
+        ("window.next_pane window.previous_pane", "window.next_project window.previous_project", "window.tools"),
+    ),
+    "theme": (msg("Theme"), ("view.theme_system view.theme_light view.theme_dark",)),
+    "text_size": (msg("Text size"), ("view.text_larger view.text_smaller view.text_usual",)),
+    "language": (msg("Language"), ("view.language_en view.language_cs",)),
+    "insert": (
+        msg_in("menu", "Insert"),
+        (
+            "insert.site insert.third_site",
+            "insert.node insert.vm insert.file_server insert.sql_server insert.generic_service",
+            "insert.array insert.lun insert.mediator",
+            "insert.witness insert.network insert.note",
+            "tool.link tool.join insert.quick",
+        ),
+    ),
+    "align": (
+        msg("Align and distribute"),
+        (
+            "arrange.left arrange.centre arrange.right",
+            "arrange.top arrange.middle arrange.bottom",
+            "arrange.across arrange.down arrange.centres_across arrange.centres_down",
+        ),
+    ),
+    "arrange": (
+        msg_in("menu", "Arrange"),
+        ("align", "arrange.into_site arrange.lock arrange.lock_all arrange.straighten arrange.unpoint"),
+    ),
+    "variant": (
+        msg_in("menu", "Variant"),
+        (
+            "variant.empty variant.duplicate variant.rename variant.delete",
+            "variant.recommend variant.baseline variant.workload",
+            "variant.next variant.previous",
+        ),
+    ),
+    "problems": (msg("Problems"), ("panel.problems tools.next_problem tools.previous_problem tools.fix tools.accept",)),
+    "more": (msg_in("palette", "More"), ("edit.paste tool.join view.fit_selection", "select arrange special")),
+}
+"""The title and entries of each submenu, by its name."""
+_MENUS: tuple[tuple[Message, _Groups], ...] = (
     (
         msg_in("menu", "File"),
         (
-            "file.blank",
-            "file.blueprint",
-            "samples",
-            SEPARATOR,
-            "file.open",
-            "recent",
-            "file.recovered",
-            "file.discarded",
-            "file.import",
-            "file.collector",
-            SEPARATOR,
-            "file.save",
-            "file.save_as",
-            "file.save_copy",
-            "file.versions",
-            SEPARATOR,
-            "export",
-            "file.export_view",
-            "file.export_selection",
-            "file.runbook",
-            SEPARATOR,
-            "file.print",
-            SEPARATOR,
-            "file.close",
-            "file.quit",
+            "file.blank file.blueprint",
+            "file.open recent samples",
+            "file.import file.collector",
+            "file.save file.save_as file.save_copy",
+            "file.versions file.recovered file.discarded",
+            "export file.print",
+            "file.close file.quit",
         ),
     ),
     (
         msg_in("menu", "Edit"),
         (
-            "edit.undo",
-            "edit.redo",
-            SEPARATOR,
-            "edit.cut",
-            "edit.copy",
-            "edit.copy_picture",
-            "edit.copy_view",
-            "edit.copy_table",
-            "edit.paste",
-            "edit.paste_properties",
-            "edit.duplicate",
-            "edit.delete",
-            "edit.rename",
-            "edit.dependencies",
-            SEPARATOR,
-            "edit.select_all",
-            "edit.select_none",
-            "edit.select_kind",
-            "edit.select_connected",
-            "edit.select_site",
-            SEPARATOR,
-            "edit.find",
-            "edit.find_next",
-            "edit.find_previous",
+            "edit.undo edit.redo",
+            "edit.cut edit.copy edit.paste special",
+            "edit.duplicate edit.delete edit.rename",
+            "select find",
             "edit.preferences",
         ),
     ),
     (
         msg_in("menu", "View"),
         (
-            "mode.design",
-            "mode.compare",
-            "mode.simulate",
-            "mode.document",
-            SEPARATOR,
-            "tool.select",
-            "tool.pan",
-            SEPARATOR,
-            "view.zoom_in",
-            "view.zoom_out",
-            "view.actual_size",
-            "view.fit",
-            "view.fit_selection",
-            "view.fit_site",
-            "view.fit_problem",
-            SEPARATOR,
-            "view.grid",
-            "view.snap",
-            "view.rulers",
-            "view.minimap",
-            "layers",
-            SEPARATOR,
-            "theme",
-            "text_size",
-            "language",
-            "view.full_screen",
-            "view.present",
-        ),
-    ),
-    (msg_in("menu", "Insert"), (*_INSERTS, SEPARATOR, "tool.link", "tool.join", "insert.quick")),
-    (
-        msg_in("menu", "Arrange"),
-        (
-            *_ALIGNS,
-            SEPARATOR,
-            "arrange.into_site",
-            "arrange.lock",
-            "arrange.lock_all",
-            "arrange.straighten",
-            "arrange.unpoint",
-            "arrange.auto",
+            "mode.design mode.compare mode.simulate mode.document",
+            "panels zoom layers canvas window",
+            "theme text_size language",
+            "view.full_screen view.present",
         ),
     ),
     (
-        msg_in("menu", "Variant"),
+        msg_in("menu", "Design"),
         (
-            "variant.new",
-            "variant.empty",
-            "variant.storage",
-            "variant.workload",
-            "variant.enabler",
-            "variant.sweep",
-            "variant.enter_prices",
-            "variant.reliability",
-            "variant.era",
-            "variant.swap_sites",
-            "variant.duplicate",
-            "variant.rename",
-            "variant.recommend",
-            "variant.baseline",
-            "variant.document",
-            "variant.delete",
-            SEPARATOR,
-            "variant.next",
-            "variant.previous",
+            "insert arrange arrange.auto",
+            "tools.properties edit.dependencies problems",
+            "variant.new variant",
+            "variant.storage variant.enabler variant.swap_sites",
+            "variant.sweep variant.era variant.enter_prices variant.reliability",
         ),
     ),
     (
         msg_in("menu", "Simulate"),
         (
-            "mode.simulate",
-            SEPARATOR,
-            "simulate.fail",
-            "simulate.move",
-            "simulate.play",
-            "simulate.step",
-            "simulate.back",
-            "simulate.reset",
-            SEPARATOR,
-            "simulate.halt",
-            "simulate.fork",
+            "simulate.fail simulate.move",
+            "simulate.play simulate.step simulate.back simulate.reset",
+            "simulate.halt simulate.fork",
+            "view.present file.export_animation",
         ),
     ),
     (
         msg_in("menu", "Document"),
-        ("mode.document", "document.registers", SEPARATOR, "file.export_pdf", "file.runbook", "file.print"),
-    ),
-    (
-        msg_in("menu", "Tools"),
         (
-            "tools.palette",
-            SEPARATOR,
-            "tools.next_problem",
-            "tools.previous_problem",
-            "tools.fix",
-            "tools.accept",
-            SEPARATOR,
-            "tools.properties",
-        ),
-    ),
-    (
-        msg_in("menu", "Window"),
-        (
-            "window.left",
-            "window.right",
-            "window.bottom",
-            "panels",
-            "window.tools",
-            SEPARATOR,
-            "window.next_pane",
-            "window.previous_pane",
-            SEPARATOR,
-            "window.next_project",
-            "window.previous_project",
-            SEPARATOR,
-            "window.reset",
+            "variant.document document.registers file.runbook",
+            "file.export_pdf file.export_word file.export_excel file.print",
         ),
     ),
     (
         msg_in("menu", "Help"),
-        (
-            "help.manual",
-            "help.whats_this",
-            "help.tour",
-            "help.glossary",
-            "help.shortcuts",
-            "help.diagnostics",
-            "help.about",
-        ),
+        ("help.manual help.whats_this help.tour help.glossary help.shortcuts help.diagnostics help.about",),
     ),
 )
 _ELEMENT_MENU = (
-    "edit.rename",
-    "edit.dependencies",
-    "tools.properties",
-    SEPARATOR,
-    "edit.cut",
-    "edit.copy",
-    "edit.paste",
-    "edit.duplicate",
-    "edit.delete",
-    SEPARATOR,
-    "edit.select_kind",
-    "edit.select_connected",
-    "edit.select_site",
-    "view.fit_selection",
-    SEPARATOR,
-    "align",
-    "tool.join",
-    "arrange.into_site",
-    "arrange.lock",
-    "arrange.straighten",
-    SEPARATOR,
-    "simulate.fail",
-    "simulate.move",
-    "variant.document",
-    SEPARATOR,
-    "edit.copy_picture",
-    "edit.copy_table",
+    "simulate.fail simulate.move",
+    "tools.properties edit.rename edit.dependencies arrange.straighten",
+    "edit.cut edit.copy edit.duplicate edit.delete",
+    "more",
 )
-_CANVAS_MENU = (
-    "insert",
-    "edit.paste",
-    "edit.copy_picture",
-    SEPARATOR,
-    "edit.select_all",
-    "view.fit",
-    "layers",
-    SEPARATOR,
-    "arrange.auto",
-)
-_VARIANT_MENU = (
-    "variant.rename",
-    "variant.duplicate",
-    "variant.recommend",
-    "variant.document",
-    SEPARATOR,
-    "variant.delete",
-)
-_ADD_VARIANT_MENU = ("variant.duplicate", "variant.empty", "variant.new", "variant.sweep")
+_CANVAS_MENU = ("insert edit.paste edit.copy_picture", "edit.select_all view.fit layers", "arrange.auto")
+_VARIANT_MENU = ("variant.rename variant.duplicate variant.recommend variant.document", "variant.delete")
+_ADD_VARIANT_MENU = ("variant.duplicate variant.empty variant.new variant.sweep",)
 
 
 class Menus(QWidget):
@@ -332,35 +179,25 @@ class Menus(QWidget):
         self._window = window
         self._recent = self._menu(msg("Open recent"))
         self._recent.aboutToShow.connect(self._fill_recent)
-        self._submenus: dict[str, QMenu] = {}
-        self._submenus |= {
-            "recent": self._recent,
-            "samples": self._samples(),
-            "theme": self._filled_menu(msg("Theme"), ("view.theme_system", "view.theme_light", "view.theme_dark")),
-            "text_size": self._filled_menu(
-                msg("Text size"), ("view.text_larger", "view.text_smaller", "view.text_usual")
-            ),
-            "language": self._filled_menu(msg("Language"), ("view.language_en", "view.language_cs")),
-            "align": self._filled_menu(msg("Align and distribute"), _ALIGNS),
-            "insert": self._filled_menu(msg_in("menu", "Insert"), _INSERTS),
-            "layers": self._filled_menu(msg_in("menu", "Layers"), _LAYERS),
-            "export": self._filled_menu(msg_in("action", "Export"), _EXPORTS),
-            "panels": self._filled_menu(msg("Panels"), _PANELS),
-        }
+        self._submenus = {"recent": self._recent, "samples": self._samples()}
 
     def fill_menu_bar(self) -> None:
         bar = self._window.menuBar()
-        for title, ids in _MENUS:
-            bar.addMenu(self._filled_menu(title, ids))
+        for title, groups in _MENUS:
+            bar.addMenu(self._filled_menu(title, groups))
         with_mnemonics(bar.actions())
 
     def build_tool_bar(self, search: QPushButton) -> ToolBar:
-        return ToolBar(
-            self._context, self._actions, align=self._submenus["align"], export=self._submenus["export"], search=search
-        )
+        align, export = self._submenu("align"), self._submenu("export")
+        return ToolBar(self._context, self._actions, align=align, export=export, search=search)
 
     def element_menu(self) -> QMenu:
-        return self._temporary_menu(_ELEMENT_MENU)
+        """Build the context menu of the selection, without the actions that do not apply to it."""
+        menu = self._temporary_menu(_ELEMENT_MENU)
+        for action in menu.actions():
+            if not action.isEnabled():
+                menu.removeAction(action)
+        return menu
 
     def background_menu(self) -> QMenu:
         """Build the context menu of the empty canvas."""
@@ -387,15 +224,15 @@ class Menus(QWidget):
     def _choose(self, placeable: Placeable) -> None:
         self.placeable_chosen.emit(placeable)
 
-    def _temporary_menu(self, ids: tuple[str, ...]) -> QMenu:
+    def _temporary_menu(self, groups: _Groups) -> QMenu:
         menu = self._menu("")
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self._fill(menu, ids)
+        self._fill(menu, groups)
         return menu
 
-    def _filled_menu(self, title: Message, ids: tuple[str, ...]) -> QMenu:
+    def _filled_menu(self, title: Message, groups: _Groups) -> QMenu:
         menu = self._menu(title)
-        self._fill(menu, ids)
+        self._fill(menu, groups)
         return menu
 
     def _menu(self, title: Message | str) -> QMenu:
@@ -403,14 +240,17 @@ class Menus(QWidget):
         menu.setToolTipsVisible(False)
         return menu
 
-    def _fill(self, menu: QMenu, ids: tuple[str, ...]) -> None:
-        for entry_id in ids:
-            if entry_id == SEPARATOR:
+    def _fill(self, menu: QMenu, groups: _Groups) -> None:
+        for place, group in enumerate(groups):
+            if place:
                 menu.addSeparator()
-            elif entry_id in self._submenus:
-                menu.addMenu(self._submenus[entry_id])
-            else:
-                menu.addAction(self._actions.action(entry_id))
+            for entry in group.split():
+                menu.addAction(self._actions.action(entry) if "." in entry else self._submenu(entry).menuAction())
+
+    def _submenu(self, name: str) -> QMenu:
+        if name not in self._submenus:
+            self._submenus[name] = self._filled_menu(*_SUBMENUS[name])
+        return self._submenus[name]
 
     def _samples(self) -> QMenu:
         menu = self._menu(msg("Open sample"))

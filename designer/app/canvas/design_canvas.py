@@ -78,8 +78,6 @@ class DesignCanvas(QWidget):
             editor=self._editor,
         )
         self.placer = self.host.placer
-        self.floating: tuple[QWidget, ...] = (self.overlays.align_bar, self.overlays.layer_notice)
-        """The controls that float over the diagram."""
         self._rulers = [Ruler(view, context.ink, level=level) for level in (True, False)]
         self.tool_name = "select"
         self._tool: Tool = SelectTool(self.host)

@@ -106,7 +106,7 @@ class ImageExport(QObject):
             reason = error.strerror or ""
             self._notify(msg("{name} could not be written: {reason}.", name=target.name, reason=reason), Severity.ERROR)
             return
-        self._notify_done(msg("Image saved to {name}.", name=target.name), scene)
+        self._notify_done(msg("Image saved to {name}.", name=target.name), scene, target)
 
     def _selected(self) -> Scene | None:
         design, chosen = self._controller.design, self._controller.selection
@@ -133,11 +133,11 @@ class ImageExport(QObject):
         design = self._controller.design
         return "" if design is None else design.label
 
-    def _notify_done(self, message: Message, scene: Scene) -> None:
+    def _notify_done(self, message: Message, scene: Scene, path: Path | None = None) -> None:
         from designer.report.fonts.ruler import screen_warnings  # noqa: PLC0415 - as above
 
         design = self._controller.design
-        self._controller.notify(export_notice(message, () if design is None else screen_warnings(scene, design)))
+        self._controller.notify(export_notice(message, () if design is None else screen_warnings(scene, design), path))
 
     def _notify(self, message: Message, severity: Severity) -> None:
         self._controller.notify(Notice(message, severity))

@@ -456,7 +456,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("window.right", msg("Right panel"), (), "layout-sidebar-right", needs_canvas, is_checkable=True),
     ActionSpec("window.bottom", msg("Bottom panel"), (), "layout-bottombar", needs_canvas, is_checkable=True),
     *(
-        ActionSpec(f"panel.{name}", title, (), None, needs_canvas, also=msg("show panel, tab"))
+        ActionSpec(f"panel.{name}", title, (), None, needs_design, also=msg("show panel, tab"))
         for titles in PANELS.values()
         for name, title in titles.items()
     ),

@@ -19,7 +19,7 @@ _MENUS: tuple[tuple[str, Message], ...] = (
     ("variant", msg_in("menu", "Variant")),
     ("simulate", msg_in("menu", "Simulate")),
     ("document", msg_in("menu", "Document")),
-    ("tools", msg_in("menu", "Tools")),
+    ("tools", msg("Search and problems")),
     ("window", msg_in("menu", "Window")),
     ("help", msg_in("menu", "Help")),
 )

@@ -10,6 +10,7 @@ from designer.base.texts import msg
 from designer.persistence.windows_files import is_device_name
 
 _LONGEST = 100
+_PUNCTUATION = ",:;.·–→()“”„"
 
 
 def display_name(controller: DocumentController, context: AppContext) -> str:
@@ -20,15 +21,17 @@ def display_name(controller: DocumentController, context: AppContext) -> str:
 
 def plain_stem(*parts: str) -> str:
     """Join the distinct non-empty parts into a file stem that is valid on every file system."""
-    name = " ".join(dict.fromkeys(filter(None, parts)))
+    words = " ".join(dict.fromkeys(filter(None, parts))).split()
+    name = " ".join(filter(None, (word.strip(_PUNCTUATION) for word in words)))
     stem = "".join(char if char.isalnum() or char in "-_+ " else "-" for char in name)[:_LONGEST].strip() or "project"
     return f"{stem}-project" if is_device_name(stem) else stem
 
 
-def stem_of_variant(controller: DocumentController) -> str:
-    """Return the project's file stem or title plus the variant label, such as ``article 2+1``."""
+def stem_of_variant(controller: DocumentController, subject: str = "") -> str:
+    """Return the file's stem or the title without its subtitle, the variant and the subject: ``article 2+1``."""
     path, design = controller.path, controller.design
-    return plain_stem(controller.project.title if path is None else path.stem, "" if design is None else design.label)
+    name = controller.project.title.partition(":")[0] if path is None else path.stem
+    return plain_stem(name, "" if design is None else design.label, subject)
 
 
 class ExtensionSync:

@@ -74,7 +74,9 @@ class VariantExport(QObject):
             reason = error.strerror or ""
             self._notify(msg("{name} could not be written: {reason}.", name=target.name, reason=reason), Severity.ERROR)
             return
-        self._controller.notify(export_notice(msg("The diagram was exported to {name}.", name=target.name), warnings))
+        self._controller.notify(
+            export_notice(msg("The diagram was exported to {name}.", name=target.name), warnings, target)
+        )
 
     def _job(self, design: Design, extension: str) -> Callable[[], _Export] | None:
         from designer.report.diagram.files import DIAGRAM_KINDS, diagram  # noqa: PLC0415 - loads the report

@@ -62,18 +62,18 @@ class SidePanels(QObject):
             self.docks["bottom"].setMaximumHeight(self._window.height() * _MAX_HEIGHT_PERCENT // 100)
         return super().eventFilter(watched, event)
 
-    def show_panel(self, side: str, name: str) -> None:
-        """Show one panel of a side."""
-        self.tabs[side].raise_panel(name)
+    def show_panel(self, side: str, name: str) -> QWidget:
+        """Show one panel of a side and return it."""
+        panel = self.tabs[side].raise_panel(name)
         self._set_open(side, is_open=True)
+        return panel
 
     def is_showing(self, side: str, name: str) -> bool:
         return self.docks[side].isVisible() and self.tabs[side].current_name == name
 
     def go_to(self, side: str, name: str) -> None:
         """Show a panel and focus it."""
-        self.show_panel(side, name)
-        pane_focus.enter(self.tabs[side].current_panel)
+        pane_focus.enter(self.show_panel(side, name))
 
     def sizes(self) -> dict[str, int]:
         """Return the widths of the side docks and the height of the bottom dock; the default for a closed one."""

@@ -69,6 +69,7 @@ class SearchIndex(QObject):
             *self._action_entries(),
             *self._element_entries(),
             *self._failure_entries(),
+            *self._palette_entries(),
             *self._variant_entries(),
             *self._elsewhere_entries(),
             *self._problem_entries(),
@@ -104,6 +105,15 @@ class SearchIndex(QObject):
                 icon=self._context.icon(spec.icon or "command"),
                 reason="" if reason is None else self._context.text(reason),
             )
+
+    def _palette_entries(self) -> Iterator[Entry]:
+        """Yield the presets and the other palette entries that have no action."""
+        reason = self._actions.reason("insert.node")
+        for placeable in self._canvas.placer.offered:
+            if reason is None and not placeable.action:
+                text = self._context.text(msg("Add {what}", what=placeable.text))
+                place = partial(self._canvas.use_place, placeable)
+                yield Entry(text, folded(f"{text} {placeable.id}"), place, icon=self._context.icon(placeable.icon))
 
     def _element_entries(self) -> Iterator[Entry]:
         design = self._controller.design

@@ -1,11 +1,17 @@
 """Notices: non-blocking messages with a severity, shown in the message strip."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from enum import StrEnum
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QUrl
+from PySide6.QtGui import QDesktopServices
 
 from designer.base.errors import DesignerError, EditRefused
 from designer.base.record import record
-from designer.base.texts import Message, sentences
+from designer.base.texts import Message, msg_in, sentences
 
 
 class Severity(StrEnum):
@@ -48,6 +54,11 @@ def notice_of(error: DesignerError) -> Notice:
     return Notice(error.message, Severity.ERROR, error.hint, of_edit=isinstance(error, EditRefused))
 
 
-def export_notice(done: Message, warnings: tuple[Message, ...]) -> Notice:
-    """Confirm an export, as a warning if there is anything to warn of."""
-    return Notice(sentences(done, *warnings), Severity.WARNING) if warnings else Notice(done, Severity.DONE)
+def export_notice(done: Message, warnings: tuple[Message, ...], path: Path | None = None) -> Notice:
+    """Confirm an export, as a warning if there is anything to warn of, and offer to open its file."""
+    notice = Notice(sentences(done, *warnings), Severity.WARNING) if warnings else Notice(done, Severity.DONE)
+    return notice if path is None else replace(notice, action_text=msg_in("file", "Open"), action=partial(_open, path))
+
+
+def _open(path: Path) -> None:
+    QDesktopServices.openUrl(QUrl.fromLocalFile(path))

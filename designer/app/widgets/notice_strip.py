@@ -1,12 +1,10 @@
 """The notification bar: a message with optional action buttons.
 
-A transient notice floats over the bottom of the page, so that the layout does not shift. A persistent ("standing")
-notice is laid out below the page and covers nothing.
+A transient notice lies over the status bar, so that it neither covers the picture nor shifts the layout. A persistent
+("standing") notice is laid out below the page.
 """
 
-from collections.abc import Iterable
-
-from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
+from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLabel, QPushButton, QSizePolicy, QToolButton, QWidget
 
@@ -17,9 +15,8 @@ from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 
 _TIMEOUT_MS = 8000
-_WIDEST = 760
-_EDGE = 16
-_PLACEMENT_EVENTS = frozenset({QEvent.Type.Show, QEvent.Type.Hide, QEvent.Type.Move})
+_NARROWEST, _HEIGHT = 480, 25
+_PLACEMENT_EVENTS = frozenset({QEvent.Type.Show, QEvent.Type.Hide, QEvent.Type.Move, QEvent.Type.Resize})
 _LOOKS = {
     Severity.DONE: ("circle-check", Role.ONLINE),
     Severity.INFO: ("info-circle", Role.PRIMARY),
@@ -31,17 +28,19 @@ _LOOKS = {
 class NoticeStrip(QFrame):
     """Shows the latest notice. Errors, questions and persistent notices stay until closed; the rest time out."""
 
-    def __init__(self, context: AppContext, parent: QWidget, column: QBoxLayout) -> None:
-        """``column`` is the parent's layout, to which persistent notices are appended."""
-        super().__init__(parent)
+    def __init__(self, context: AppContext, window: QWidget, column: QBoxLayout, room: QWidget) -> None:
+        """Persistent notices are appended to ``column``; transient ones cover ``room``, a part of the status bar."""
+        super().__init__(window)
+        self._window = window
         self._column = column
+        self._room = room
         self.setObjectName("notice")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        parent.installEventFilter(self)
+        window.installEventFilter(self)
+        room.installEventFilter(self)
         self._context = context
         self._notice: Notice | None = None
         self._persistent: tuple[Notice, ...] = ()
-        self._floating: tuple[QWidget, ...] = ()
         self._icon = QLabel()
         self._text = QLabel()
         self._text.setWordWrap(True)
@@ -56,8 +55,7 @@ class NoticeStrip(QFrame):
         close.setToolTip(context.text(msg("Close message")))
         close.setAccessibleName(context.text(msg("Close message")))
         close.clicked.connect(self._dismiss)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(12, 4, 6, 4)
+        row = self._row = QHBoxLayout(self)
         row.setSpacing(8)
         for widget in (self._icon, self._text, self._action, self._other, close):
             row.addWidget(widget)
@@ -76,12 +74,6 @@ class NoticeStrip(QFrame):
     def persistent(self) -> tuple[Notice, ...]:
         """Persistent notices not yet closed, newest last; they are shown whenever no other notice is."""
         return self._persistent
-
-    def avoid_overlap(self, floating: Iterable[QWidget]) -> None:
-        """Register floating controls that a transient notice must not cover; it moves above them."""
-        self._floating = tuple(floating)
-        for widget in self._floating:
-            widget.installEventFilter(self)
 
     def show_notice(self, notice: Notice) -> None:
         """Show the notice in place of the current one."""
@@ -108,6 +100,10 @@ class NoticeStrip(QFrame):
         self._column.removeWidget(self)
         if notice.stands:
             self._column.addWidget(self)
+        else:
+            self.setParent(self._window)
+        margin = 4 if notice.stands else 0
+        self._row.setContentsMargins(12, margin, 6, margin)
         self._reposition()
         self.show()
         self.raise_()
@@ -136,27 +132,20 @@ class NoticeStrip(QFrame):
         QTimer.singleShot(0, self, self.prune_persistent)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Keep a floating notice at the bottom of the page; the layout positions persistent ones."""
-        if watched is self.parent():
-            matters = event.type() is QEvent.Type.Resize
-        else:
-            matters = event.type() in _PLACEMENT_EVENTS and not self.isHidden()
-        if matters:
+        """Keep a transient notice in its room; the layout positions persistent ones."""
+        if event.type() in _PLACEMENT_EVENTS and not self.isHidden():
             self._reposition()
         return super().eventFilter(watched, event)
 
     def _reposition(self) -> None:
-        page = self.parentWidget()
-        if page is None or self._column.indexOf(self) >= 0:
+        """Fill the room, or the window's width while the status bar is hidden; a long text grows upwards."""
+        if self._column.indexOf(self) >= 0:
             return
-        width = min(_WIDEST, page.width() - 2 * _EDGE)
-        height = max(self.heightForWidth(width), self.minimumSizeHint().height())
-        own = QRect((page.width() - width) // 2, page.height() - height - _EDGE, width, height)
-        taken = (QRect(widget.mapTo(page, QPoint()), widget.size()) for widget in self._floating if widget.isVisible())
-        for other in sorted(taken, key=QRect.top, reverse=True):
-            if own.intersects(other):
-                own.moveBottom(other.top() - _EDGE // 2)
-        self.setGeometry(own)
+        left, width = 0, self._window.width()
+        if self._room.isVisible() and self._room.width() >= _NARROWEST:
+            left, width = self._room.mapTo(self._window, QPoint()).x(), self._room.width()
+        height = max(self.heightForWidth(width), _HEIGHT)
+        self.setGeometry(left, self._window.height() - height, width, height)
 
     def _dismiss(self) -> None:
         """Dismiss the current notice and show the previous persistent one, if any."""

@@ -259,8 +259,6 @@ class MainWindow(QMainWindow):
         for widget in (self.projects, self.variants, self._line):
             column.addWidget(widget)
         column.addWidget(self._pages, 1)
-        self.strip = NoticeStrip(context, centre, column)
-        self.strip.avoid_overlap(self.canvas.floating)
         self.setCentralWidget(centre)
         self.presenter = Presenter(self, self.projects)
 
@@ -277,6 +275,7 @@ class MainWindow(QMainWindow):
         self.status.show_zoom(self.canvas.view.current_scale)
         self.status.zoom_asked.connect(self.canvas.view.zoom_to)
         self.setStatusBar(self.status)
+        self.strip = NoticeStrip(self._context, self, self._column, self.status.selected)
 
     def _bind_actions(self) -> None:
         bind = self.actions_set.bind
@@ -316,7 +315,7 @@ class MainWindow(QMainWindow):
         for side in SIDES:
             bind(f"window.{side}", partial(self.panels.toggle, side))
             for name in PANELS[side]:
-                bind(f"panel.{name}", partial(self.panels.go_to, side, name))
+                bind(f"panel.{name}", partial(self._go_to_panel, side, name))
         bind("window.next_pane", partial(self._step_pane, 1))
         bind("window.previous_pane", partial(self._step_pane, -1))
         bind("window.reset", self.reset_layout)
@@ -442,6 +441,10 @@ class MainWindow(QMainWindow):
     def _raise_panel(self, name: str) -> None:
         self._controller.set_mode(Mode.DESIGN)
         self.panels.show_panel("bottom", name)
+
+    def _go_to_panel(self, side: str, name: str) -> None:
+        self._controller.set_mode(Mode.DESIGN)
+        self.panels.go_to(side, name)
 
     def _toggle_panel(self, name: str) -> None:
         if self.panels.is_showing("bottom", name):

@@ -96,7 +96,7 @@ def click(window: MainWindow, point: Point, keys: Qt.KeyboardModifier = NO) -> N
 
 def test_after_a_drop_from_the_palette_letters_go_to_the_canvas(window: MainWindow) -> None:
     view = window.canvas.view
-    window.sides["left"].current_panel.findChild(QLineEdit).setFocus()
+    window.panels.show_panel("left", "model").findChild(QLineEdit).setFocus()
     assert not view.hasFocus()
 
     data = mime_of(next(placeable for placeable in PLACEABLES if placeable.id == "array"))
@@ -170,7 +170,7 @@ def test_who_hears_the_canvas_is_told_what_is_selected_and_what_keys_do(
     assert said[0].startswith("Primary site, primary site, ")
     assert said[1].startswith("Connect Primary site and ")
     assert said[2] == "2 elements selected: P1, P2"
-    window.sides["left"].current_panel.findChild(QLineEdit).setFocus()
+    window.panels.show_panel("left", "model").findChild(QLineEdit).setFocus()
     window.canvas.host.select(("s1",))
     assert len(said) == 3, "other parts of the window speak for themselves"
 
@@ -800,7 +800,7 @@ def test_alt_shift_arrows_change_the_size_of_a_site_and_of_a_note(window: MainWi
 
 
 def test_a_locked_picture_stands_firm_until_it_is_unlocked(window: MainWindow) -> None:
-    QTest.mouseClick(window.status.lock, LEFT)
+    window.actions_set.trigger("arrange.lock_all")
     before = design_of(window).layout
 
     drag(window, middle(window, "p1"), Point(middle(window, "p1").x, middle(window, "p1").y + 120))

@@ -36,7 +36,7 @@ def test_two_elements_are_joined_and_parted_by_keys(
     window, controller = open_window(project), workspace.controller
     controller.run(RemoveElements(controller.design_id, ("link-replication",)))
     controller.select(())
-    window.sides["bottom"].raise_panel("connections")
+    window.panels.show_panel("bottom", "connections")
     panel = window.each.connections
 
     _choose(panel.first, "Array P")
@@ -98,7 +98,7 @@ def test_delete_parts_a_vm_from_its_lun_and_removes_neither_them_nor_its_node(op
     window.activateWindow()
     qtbot.waitUntil(window.isActiveWindow)
     controller.select(("vm-01",))
-    table = window.sides["bottom"].raise_panel("connections").table
+    table = window.panels.show_panel("bottom", "connections").table
     table.setFocus()
 
     for row in (0, 1):

@@ -132,7 +132,7 @@ def test_the_tree_stays_where_it_was_scrolled_to(window: MainWindow, workspace: 
 
 def test_a_panel_out_of_sight_rests_and_catches_up(window: MainWindow, workspace: Workspace) -> None:
     window.panels.show_panel("left", "model")
-    window.panels.show_panel("left", "palette")
+    window.panels.show_panel("left", "layers")
 
     workspace.controller.run(RenameElement(DESIGN, "p1", "Alpha"))
     assert window.each.tree._items["p1"].text(0) == "P1"
@@ -198,7 +198,7 @@ def test_what_is_added_is_selected_with_the_edit_and_told_once_it_is_drawn(
     assert heard == [("s2",), True]
 
 
-def test_the_status_bar_gives_a_long_name_its_room_and_takes_it_back(
+def test_the_status_bar_has_room_for_a_long_name_and_stays_still(
     window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
     label, widths = window.status.selected, []
@@ -210,7 +210,7 @@ def test_the_status_bar_gives_a_long_name_its_room_and_takes_it_back(
         widths.append(label.width())
         assert label.width() >= label.sizeHint().width()
 
-    assert widths[0] == widths[2] < widths[1]
+    assert widths[0] == widths[1] == widths[2]
 
 
 def test_problems_are_dimmed_only_when_new_ones_keep_one_waiting(

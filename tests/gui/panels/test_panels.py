@@ -142,21 +142,11 @@ def test_a_finding_is_accepted_with_a_reason_and_taken_back(window: MainWindow, 
     assert workspace.controller.design.waivers == ()
 
 
-def test_the_tab_counts_what_is_not_accepted(window: MainWindow) -> None:
+def test_the_counter_counts_what_is_not_accepted(window: MainWindow) -> None:
     errors = sum(finding.severity == "error" for finding in window.each.problems.findings)
 
     assert errors
-    assert window.status.errors.text() == f"E\u00a0{errors}"
-
-
-def test_the_tabs_keep_their_places_while_the_problems_change(window: MainWindow, workspace: Workspace) -> None:
-    bar, judgement = window.sides["bottom"].tabBar(), workspace.controller.judgement
-    places = [bar.tabRect(one) for one in range(bar.count())]
-
-    for findings in ((), judgement.findings[:1], judgement.findings * 3):
-        workspace.controller.set_judgement(CheckResult(judgement.design_id, findings))
-
-        assert [bar.tabRect(one) for one in range(bar.count())] == places
+    assert window.status.problems.text().startswith(f"{errors} error")
 
 
 def test_in_a_window_of_1280_pixels_the_canvas_has_three_fifths_and_the_inspector_cuts_nothing(
@@ -174,7 +164,7 @@ def test_in_a_window_of_1280_pixels_the_canvas_has_three_fifths_and_the_inspecto
 
 @pytest.mark.quick
 def test_the_vote_table_counts_two_plus_one(window: MainWindow) -> None:
-    window.sides["bottom"].raise_panel("votes")
+    window.panels.show_panel("bottom", "votes")
 
     members = [[cell.text for cell in row.cells] for row in window.each.votes.members.facts.rows]
     assert [row[-1] for row in members] == ["1", "1", "1", "3"]
@@ -185,7 +175,7 @@ def test_the_vote_table_counts_two_plus_one(window: MainWindow) -> None:
 
 def test_the_vote_table_tells_the_reason_of_the_chosen_loss_whole(window: MainWindow) -> None:
     """Beside the figures there would be room for a few words of it."""
-    window.sides["bottom"].raise_panel("votes")
+    window.panels.show_panel("bottom", "votes")
     votes = window.each.votes
     rows = [row.key for row in votes.losses.facts.rows]
     assert votes.why.text().startswith("Primary site: No partition has quorum"), "the loss that stops the cluster"
@@ -199,7 +189,7 @@ def test_the_vote_table_tells_the_reason_of_the_chosen_loss_whole(window: MainWi
 def test_configured_votes_and_those_in_force_are_told_apart(open_window: Show, workspace: Workspace) -> None:
     """From 2012 R2 on an even number of votes leaves one out (S46): of the four of a 2+2 three are in force."""
     window = open_window(Project(designs=(build(Blueprint(2, 2, era=Era.W2012R2)),)))
-    window.sides["bottom"].raise_panel("votes")
+    window.panels.show_panel("bottom", "votes")
     workspace.controller.select(("s2",))
 
     members = {row.key: [cell.text for cell in row.cells] for row in window.each.votes.members.facts.rows}
@@ -211,7 +201,7 @@ def test_configured_votes_and_those_in_force_are_told_apart(open_window: Show, w
 
 @pytest.mark.quick
 def test_the_capacity_table_adds_up(window: MainWindow) -> None:
-    window.sides["bottom"].raise_panel("capacity")
+    window.panels.show_panel("bottom", "capacity")
 
     row = {row.key: [cell.text for cell in row.cells] for row in window.each.capacity.table.facts.rows}["p1"]
 
@@ -222,7 +212,7 @@ def test_the_capacity_table_adds_up(window: MainWindow) -> None:
 
 def test_below_the_memory_stands_what_lines_and_licences_come_to(window: MainWindow, workspace: Workspace) -> None:
     """0.50 local + 0.10 remote cache + 1.00 way + 0.02 line, in ms; three servers, three licences."""
-    window.sides["bottom"].raise_panel("capacity")
+    window.panels.show_panel("bottom", "capacity")
     rows = {row.cells[0].text: row for row in window.each.capacity.sizes.facts.rows}
 
     assert rows["Write latency over the Replication link"].cells[1].text == "1.62 of 5\u00a0ms"
@@ -325,7 +315,7 @@ def test_a_notice_moves_nothing_on_the_page(window: MainWindow, workspace: Works
 
 @pytest.mark.quick
 def test_the_layers_count_what_a_person_can_see(window: MainWindow, workspace: Workspace) -> None:
-    window.sides["left"].raise_panel("layers")
+    window.panels.show_panel("left", "layers")
 
     shown = {layer.value: label.text() for layer, label in window.each.layers._counts.items()}
 
@@ -381,6 +371,7 @@ def test_the_steps_are_read_whole_when_the_history_is_first_opened(window: MainW
     for name in ("P7", "P8", "P9"):
         workspace.controller.run(AddElement(workspace.controller.design_id, ElementKind.NODE, name=name))
 
+    window.actions_set.trigger("window.bottom")
     bar = window.sides["bottom"].tabBar()
     QTest.mouseClick(bar, Qt.MouseButton.LeftButton, pos=bar.tabRect(bar.count() - 1).center())
     QApplication.processEvents()
@@ -403,9 +394,9 @@ def test_the_names_of_the_layers_can_be_read_whole_on_a_small_screen(window: Mai
 
 
 def test_the_key_to_the_next_variant_never_turns_the_panels(window: MainWindow) -> None:
-    side = window.sides["right"]
+    window.panels.go_to("left", "model")
+    side = window.sides["left"]
     in_front = side.current_name
-    window.each.inspector.focus_default()
 
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Tab, Qt.KeyboardModifier.ControlModifier)
 
@@ -434,7 +425,7 @@ def test_the_last_day_of_a_waiver_is_taken_as_people_write_it(context, qtbot: Qt
 
 
 def test_rows_of_the_tree_are_as_high_after_the_first_edit_as_before(window: MainWindow, workspace: Workspace) -> None:
-    tree = window.sides["left"].raise_panel("model")
+    tree = window.panels.show_panel("left", "model")
     before = tree.tree.visualItemRect(tree._items["s1"]).height()
 
     workspace.controller.run(AddElement(DESIGN, ElementKind.VM, inside="p1"))
@@ -447,7 +438,7 @@ def test_the_history_opens_at_the_present_step(window: MainWindow, workspace: Wo
     for _ in range(20):
         workspace.controller.run(AddElement(DESIGN, ElementKind.VM, inside="p1"))
 
-    window.sides["bottom"].switch_to(("history",))
+    window.panels.show_panel("bottom", "history")
     QApplication.processEvents()
     steps = window.each.history.list
 

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QMenu
 
 from designer.app.bars.palette_rail import PaletteRail
 from designer.app.commands.actions import ActionSet
@@ -97,12 +98,13 @@ def test_ones_own_preset_is_kept_for_other_projects_and_forgotten_again(
 def test_the_palette_offers_every_preset_with_its_source_and_grade(context, qtbot) -> None:
     palette = PaletteRail(context, ActionSet(context))
     qtbot.addWidget(palette)
-    shelf = context.presets
+    palette.more.aboutToShow.emit()
 
-    offered = {row.placeable.id.rpartition(":")[2] for row in palette.rows if row.placeable and row.placeable.facts}
+    offered = [entry for menu in palette.more.findChildren(QMenu) for entry in menu.actions()]
 
-    assert offered == {preset.name for preset in shelf.all()}
-    assert all(row.toolTip() for row in palette.rows if row.placeable and row.placeable.facts)
+    assert {(entry.text(), entry.toolTip()) for entry in offered} == {
+        (context.text(preset.title), context.text(preset.source_text)) for preset in context.presets.all()
+    }
 
 
 def test_an_assumption_of_the_program_says_so(inspector, controller) -> None:

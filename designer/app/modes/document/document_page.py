@@ -36,7 +36,7 @@ from designer.app.modes.document.file_choice import ask_file
 from designer.app.modes.document.page_preview import Bookmark, PagePreview
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice, Severity, notice_of
+from designer.app.services.notices import Notice, Severity, export_notice, notice_of
 from designer.app.widgets.parts import (
     PADDING,
     EmptyState,
@@ -336,9 +336,7 @@ class DocumentPage(QWidget):
         text = msg("Document saved as {name}.", name=outcome.value.path.name)
         warnings = outcome.value.warnings
         self.settings.show_exported((text, *warnings), outcome.value.path)
-        self._controller.notify(
-            Notice(text, Severity.WARNING, warnings[0]) if warnings else Notice(text, Severity.DONE)
-        )
+        self._controller.notify(export_notice(text, warnings[:1], outcome.value.path))
 
     def _show_error(self, refusal: DesignerError | None) -> None:
         reason = refusal.message if refusal is not None else msg("The computation ended unexpectedly.")

@@ -41,7 +41,8 @@ class AnimationExport(QObject):
             self.progress.raise_()
             self.progress.activateWindow()
             return
-        suggested = Path(self._context.preferences.last_folder) / f"{stem_of_variant(self._controller)}.html"
+        stem = stem_of_variant(self._controller, self._view.transport.title)
+        suggested = Path(self._context.preferences.last_folder) / f"{stem}.html"
         dialog = QFileDialog(self._parent, self._context.text(msg("Export animation…")), str(suggested))
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
         dialog.setNameFilters([f"{kind.upper()} (*.{kind})" for kind in KINDS])
@@ -99,7 +100,7 @@ class AnimationExport(QObject):
         self._close_progress()
         if outcome.value is not None:
             path, warnings = outcome.value
-            self._controller.notify(export_notice(msg("Animation saved to {name}.", name=path.name), warnings))
+            self._controller.notify(export_notice(msg("Animation saved to {name}.", name=path.name), warnings, path))
         elif outcome.refusal is not None:
             self._controller.notify(notice_of(outcome.refusal))
         else:
