@@ -217,7 +217,6 @@ def article(user: User) -> None:
     user.click("Recommend 2+2")
     user.click("Simulate")
     user.tab("2+1")
-    user.push("Simulate")
     for _ in range(7):
         user.menu("Step forward")
     user.shoot("article-migration")

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from designer.base.texts import Message, msg, msg_in
-from designer.base.units import US_PER_S
+from designer.base.units import duration_text
 from designer.drawing.graphics.geometry import Point, Rect, Transform, rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -63,9 +63,8 @@ class CountStrip:
             yield _tile(str(count), name, status, rect, self._scale, self._lettering)
 
     def clock(self, time_us: int) -> SceneItem:
-        """Return the tile with the elapsed time as hours, minutes and seconds."""
-        minutes, seconds = divmod(time_us // US_PER_S, 60)
-        figure = f"{minutes // 60}:{minutes % 60:02}:{seconds:02}"
+        """Return the tile with the elapsed time in the form that the captions use."""
+        figure = self._lettering.shown(duration_text(time_us))
         return _tile(figure, msg("elapsed time"), None, self._tiles[-1], self._scale, self._lettering)
 
 

@@ -177,11 +177,16 @@ def test_a_migration_is_simulated_and_played_by_keys_alone(
 ) -> None:
     window = open_window(project)
     window.actions_set.trigger("mode.simulate")
-    assert window.simulate.picker.start_movement.hasFocus()
+    rows = window.simulate.scenarios.rows
+    assert rows.hasFocus()
 
-    QTest.keyClick(window.simulate.picker.start_movement, Qt.Key.Key_Return)
-    qtbot.waitUntil(window.simulate.view.ruler.hasFocus)
-    QTest.keyClick(window.simulate.view.ruler, Qt.Key.Key_Space)
-
+    QTest.keyClick(rows, Qt.Key.Key_Return)
     assert window.simulate.playback.is_playing
+    QTest.keyClick(rows, Qt.Key.Key_Space)
+    assert not window.simulate.playback.is_playing
+
+    QTest.keyClick(rows, Qt.Key.Key_Down)
+    QTest.keyClick(rows, Qt.Key.Key_Return)
+    assert window.simulate.request.scenario.movement.kind == "drain"
+    assert rows.hasFocus()
     window.simulate.playback.pause()

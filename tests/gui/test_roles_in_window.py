@@ -3,12 +3,14 @@
 import pytest
 
 from designer.app.canvas.placer import Placer
-from designer.app.modes.simulate.scenarios.scenario_picker import ScenarioPicker
+from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
+from designer.app.modes.simulate.scenarios.standard_scenarios import Parameter
 from designer.app.panels.fields.field_table import sections_of
 from designer.app.panels.properties.resources_dialog import ResourcesDialog
 from designer.model.scenario import MovementKind
 from designer.model.workload import WorkloadKind
 from tests.support.added_roles import FILE_SERVER, project_with_roles
+from tests.support.scenario_list import click_row, set_parameter
 
 PROJECT = project_with_roles()
 DESIGN = PROJECT.designs[0]
@@ -25,18 +27,17 @@ def test_the_inspector_hides_the_rows_of_a_guest():
     assert not paths & {"guest_os", "dirty_mib_s", "migration_networks", "vcpus"}
 
 
-def test_the_picker_offers_a_move_and_says_why(context, qtbot):
-    picker = ScenarioPicker(context)
-    qtbot.addWidget(picker)
-    picker.set_design(PROJECT, DESIGN)
-    assert picker.movement().kind is MovementKind.LIVE
-    picker.vm.setCurrentIndex(picker.vm.findData(FILE_SERVER))
-    assert picker.movement().kind is MovementKind.MOVE
-    assert picker.move_only.isVisibleTo(picker)
-    assert not picker.kind.model().item(0).isEnabled()
-    picker.vm.setCurrentIndex(0)
-    assert picker.kind.model().item(0).isEnabled()
-    assert not picker.move_only.isVisibleTo(picker)
+def test_the_scenario_list_offers_only_a_planned_move(context, qtbot):
+    scenarios = ScenarioList(context)
+    qtbot.addWidget(scenarios)
+    scenarios.set_design(DESIGN, ())
+    click_row(scenarios, "Migrate a VM")
+    assert scenarios.scenario.movement.kind is MovementKind.LIVE
+    set_parameter(scenarios, Parameter.VM, FILE_SERVER)
+    assert scenarios.scenario.movement.kind is MovementKind.MOVE
+    assert scenarios.boxes[Parameter.KIND].count() == 1
+    set_parameter(scenarios, Parameter.VM, DESIGN.vms[0].id)
+    assert scenarios.scenario.movement.kind is MovementKind.LIVE
 
 
 def test_the_dependency_editor_opens_for_the_selected_role(open_window, workspace):

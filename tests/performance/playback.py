@@ -17,7 +17,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from designer.app.document.document_controller import Mode
-from designer.app.modes.simulate.scenarios.scenario_picker import failure
+from designer.app.modes.simulate.scenarios.standard_scenarios import failure
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind, Scenario

@@ -93,15 +93,6 @@ STEPS: tuple[Step, ...] = (
     ),
     Step(
         3,
-        msg("Start a Live Migration"),
-        _fixed_text(msg("The VM and its destination are already selected. Start the simulation.")),
-        msg("Start it"),
-        _part("startMovement"),
-        is_done=lambda stage, _: stage.has_run,
-        help=partial(Stage.press, name="startMovement"),
-    ),
-    Step(
-        3,
         msg("Play it"),
         _fixed_text(msg("Memory is copied first; then the VM, disk and array switch over in sequence. Press Play.")),
         msg("Play it"),
@@ -119,7 +110,7 @@ STEPS: tuple[Step, ...] = (
             )
         ),
         msg("Next"),
-        _part("stepCard"),
+        _part("runDetails"),
     ),
     _mode_step(
         4,

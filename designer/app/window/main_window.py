@@ -407,7 +407,7 @@ class MainWindow(QMainWindow):
         self._pages.switch_to(page)
         if self._pages.has("simulate"):
             self.simulate.canvas.show_minimap(shown=self._shows_minimap)
-            self.simulate.view.set_presenting(presenting=self.presenter.is_on)
+            self.simulate.set_presenting(presenting=self.presenter.is_on)
         has_tabs = is_open and mode in {Mode.DESIGN, Mode.SIMULATE} and not self.presenter.is_on
         self.variants.setVisible(has_tabs)
         self._line.setVisible(has_tabs)

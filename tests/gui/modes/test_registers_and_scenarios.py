@@ -5,10 +5,10 @@ from PySide6.QtCore import QRect, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialogButtonBox, QLineEdit
 
+from designer.app.document.document_controller import Mode
 from designer.app.modes.document.registers_dialog import RegistersDialog
-from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
-from designer.app.modes.simulate.scenarios.scenario_picker import ScenarioPicker
+from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.variants import AddRegisterEntry, AddScenario
 from designer.model.register import RegisterKind
 from designer.model.scenario import Action, ActionKind
@@ -23,14 +23,13 @@ def registers(controller, context, qtbot) -> RegistersDialog:
 
 
 @pytest.fixture
-def picker(controller, context, qtbot) -> ScenarioPicker:
+def page(controller, context, qtbot) -> SimulatePage:
     fail = Action(kind=ActionKind.FAIL, target="node:p1")
     controller.run(AddScenario("Loss of P1", controller.design_id, None, (fail,)))
-    made = ScenarioPicker(context)
+    controller.set_mode(Mode.SIMULATE)
+    made = SimulatePage(controller, context)
     qtbot.addWidget(made)
-    made.set_design(controller.project, controller.design)
     made.show()
-    SavedScenarios(controller, context, made, made)
     return made
 
 
@@ -94,10 +93,9 @@ def test_delete_removes_a_line_and_undo_brings_it_back(registers, controller) ->
     assert registers.table.rowCount() == 1
 
 
-def test_a_saved_scenario_is_changed(picker, controller) -> None:
-    picker.saved.setCurrentRow(0)
-    QTest.mouseClick(picker.edit_saved, Qt.MouseButton.LeftButton)
-    dialog = picker.findChild(ScenarioDialog)
+def test_a_saved_scenario_is_changed(page, controller) -> None:
+    QTest.mouseClick(page.saved_scenarios.edit, Qt.MouseButton.LeftButton)
+    dialog = page.findChild(ScenarioDialog)
     dialog.name.setText("Loss of P1, later repaired")
     dialog.script.chooser.choose("node:p1", ActionKind.REPAIR)
     dialog.script.at.setValue(90)
@@ -108,13 +106,13 @@ def test_a_saved_scenario_is_changed(picker, controller) -> None:
     saved = controller.project.scenarios[0]
     assert saved.name == "Loss of P1, later repaired"
     assert saved.actions[1] == Action(kind=ActionKind.REPAIR, target="node:p1", at_ms=90_000)
-    assert picker.saved.item(0).text() == "Loss of P1, later repaired"
+    assert page.scenarios.rows.currentItem().text() == "Loss of P1, later repaired"
+    assert page.request.scenario == saved
 
 
-def test_a_scenario_in_which_nothing_happens_is_refused(picker, controller) -> None:
-    picker.saved.setCurrentRow(0)
-    QTest.mouseClick(picker.edit_saved, Qt.MouseButton.LeftButton)
-    dialog = picker.findChild(ScenarioDialog)
+def test_a_scenario_in_which_nothing_happens_is_refused(page, controller) -> None:
+    QTest.mouseClick(page.saved_scenarios.edit, Qt.MouseButton.LeftButton)
+    dialog = page.findChild(ScenarioDialog)
     QTest.mouseClick(dialog.script.remove, Qt.MouseButton.LeftButton)
 
     QTest.mouseClick(dialog.buttons.button(QDialogButtonBox.StandardButton.Save), Qt.MouseButton.LeftButton)
@@ -124,10 +122,9 @@ def test_a_scenario_in_which_nothing_happens_is_refused(picker, controller) -> N
     assert len(controller.project.scenarios[0].actions) == 1
 
 
-def test_a_saved_scenario_is_removed_and_comes_back(picker, controller) -> None:
-    picker.saved.setCurrentRow(0)
+def test_a_saved_scenario_is_removed_and_comes_back(page, controller) -> None:
 
-    QTest.mouseClick(picker.remove_saved, Qt.MouseButton.LeftButton)
+    QTest.mouseClick(page.saved_scenarios.remove, Qt.MouseButton.LeftButton)
 
     assert not controller.project.scenarios
     controller.undo()

@@ -69,9 +69,9 @@ def test_run_begins_healthy(recovery):
 @pytest.mark.parametrize(
     ("seconds", "clock", "expected", "votes"),
     [
-        (600, "0:10:00", (0, 0, 6), "1 of 3 votes · no quorum"),
-        (3660, "1:01:00", (0, 6, 0), "1 of 3 votes · forced quorum"),
-        (7205, "2:00:05", (6, 0, 0), "1 of 3 votes · forced quorum"),
+        (600, "10\u00a0min", (0, 0, 6), "1 of 3 votes · no quorum"),
+        (3660, "61\u00a0min", (0, 6, 0), "1 of 3 votes · forced quorum"),
+        (7205, "2\u00a0h", (6, 0, 0), "1 of 3 votes · forced quorum"),
     ],
 )
 def test_counts_clock_and_votes_follow_the_recovery(recovery, seconds, clock, expected, votes):

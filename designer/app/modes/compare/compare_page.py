@@ -24,7 +24,7 @@ from designer.app.modes.compare.tabs.reasons_panel import ReasonsPanel
 from designer.app.modes.compare.tabs.weights_panel import WeightsPanel
 from designer.app.modes.compare.variant_menu import MAX_VARIANTS, VariantMenu
 from designer.app.modes.compare.variant_pictures import VariantPictures
-from designer.app.modes.simulate.scenarios.scenario_picker import failure
+from designer.app.modes.simulate.scenarios.standard_scenarios import failure
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel

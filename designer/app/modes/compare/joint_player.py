@@ -9,12 +9,14 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from designer.app.modes.compare.joint_ruler import JointRuler, joint_track
 from designer.app.modes.compare.variant_pictures import RunCaption, VariantPictures
 from designer.app.modes.simulate.playback import Cursor, Playback
-from designer.app.modes.simulate.scenarios.scenario_picker import ScenarioPicker, scenario_title
-from designer.app.modes.simulate.transport import PlayerActions, TransportBar
+from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
+from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
+from designer.app.modes.simulate.transport import PaceBar, TransportBar
 from designer.app.modes.simulate.views.run_facts import outcome_role
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import PADDING, Panel, push_button
 from designer.base.texts import msg
 from designer.comparison.joint_run import JointRun, run_jointly
@@ -53,17 +55,16 @@ class JointPlayer(Panel):
         self._drawn: dict[str, Condition] = {}
         self.playback = Playback(self)
         self.playback.set_reduced_motion(context.preferences.reduced_motion)
-        actions = PlayerActions(context, self.playback, self)
-        self.transport = TransportBar(context, self.playback, actions)
+        self.transport = TransportBar(context, self.playback)
+        self.title = ElidedLabel()
         self.close_runs = push_button(context, msg("Back to the designs"), icon="x")
         self.close_runs.clicked.connect(self.stop)
         row = QHBoxLayout()
         row.setContentsMargins(0, 0, PADDING, 0)
-        row.addWidget(self.transport, 1)
-        aside = QVBoxLayout()
-        aside.setContentsMargins(0, 4, 0, 0)  # aligned with the transport buttons
-        aside.addWidget(self.close_runs)
-        row.addLayout(aside)
+        row.addWidget(self.transport)
+        row.addWidget(self.title, 1)
+        row.addWidget(PaceBar(context, self.playback))
+        row.addWidget(self.close_runs)
         self.ruler = JointRuler(context, self.playback)
         self.ruler.sought.connect(self.playback.seek)
         self.column.addLayout(row)
@@ -113,7 +114,6 @@ class JointPlayer(Panel):
         """Copy the runs and the playback position from the player of a window that is being replaced."""
         self.playback.set_speed(former.playback.speed)
         self.playback.set_clock(former.playback.pace.clock)
-        self.transport.show_clock(former.playback.pace.clock)
         if former.is_shown:
             self._scenario, self._designs = former.played
             self._show_runs(former.runs)
@@ -145,7 +145,7 @@ class JointPlayer(Panel):
         was_shown, self._runs = self.is_shown, runs
         self._drawn = {}
         fullest = max(self._designs, key=lambda design: len(design.by_id))
-        self.transport.set_title(scenario_title(fullest, self._scenario))
+        self.title.setText(self._context.text(scenario_title(fullest, self._scenario)))
         self.ruler.show_runs(self._runs)
         self.show()
         if not was_shown:
@@ -185,21 +185,30 @@ class JointPlayer(Panel):
 
 
 class JointScenarioDialog(Dialog):
-    """The scenario picker of the Simulate page, applied to the variant with the most elements."""
+    """The scenario list of the Simulate page, applied to the variant with the most elements."""
 
     def __init__(self, context: AppContext, project: Project, designs: Sequence[Design], parent: QWidget) -> None:
         super().__init__(parent)
         self.setObjectName("jointScenario")
         self.setWindowTitle(context.text(msg("Play in all variants")))
-        self.resize(1040, 640)
+        self.resize(340, 640)
         self.scenario: Scenario | None = None
-        self.picker = ScenarioPicker(context, keeps=False)
-        self.picker.set_design(project, max(designs, key=lambda design: len(design.by_id)))
-        self.picker.chosen.connect(self._choose)
+        self.scenarios = ScenarioList(context)
+        self.scenarios.set_design(max(designs, key=lambda design: len(design.by_id)), project.scenarios)
+        self.scenarios.chosen.connect(self._choose)
+        self.play = push_button(context, msg("Play"), icon="player-play", accent=True)
+        self.play.clicked.connect(self._play_current)
         column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(self.picker)
+        column.addWidget(self.scenarios)
+        column.addWidget(self.play)
 
     def _choose(self, scenario: Scenario) -> None:
-        self.scenario = scenario
-        self.accept()
+        """Accept at once, unless the row has parameters that the user may want to change first."""
+        if self.scenarios.current is None or not self.scenarios.current.choices:
+            self.scenario = scenario
+            self.accept()
+
+    def _play_current(self) -> None:
+        if self.scenarios.current is not None:
+            self.scenario = self.scenarios.current.scenario
+            self.accept()

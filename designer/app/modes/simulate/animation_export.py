@@ -61,7 +61,7 @@ class AnimationExport(QObject):
             text = msg("{name} must have one of the extensions {known}.", name=target.name, known=known)
             self._controller.notify(Notice(text, Severity.ERROR))
             return
-        title = self._view.transport.title
+        title = self._view.title
         order = AnimationOrder(facts.design, facts.timeline, kind, title, context.translator.language, context.is_dark)
         name = msg("Exporting {name}", name=target.name)
         self._open_progress(context.text(name))

@@ -1,23 +1,21 @@
 """The Branches tab: a tree of the runs computed so far, each under the run it was forked from."""
 
-from PySide6.QtCore import QRect, QSize, Qt, Signal
-from PySide6.QtGui import QFontMetrics, QResizeEvent
-from PySide6.QtWidgets import QTreeWidget, QTreeWidgetItem, QVBoxLayout, QWidget
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QHBoxLayout, QTreeWidget, QTreeWidgetItem, QVBoxLayout, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.forking import Branch, Branches, instant_text
-from designer.app.modes.simulate.scenarios.scenario_picker import scenario_title
+from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
 from designer.app.modes.simulate.views.run_facts import outcome_role, outcome_text
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, plain_label
+from designer.app.widgets.parts import PADDING, plain_label, push_button
 from designer.base.texts import Message, msg
-from designer.base.units import US_PER_S, seconds_text
+from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.help.role_wording import worded_for
 
 _INDEX_ROLE = int(Qt.ItemDataRole.UserRole)
-_BESIDE_TEXT, _ROW_EDGE = 34, 8
 _ICONS = {Role.ONLINE: "circle-check", Role.PENDING: "info-circle", Role.FAILED: "alert-triangle"}
 
 
@@ -35,13 +33,16 @@ class BranchesPanel(QWidget):
             "Inject a fault at any point in a run: right-click an element in the diagram or press Ctrl+Shift+B. Each "
             "branch is kept here for comparison and replay."
         )
-        column.addWidget(plain_label(context, text, points=9.5, role=Role.DIM, wrap=True))
+        self.inject = push_button(context, msg("Inject fault…"), icon="git-fork")
+        head = QHBoxLayout()
+        head.addWidget(plain_label(context, text, points=9.5, role=Role.DIM, wrap=True), 1)
+        head.addWidget(self.inject)
+        column.addLayout(head)
         self._items: list[QTreeWidgetItem] = []
         self.tree = QTreeWidget()
         self.tree.setObjectName("branches")
         self.tree.setAccessibleName(context.text(msg("Branches")))
         self.tree.setHeaderHidden(True)
-        self.tree.setWordWrap(True)
         self.tree.setIndentation(14)
         self.tree.setFont(interface_font(9.5))
         self.tree.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -64,7 +65,6 @@ class BranchesPanel(QWidget):
                 item.setFont(0, interface_font(9.5, Face.SEMIBOLD))
             items.append(item)
         self.tree.expandAll()
-        self._fit_heights()
         if items:
             self.tree.setCurrentItem(items[branches.shown])
 
@@ -73,28 +73,12 @@ class BranchesPanel(QWidget):
         """The text of each item, in the order in which the runs were requested."""
         return tuple(item.text(0) for item in self._items)
 
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        self._fit_heights()
-
-    def _fit_heights(self) -> None:
-        """Set row heights explicitly, because Qt measures wrapped tree items before it knows their width."""
-        for item in self._items:
-            depth, above = 1, item.parent()
-            while above is not None:
-                depth, above = depth + 1, above.parent()
-            room = self.tree.viewport().width() - depth * self.tree.indentation() - _BESIDE_TEXT
-            metrics = QFontMetrics(item.font(0) if item.data(0, Qt.ItemDataRole.FontRole) else self.tree.font())
-            flags = Qt.TextFlag.TextWordWrap
-            needed = metrics.boundingRect(QRect(0, 0, max(room, 60), 1000), flags, item.text(0))
-            item.setSizeHint(0, QSize(0, needed.height() + _ROW_EDGE))
-
     def _item_text(self, branch: Branch) -> str:
         timeline = branch.facts.timeline
         how = msg(
             "{outcome} {length} in total",
             outcome=worded_for(branch.facts.design, outcome_text(timeline)),
-            length=seconds_text(timeline.total_us / US_PER_S),
+            length=duration_text(timeline.total_us),
         )
         return f"{self._context.text(_branch_title(branch))}\n{self._context.text(how)}"
 

@@ -139,11 +139,6 @@ class Pace:
         share = (position - self.starts[step]) / self.lengths[step]
         return Cursor(step, begin + round(share * (end - begin)))
 
-    def is_shortened(self, step: int) -> bool:
-        """Whether the step is shown for less time than it takes."""
-        begin, end = self._span_us(step)
-        return self.lengths[step] < (end - begin) / US_PER_S - 1e-9
-
     def _span_us(self, step: int) -> tuple[int, int]:
         starts = self.track.starts_us
         return starts[step], starts[step + 1] if step + 1 < len(starts) else self.track.end.time_us

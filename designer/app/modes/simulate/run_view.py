@@ -1,32 +1,33 @@
-"""The widgets that show a run: the film, the transport bar, the detail tabs and the side panels."""
+"""The widgets that show a run: the film, the transport row and, on request, the details."""
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QHBoxLayout, QScrollArea, QSplitter, QTabWidget, QToolButton, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QScrollArea, QSplitter, QWidget
 
 from designer.app.modes.simulate.branches_panel import BranchesPanel
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.playback import Cursor
 from designer.app.modes.simulate.run_tabs import RunTabs
-from designer.app.modes.simulate.transport import PlayerActions, TransportBar
+from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
+from designer.app.modes.simulate.transport import PaceBar, TransportBar
 from designer.app.modes.simulate.views.film_screen import FilmScreen
 from designer.app.modes.simulate.views.number_strip import NumberStrip
 from designer.app.modes.simulate.views.phase_ruler import PhaseRuler, handle_playback_key
 from designer.app.modes.simulate.views.run_ending import EndingLine
-from designer.app.modes.simulate.views.run_facts import RunFacts, round_text
+from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.modes.simulate.views.step_card import StepCard
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, plain_area, plain_label, push_button, separator
+from designer.app.widgets.parts import PADDING, plain_area, push_button, separator
 from designer.base.texts import msg
-from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.timeline import Moment
 from designer.film.film import Film
 from designer.film.next_action import NextAction, next_action
 from designer.model.scenario import Scenario
 
-_OPEN_TABS_SHARE = 0.32
-_TABLE_KEYS = frozenset({Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_Home, Qt.Key.Key_End})
+_CARD_WIDTH = 280
+_DETAILS_HEIGHT = 240
+_LIST_KEYS = frozenset({Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_Home, Qt.Key.Key_End})
 
 
 class RunView(QSplitter):
@@ -36,25 +37,25 @@ class RunView(QSplitter):
     """The simulated time that is shown, in microseconds."""
 
     def __init__(self, context: AppContext, playback: FilmPlayback) -> None:
-        super().__init__(Qt.Orientation.Horizontal)
+        super().__init__(Qt.Orientation.Vertical)
         self._context = context
         self._playback = playback
         self._facts: RunFacts | None = None
         self._step: int | None = None
         self._next_action: NextAction | None = None
         self.moment: Moment | None = None
+        self.title = ""
         self.setChildrenCollapsible(False)
         self.setHandleWidth(1)
-        self.addWidget(self._build_centre())
-        self._side = self._build_side()
-        self.addWidget(self._side)
+        self.addWidget(self._build_player())
+        self.details = self._build_details()
+        self.addWidget(self.details)
+        self.details.hide()
         self.setStretchFactor(0, 1)
-        self.setStretchFactor(1, 0)
-        self.setSizes([1000, 292])
+        self.details_button.toggled.connect(self._show_details)
         playback.cursor_changed.connect(self._show_cursor)
         self.ruler.sought.connect(playback.seek)
-        self.film_screen.steps_asked.connect(self.tabs.show_steps)
-        self.tabs.open_changed.connect(self._share_height)
+        self.film_screen.steps_asked.connect(self._show_steps)
         self.film_screen.canvas.installEventFilter(self)
         self.tabs.events.table.installEventFilter(self)
 
@@ -64,12 +65,11 @@ class RunView(QSplitter):
         self._next_action = next_action(facts.design, scenario, facts.timeline)
         self.ending.show_run(facts)
         self.tabs.show_run(facts)
-        self.stale.hide()
+        title = self._context.text(scenario_title(facts.design, scenario))
+        self.title = title[:1].upper() + title[1:]
         film = Film(facts.design, facts.timeline, self._context.lettering.ruler, self._context.translator)
         self._playback.set_film(film, facts.track)
-        self.ruler.set_faults(facts.fault_steps)
         self.film_screen.canvas.fit()
-        self.focus_default()
 
     def forget_run(self) -> None:
         self._facts = self.moment = self._next_action = None
@@ -89,107 +89,74 @@ class RunView(QSplitter):
 
     def set_presenting(self, *, presenting: bool) -> None:
         """Leave only the picture and a large caption, or bring everything back."""
-        for part in (self._head, self._controls, self.tabs, self._side):
-            part.setVisible(not presenting)
+        self._controls.setVisible(not presenting)
+        self.details.setVisible(self.details_button.isChecked() and not presenting)
         self.film_screen.caption.set_large(large=presenting)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Apply the playback shortcuts in the canvas and the event table."""
+        """Apply the playback shortcuts in the canvas and in lists, which keep the keys that move between rows."""
         if event.type() is QEvent.Type.KeyPress and isinstance(event, QKeyEvent) and self._facts is not None:
             plain = event.modifiers() == Qt.KeyboardModifier.NoModifier
-            is_for_table = watched is self.tabs.events.table and event.key() in _TABLE_KEYS and plain
-            if not is_for_table and handle_playback_key(self._playback, event):
+            is_for_list = isinstance(watched, QAbstractItemView) and event.key() in _LIST_KEYS and plain
+            if not is_for_list and handle_playback_key(self._playback, event):
                 return True
         return super().eventFilter(watched, event)
 
     # Building
 
-    def _build_centre(self) -> QWidget:
-        upper, column = plain_area()
-        self._head = self._build_head()
+    def _build_player(self) -> QWidget:
         self.film_screen = FilmScreen(self._context, self._playback)
-        self._controls = self._build_controls()
-        column.addWidget(self._head)
+        self.transport = TransportBar(self._context, self._playback)
+        self.ruler = PhaseRuler(self._context, self._playback)
+        self.details_button = push_button(self._context, msg("Details"))
+        self.details_button.setObjectName("runDetails")
+        self.details_button.setCheckable(True)
+        self.details_button.setProperty("kind", "chip")
+        self._controls, row = plain_area(vertical=False)
+        row.addWidget(self.transport)
+        row.addWidget(self.ruler, 1)
+        row.addWidget(self.details_button)
+        row.addSpacing(PADDING)
+        player, column = plain_area()
         column.addWidget(self.film_screen, 1)
         column.addWidget(self._controls)
-        self.tabs = RunTabs(self._context, self._playback)
-        self._down = QSplitter(Qt.Orientation.Vertical)
-        self._down.setChildrenCollapsible(False)
-        self._down.setHandleWidth(1)
-        self._down.addWidget(upper)
-        self._down.addWidget(self.tabs)
-        self._down.setStretchFactor(0, 1)
-        self._share_height()
-        centre, outer = plain_area()
-        outer.addWidget(self._down)
-        return centre
+        return player
 
-    def _build_head(self) -> QWidget:
-        head, column = plain_area()
+    def _build_details(self) -> QWidget:
         self.numbers = NumberStrip(self._context)
-        self.other = push_button(self._context, msg("Other scenario…"), icon="list-details")
-        self.other.setObjectName("otherScenario")
-        self.save = QToolButton()
-        self.save.setIcon(self._context.icon("device-floppy"))
-        self.save.setObjectName("keepScenario")
-        self.save.setToolTip(self._context.text(msg("Save this scenario in the project")))
-        self.save.setAccessibleName(self.save.toolTip())
-        row = QHBoxLayout()
-        row.setContentsMargins(0, 0, PADDING, 0)
-        row.addWidget(self.numbers, 1)
-        row.addWidget(self.save)
-        row.addSpacing(6)
-        row.addWidget(self.other)
-        column.addLayout(row)
-        self.stale = self._build_stale_strip()
-        column.addWidget(self.stale)
-        column.addWidget(separator(self._context))
-        return head
-
-    def _build_stale_strip(self) -> QWidget:
-        strip = QWidget()
-        row = QHBoxLayout(strip)
-        row.setContentsMargins(PADDING + 4, 0, PADDING, 6)
-        text = msg("The design has changed since this run was computed.")
-        row.addWidget(plain_label(self._context, text, role=Role.PENDING))
-        self.again = push_button(self._context, msg("Run again"), icon="refresh")
-        row.addWidget(self.again)
-        row.addStretch(1)
-        strip.hide()
-        return strip
-
-    def _build_controls(self) -> QWidget:
-        controls, column = plain_area()
-        actions = PlayerActions(self._context, self._playback, self)
-        self.transport = TransportBar(self._context, self._playback, actions)
-        column.addWidget(self.transport)
-        self.ruler = PhaseRuler(self._context, self._playback)
-        holder = QHBoxLayout()
-        holder.setContentsMargins(4, 0, 4, 2)
-        holder.addWidget(self.ruler)
-        column.addLayout(holder)
-        self.ending = EndingLine(self._context)
-        column.addWidget(self.ending)
-        return controls
-
-    def _build_side(self) -> QWidget:
-        side, column = plain_area()
-        side.setMinimumWidth(248)
-        self.side_tabs = QTabWidget()
-        self.side_tabs.setDocumentMode(True)
+        head = QHBoxLayout()
+        head.addWidget(self.numbers, 1)
+        head.addWidget(PaceBar(self._context, self._playback))
+        self.tabs = RunTabs(self._context, self._playback)
         self.branch_list = BranchesPanel(self._context)
-        self.side_tabs.addTab(self.branch_list, self._context.text(msg("Branches")))
+        self.tabs.addTab(self.branch_list, self._context.text(msg("Branches")))
         self.card = StepCard(self._context)
-        self.card.setObjectName("stepCard")
-        column.addWidget(self.side_tabs, 11)
-        column.addWidget(separator(self._context))
-        column.addWidget(_scrolled(self.card), 9)
-        return side
+        explanation = QScrollArea()
+        explanation.setWidgetResizable(True)
+        explanation.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        explanation.setFixedWidth(_CARD_WIDTH)
+        explanation.setWidget(self.card)
+        body = QHBoxLayout()
+        body.addWidget(self.tabs, 1)
+        body.addWidget(separator(self._context, vertical=True))
+        body.addWidget(explanation)
+        self.ending = EndingLine(self._context)
+        details, column = plain_area()
+        column.addLayout(head)
+        column.addLayout(body, 1)
+        foot = QHBoxLayout()
+        foot.setContentsMargins(PADDING, 4, PADDING, 4)
+        foot.addWidget(self.ending)
+        column.addLayout(foot)
+        return details
 
-    def _share_height(self) -> None:
-        height = self._down.height()
-        below = round(height * _OPEN_TABS_SHARE) if self.tabs.is_open else self.tabs.maximumHeight()
-        self._down.setSizes([height - below - self._down.handleWidth(), below])
+    def _show_details(self, is_shown: bool) -> None:
+        self.details.setVisible(is_shown)
+        self.setSizes([self.height() - _DETAILS_HEIGHT, _DETAILS_HEIGHT])
+
+    def _show_steps(self, steps: range) -> None:
+        self.details_button.setChecked(True)
+        self.tabs.show_steps(steps)
 
     # Moments
 
@@ -202,7 +169,6 @@ class RunView(QSplitter):
         self.moment = moment = opening if step < 0 else timeline.moment(step, cursor.time_us)
         self.moment_shown.emit(moment.time_us)
         self.numbers.show_figures(facts.figures(cursor.step, moment))
-        self.ruler.set_detail(round_text(moment))
         if step != self._step:
             self._step = step
             self._show_step(facts, moment, step)
@@ -225,11 +191,3 @@ class RunView(QSplitter):
         steps = facts.timeline.steps
         text = msg("Step {step} of {n}: {text}", step=place + 1, n=len(steps), text=steps[place].text)
         announce(self, self._context.text(text))
-
-
-def _scrolled(widget: QWidget) -> QScrollArea:
-    scroll = QScrollArea()
-    scroll.setWidgetResizable(True)
-    scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-    scroll.setWidget(widget)
-    return scroll

@@ -6,23 +6,23 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import (
     QHBoxLayout,
     QStackedWidget,
-    QVBoxLayout,
     QWidget,
 )
 
-from designer.app.document.document_controller import Change, DocumentController, Mode
+from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.simulate.animation_export import AnimationExport
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.run_view import RunView
 from designer.app.modes.simulate.scenarios.fork_chooser import ForkChooser
 from designer.app.modes.simulate.scenarios.forking import Branch, Branches, forked
 from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
-from designer.app.modes.simulate.scenarios.scenario_picker import ScenarioPicker, failure, scenario_title
+from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
+from designer.app.modes.simulate.scenarios.standard_scenarios import failure, scenario_title
 from designer.app.modes.simulate.simulation_job import run_with_fingerprint
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, EmptyState, page_style, push_button
+from designer.app.widgets.parts import EmptyState, page_style, plain_area, push_button
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
@@ -30,20 +30,22 @@ from designer.base.units import US_PER_MS
 from designer.drawing.graphics.geometry import Point
 from designer.engine.kernel.timeline import Moment, Timeline
 from designer.model.design import Design
-from designer.model.project import Project
 from designer.model.scenario import Action, Scenario
 
 CHANNEL = "simulation"
+_LIST_WIDTH = 220
 _MANY_VMS = 150
 """Above this many VMs a run is computed in a worker process, to keep the window responsive."""
 
 
 @record
 class Request:
-    """The design and scenario of a requested run."""
+    """A requested run. ``fork_ms`` is the instant at which it branches off the run that is shown."""
 
     design: Design
     scenario: Scenario
+    plays: bool = False
+    fork_ms: int | None = None
 
 
 class SimulatePage(QWidget):
@@ -57,23 +59,23 @@ class SimulatePage(QWidget):
         self._request: Request | None = None
         self._facts: RunFacts | None = None
         self._branches = Branches()
-        self._fork_ms: int | None = None
+        self._is_chosen = False
         self.playback = FilmPlayback(self)
         self.playback.set_reduced_motion(context.preferences.reduced_motion)
         self._build()
         self.animation = AnimationExport(controller, context, self.view, self)
         self._connect()
         context.tasks.forget(CHANNEL)
-        self._on_design_shown()
+        self._follow_project()
 
     # Called by the window
 
     def run_scenario(self, scenario: Scenario) -> None:
-        """Simulate a scenario in the current variant, discarding any computation in progress."""
+        """Play a scenario in the current variant, discarding any computation in progress."""
         design = self._controller.design
         if design is not None:
-            self._fork_ms = None
-            self._compute(Request(design, scenario))
+            self._is_chosen = True
+            self._compute(Request(design, scenario, plays=True))
 
     def ask_inject_event(self) -> None:
         """Ask for an event to inject at the playhead, and fork the run there."""
@@ -85,8 +87,9 @@ class SimulatePage(QWidget):
         design, scenario = request.design, request.scenario
         self.playback.pause()
         self._request = request
+        self.scenarios.select(request.scenario)
         self._stack.setCurrentWidget(self._waiting)
-        self._waiting.set_text(self._context, msg("Simulating…"), self._title_of(self._request))
+        self._waiting.set_text(self._context, msg("Simulating…"), scenario_title(design, scenario))
         self._context.tasks.submit(
             CHANNEL,
             partial(run_with_fingerprint, design, scenario),
@@ -100,11 +103,12 @@ class SimulatePage(QWidget):
         self.run_scenario(failure(target))
 
     def focus_default(self) -> None:
-        """Set the focus so that Enter starts the selected scenario, or Space plays the displayed run."""
-        if self._stack.currentWidget() is self._choice:
-            self.picker.start_movement.setFocus(Qt.FocusReason.OtherFocusReason)
-        else:
-            self.view.focus_default()
+        """Set the focus so that Space plays the run and, outside presenter mode, Enter the selected scenario."""
+        (self.canvas if self._side.isHidden() else self.scenarios.rows).setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def set_presenting(self, *, presenting: bool) -> None:
+        self._side.setVisible(not presenting)
+        self.view.set_presenting(presenting=presenting)
 
     def turn_slide(self, *, back: bool) -> None:
         """Go to the next or previous beat; at the end of the run, take the administrator's next action."""
@@ -117,32 +121,22 @@ class SimulatePage(QWidget):
         else:
             self.playback.next_beat()
 
-    def choose_scenario(self) -> None:
-        """Return to the scenario picker, keeping the displayed run for “Back to the run”."""
-        self.playback.pause()
-        self._refresh_picker()
-        self._stack.setCurrentWidget(self._choice)
-        self._back_bar.setVisible(self._facts is not None)
-
     def copy_state_from(self, former: "SimulatePage") -> None:
         """Copy the run and playback position from a window that is replaced after a language or theme change."""
         self.playback.set_speed(former.playback.speed)
         self.playback.set_clock(former.playback.pace.clock)
-        self.view.transport.show_clock(former.playback.pace.clock)
-        if former.facts is not None and former.request is not None:
+        self.view.details_button.setChecked(former.view.details_button.isChecked())
+        if former.facts is not None and former.request is not None and former.shows_run:
             self._context.tasks.forget(CHANNEL)
-            self._request = former.request
-            self._branches = former.branches
-            self._facts = former.facts
-            self._show_run(self._facts, former.request)
+            self._request, self._facts, self._branches = former.request, former.facts, former.branches
+            self._is_chosen = True
+            self._show_run(former.facts, former.request)
             self.playback.go_to(former.playback.cursor)
-            self.view.tabs.set_open(is_open=former.view.tabs.is_open)
 
     def cancel(self) -> None:
         """Cancel the computation in progress."""
         self._context.tasks.forget(CHANNEL)
-        self._request = None
-        self.choose_scenario()
+        self._show_message(msg("Choose a scenario"))
 
     @property
     def request(self) -> Request | None:
@@ -163,73 +157,49 @@ class SimulatePage(QWidget):
 
     @property
     def shows_run(self) -> bool:
-        """Whether a run is on screen, as opposed to the form or a message."""
+        """Whether a run is on screen, as opposed to a message."""
         return self._stack.currentWidget() is self.view
 
     # Building
 
     def _build(self) -> None:
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
+        self.scenarios = ScenarioList(self._context)
+        self.saved_scenarios = SavedScenarios(self._controller, self._context, self.scenarios)
+        self._side, column = plain_area()
+        self._side.setFixedWidth(_LIST_WIDTH)
+        column.addWidget(self.scenarios, 1)
+        column.addWidget(self.saved_scenarios)
         self._stack = QStackedWidget()
-        column.addWidget(self._stack)
-        self._choice = self._build_choice()
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.setSpacing(1)
+        row.addWidget(self._side)
+        row.addWidget(self._stack, 1)
         self._waiting = EmptyState(self._context, "hourglass", msg("Simulating…"))
         stop = push_button(self._context, msg_in("action", "Cancel"))
         stop.clicked.connect(self.cancel)
         self._waiting.buttons.addWidget(stop)
-        self._refused = EmptyState(self._context, "info-circle", msg("This scenario cannot be simulated"))
-        again = push_button(self._context, msg("Choose another scenario"), accent=True)
-        again.clicked.connect(self.choose_scenario)
-        self._refused.buttons.addWidget(again)
-        self._no_variant = EmptyState(
-            self._context,
-            "sitemap",
-            msg("Nothing to simulate yet"),
-            msg("The project has no variant. Create one in Design mode."),
-        )
+        self.message = EmptyState(self._context, "info-circle", msg("Choose a scenario"))
         self.view = RunView(self._context, self.playback)
         self.canvas = self.view.film_screen.canvas
-        for page in (self._choice, self._waiting, self._refused, self._no_variant, self.view):
+        for page in (self.message, self._waiting, self.view):
             self._stack.addWidget(page)
 
-    def _build_choice(self) -> QWidget:
-        page = QWidget()
-        column = QVBoxLayout(page)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        self._back_to_run = push_button(self._context, msg("Back to the run"), icon="arrow-left")
-        self._back_to_run.clicked.connect(self._return_to_run)
-        self._back_bar = QWidget()
-        row = QHBoxLayout(self._back_bar)
-        row.setContentsMargins(2 * PADDING, PADDING, 0, 0)
-        row.addWidget(self._back_to_run)
-        row.addStretch(1)
-        column.addWidget(self._back_bar)
-        self.picker = ScenarioPicker(self._context)
-        column.addWidget(self.picker, 1)
-        return page
-
     def _connect(self) -> None:
-        self.picker.chosen.connect(self.run_scenario)
-        self.saved_scenarios = SavedScenarios(self._controller, self._context, self.picker, self)
+        self.scenarios.chosen.connect(self.run_scenario)
+        self.scenarios.rows.installEventFilter(self.view)
         view = self.view
         view.moment_shown.connect(self._controller.set_moment)
-        view.other.clicked.connect(self.choose_scenario)
-        view.save.clicked.connect(self._save_scenario)
-        view.again.clicked.connect(self._run_again)
         view.film_screen.caption.next_action.clicked.connect(self._take_next_action)
         view.branch_list.chosen.connect(self._show_branch)
         self.canvas.clicked.connect(self._select_clicked)
         self.canvas.menu_asked.connect(self._open_fault_menu)
         self.forks = ForkChooser(self._context, self)
         self.forks.chosen.connect(self._inject)
-        fork = view.transport.add_button("git-fork", msg("Inject fault…"), "Ctrl+Shift+B")
-        fork.triggered.connect(self.ask_inject_event)
-        self._controller.design_shown.connect(self._on_design_shown)
+        view.branch_list.inject.clicked.connect(self.ask_inject_event)
         self._controller.document_opened.connect(self._forget_run)
-        self._controller.document_changed.connect(self._on_document_changed)
-        self._controller.mode_changed.connect(self._on_mode_changed)
+        for signal in (self._controller.design_shown, self._controller.document_changed, self._controller.mode_changed):
+            signal.connect(self._follow_project)
 
     # Runs
 
@@ -244,7 +214,7 @@ class SimulatePage(QWidget):
             self._show_error(outcome.refusal)
             return
         self._facts = RunFacts(request.design, outcome.value)
-        fork_ms, self._fork_ms = self._fork_ms, None
+        fork_ms = request.fork_ms
         branch = Branch(request.scenario, self._facts)
         if fork_ms is not None:
             branch = Branch(request.scenario, self._facts, self._branches.shown, fork_ms)
@@ -252,8 +222,8 @@ class SimulatePage(QWidget):
         self._show_run(self._facts, request)
         if fork_ms is not None:
             self._go_to_fork(fork_ms)
-            if not self.playback.is_at_end:
-                self.playback.play()
+        if request.plays and self.shows_run and not self.playback.is_at_end:
+            self.playback.play()
 
     # Forks
 
@@ -282,15 +252,18 @@ class SimulatePage(QWidget):
 
     def _inject(self, action: Action) -> None:
         if self._facts is not None and self._request is not None:
-            self._fork_ms = action.at_ms
-            self._compute(Request(self._facts.design, forked(self._request.scenario, action)))
+            self._fork(self._facts.design, forked(self._request.scenario, action), action.at_ms)
+
+    def _fork(self, design: Design, scenario: Scenario, at_ms: int) -> None:
+        self._is_chosen = True
+        self._compute(Request(design, scenario, plays=True, fork_ms=at_ms))
 
     def _take_next_action(self) -> None:
         """Continue the run with what the runbook has the administrator do next."""
         offered = self.view.offered_action
         if offered is not None and self._facts is not None and self._request is not None:
-            self._fork_ms = offered.actions[0].at_ms if offered.actions else self._facts.timeline.total_us // US_PER_MS
-            self._compute(Request(self._facts.design, offered.applied_to(self._request.scenario)))
+            at_ms = offered.actions[0].at_ms if offered.actions else self._facts.timeline.total_us // US_PER_MS
+            self._fork(self._facts.design, offered.applied_to(self._request.scenario), at_ms)
 
     def _show_branch(self, place: int) -> None:
         """Show an earlier run, at its start or at its fork point."""
@@ -307,107 +280,63 @@ class SimulatePage(QWidget):
         """Show why the scenario cannot be simulated."""
         reason = refusal.message if refusal is not None else msg("The computation ended unexpectedly.")
         hint = refusal.hint if refusal is not None else None
-        self._refused.set_text(
-            self._context,
-            msg("This scenario cannot be simulated"),
-            reason if hint is None else msg("{reason} {hint}", reason=reason, hint=hint),
-        )
-        self._stack.setCurrentWidget(self._refused)
+        text = reason if hint is None else msg("{reason} {hint}", reason=reason, hint=hint)
+        self._show_message(msg("This scenario cannot be simulated"), text)
+
+    def _show_message(self, title: Message, text: Message | None = None) -> None:
+        self._facts = None
+        self.view.forget_run()
+        self.message.set_text(self._context, title, text)
+        self._stack.setCurrentWidget(self.message)
 
     def _show_run(self, facts: RunFacts, request: Request) -> None:
         if not facts.timeline.steps:
-            self._refused.set_text(self._context, outcome_text(facts.timeline), msg("The run has no steps."))
-            self._stack.setCurrentWidget(self._refused)
+            self._show_message(outcome_text(facts.timeline), msg("The run has no steps."))
             return
         self._stack.setCurrentWidget(self.view)
         self._controller.set_timeline(facts.timeline)
-        self.view.transport.set_title(self._title_of(request))
-        self._update_save_button()
+        self.scenarios.select(request.scenario)
         self.view.show_run(facts, request.scenario)
         self.view.branch_list.show_branches(self._branches)
-
-    def _open_first_scenario(self) -> None:
-        """If nothing has been run yet, load the variant's first saved scenario."""
-        design = self._controller.design
-        if design is None or self._facts is not None or self._controller.mode is not Mode.SIMULATE:
-            return
-        if (first := _first_scenario(self._controller.project, design)) is not None:
-            self.run_scenario(first)
+        if not self._side.isAncestorOf(self.window().focusWidget()):
+            self.view.focus_default()
 
     # Events and signals
 
-    def _title_of(self, request: Request) -> Message:
-        return scenario_title(request.design, request.scenario)
+    def _follow_project(self) -> None:
+        """List the variant's scenarios, and simulate again if the design has changed since the last attempt.
 
-    def _refresh_picker(self) -> None:
-        design = self._controller.design
-        if design is not None:
-            self.picker.set_design(self._controller.project, design)
-
-    def _on_design_shown(self) -> None:
-        """After a switch of variant, rerun the same scenario; the opening scenario gives way to the variant's own."""
-        design = self._controller.design
-        if design is None:
-            self._stack.setCurrentWidget(self._no_variant)
+        Until the user chooses a scenario, the variant's first saved one is loaded, or else the first in the list.
+        """
+        design, request = self._controller.design, self._request
+        if self._controller.mode is not Mode.SIMULATE:
+            self.playback.pause()
             return
-        self._refresh_picker()
-        if self._facts is not None and self._request is not None and self._request.design.id != design.id:
-            project, scenario = self._controller.project, self._request.scenario
-            is_first = scenario == _first_scenario(project, self._request.design)
-            self.run_scenario((_first_scenario(project, design) if is_first else None) or scenario)
-        elif self._facts is None:
-            self._context.tasks.forget(CHANNEL)
-            self._stack.setCurrentWidget(self._choice)
-            self._back_bar.hide()
-            self._open_first_scenario()
+        if design is None:
+            self._show_message(
+                msg("Nothing to simulate yet"), msg("The project has no variant. Create one in Design mode.")
+            )
+            return
+        saved = tuple(
+            scenario for scenario in self._controller.project.scenarios if scenario.design in {None, design.id}
+        )
+        self.scenarios.set_design(design, saved)
+        if request is not None and request.design is design:
+            self.scenarios.select(request.scenario)
+        elif request is not None and self._is_chosen:
+            self._compute(Request(design, request.scenario))
+        elif self.scenarios.offers:
+            self._compute(Request(design, saved[0] if saved else self.scenarios.offers[0].scenario))
+        else:
+            self._request = None
+            self._show_message(msg("Nothing to simulate yet"), msg("Add a node in Design mode."))
 
     def _forget_run(self) -> None:
         self.playback.pause()
         self._context.tasks.forget(CHANNEL)
-        self._request = self._facts = None
-        self.view.forget_run()
-        self._branches = Branches()
-        self._on_design_shown()
-
-    def _on_document_changed(self, change: Change) -> None:
-        if self._request is not None:
-            self.view.stale.setVisible(self._controller.design is not self._request.design)
-            self._update_save_button()
-        if self._stack.currentWidget() is self._choice:
-            self._refresh_picker()
-
-    def _on_mode_changed(self, mode: str) -> None:
-        if mode != Mode.SIMULATE:
-            self.playback.pause()
-        elif self._stack.currentWidget() is self._choice:
-            self._refresh_picker()
-            self._open_first_scenario()
-
-    def _run_again(self) -> None:
-        if self._request is not None:
-            self.run_scenario(self._request.scenario)
-
-    def _save_scenario(self) -> None:
-        """Save this run's scenario in the project under its displayed title."""
-        if self._request is not None:
-            self.saved_scenarios.keep(self._request.scenario)
-            self._update_save_button()
-
-    def _update_save_button(self) -> None:
-        """Disable the save button if the project already has this scenario."""
-        request = self._request
-        if request is not None:
-            self.view.save.setEnabled(not self.saved_scenarios.is_kept(request.scenario))
-
-    def _return_to_run(self) -> None:
-        """Show the last run again, discarding a request that was rejected in the meantime."""
-        if self._facts is not None and self._branches.rows:
-            self._request = Request(self._facts.design, self._branches.rows[self._branches.shown].scenario)
-        self._stack.setCurrentWidget(self.view)
+        self._request, self._branches, self._is_chosen = None, Branches(), False
+        self._show_message(msg("Choose a scenario"))
+        self._follow_project()
 
     def _select_clicked(self, element_id: str) -> None:
         self._controller.select((element_id,) if element_id else ())
-
-
-def _first_scenario(project: Project, design: Design) -> Scenario | None:
-    return next((scenario for scenario in project.scenarios if scenario.design in {None, design.id}), None)

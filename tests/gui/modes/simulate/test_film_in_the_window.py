@@ -14,7 +14,7 @@ from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.simulate import animation_export
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.playback import Clock
-from designer.app.modes.simulate.scenarios.scenario_picker import failure
+from designer.app.modes.simulate.scenarios.standard_scenarios import failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.notices import Notice, Severity
@@ -84,14 +84,11 @@ def notices_of(controller: DocumentController) -> list[Notice]:
     return notices
 
 
-def test_simulate_opens_on_the_first_scenario_of_the_variant_with_the_form_one_click_away(qtbot, page):
+def test_simulate_opens_on_the_first_scenario_of_the_variant(page):
     assert page.request.scenario == MIGRATION
     assert page.canvas.isVisible()
     assert (page.playback.cue.step, page.playback.is_playing) == (-1, False)
-
-    qtbot.mouseClick(page.view.other, LEFT)
-
-    assert page.picker.isVisible()
+    assert page.scenarios.scenario == MIGRATION
 
 
 def test_another_variant_opens_on_its_own_scenario_unless_the_user_chose_one(page, controller):
@@ -103,25 +100,30 @@ def test_another_variant_opens_on_its_own_scenario_unless_the_user_chose_one(pag
     assert page.request.scenario == failure("node:s1")
 
 
-def test_without_a_saved_scenario_the_form_shows(page, controller):
+def test_without_a_saved_scenario_a_migration_is_ready(page, controller):
     controller.adopt(Project(designs=(build(Blueprint(2, 1)),)), None)
     controller.set_mode(Mode.SIMULATE)
 
-    assert page.picker.isVisible()
-    assert page.facts is None
+    assert page.request.scenario.movement == Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
+    assert page.shows_run
+    assert not page.playback.is_playing
 
 
-def test_the_picture_gets_most_of_the_room_until_a_tab_is_opened(qtbot, page):
-    tabs = page.view.tabs
-    folded = page.canvas.height()
-    assert folded > 0.6 * page.height()
-    assert not tabs.events.isVisible()
+def test_the_picture_has_60_percent_of_a_small_window_until_details_are_opened(qtbot, window):
+    window.resize(1366, 768)
+    view = window.simulate.view
+    screen = view.film_screen
+    qtbot.waitUntil(lambda: view.width() > 1100)
+    height = screen.height()
+    assert (window.width(), window.height()) == (1366, 768)
+    assert screen.width() * height >= 0.6 * 1366 * 768
+    assert not any(part.isVisible() for part in (view.tabs, view.numbers, view.card, view.ending))
 
-    qtbot.mouseClick(tabs.tabBar(), LEFT, pos=tabs.tabBar().tabRect(0).center())
-    qtbot.waitUntil(lambda: tabs.events.isVisible() and tabs.events.height() > 120)
+    qtbot.mouseClick(view.details_button, LEFT)
+    qtbot.waitUntil(lambda: view.tabs.events.isVisible() and view.tabs.events.height() > 120)
 
-    qtbot.mouseClick(tabs.fold, LEFT)
-    qtbot.waitUntil(lambda: page.canvas.height() == folded)
+    qtbot.mouseClick(view.details_button, LEFT)
+    qtbot.waitUntil(lambda: screen.height() == height)
 
 
 def test_the_canvas_shows_each_beat_with_its_caption_in_a_view_that_stays_still(page, context):
@@ -253,10 +255,11 @@ def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
 def test_a_presentation_has_large_captions_and_a_clicker_steps_by_beat(window):
     page = window.simulate
     title = page.view.film_screen.caption.title
+    page.view.details_button.setChecked(True)
     usual = title.font().pointSizeF()
     window.actions_set.trigger("view.present")
     assert title.font().pointSizeF() > 1.5 * usual
-    assert not any(part.isVisible() for part in (page.view.card, page.view.tabs, page.view.transport))
+    assert not any(part.isVisible() for part in (page.scenarios, page.view.card, page.view.tabs, page.view.transport))
 
     beats, key = [], Qt.Key
     for pressed in (key.Key_PageDown, key.Key_Right, key.Key_Space, key.Key_Down, key.Key_PageUp, key.Key_Left):
@@ -291,7 +294,7 @@ def test_the_file_menu_exports_the_animation_of_the_run_shown(window, tmp_path):
     written = _export(window, "file.export_animation", tmp_path / "run.html")
 
     assert written.lower().startswith("<!doctype html")
-    assert window.simulate.view.transport.title in written
+    assert window.simulate.view.title in written
     assert window.simulate.animation.progress is None
     window.actions_set.trigger("mode.design")
     assert not window.actions_set.action("file.export_animation").isEnabled()

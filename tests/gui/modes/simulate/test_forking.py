@@ -2,7 +2,6 @@
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QToolButton
 
 from designer.app.modes.simulate.scenarios.forking import Branch, Branches, events_for_element, forked
 from designer.app.modes.simulate.simulate_page import SimulatePage
@@ -122,7 +121,8 @@ def test_the_run_as_it_was_is_one_click_away(qtbot, page):
     page.playback.go_to_time(6_000_000)
     page.forks.chosen.emit(fail("node:p1", 6000))
     tree = page.view.branch_list.tree
-    page.view.side_tabs.setCurrentWidget(page.view.branch_list)
+    page.view.details_button.setChecked(True)
+    page.view.tabs.setCurrentWidget(page.view.branch_list)
 
     assert [text.splitlines()[0] for text in page.view.branch_list.texts] == [
         "Live migration VM-01: P1 → S1",
@@ -136,9 +136,7 @@ def test_the_run_as_it_was_is_one_click_away(qtbot, page):
 
 def test_everything_else_is_found_in_a_list(qtbot, page):
     page.playback.go_to_time(3_000_000)
-    buttons = page.view.transport.findChildren(QToolButton)
-    button = next(button for button in buttons if button.accessibleName() == "Inject fault…")
-    qtbot.mouseClick(button, Qt.MouseButton.LeftButton)
+    qtbot.mouseClick(page.view.branch_list.inject, Qt.MouseButton.LeftButton)
     dialog = page.forks.dialog
     dialog.events.choose("link:link-lan")
 

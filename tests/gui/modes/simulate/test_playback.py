@@ -103,8 +103,6 @@ def test_the_event_clock_shows_every_step_and_shortens_waits():
     assert all(length >= 0.45 for length in pace.lengths)
     assert pace.lengths[1] == 1.0, "a second is shown as it is"
     assert pace.lengths[2] == pytest.approx(1 + 3), "eight seconds: one and the binary logarithm of eight"
-    assert pace.is_shortened(2)
-    assert not pace.is_shortened(1)
 
 
 @pytest.mark.parametrize("clock", list(Clock))

@@ -1,14 +1,16 @@
 """Faults, repairs and cancels are searched, joined and timed by hand; the engine takes every one that is offered."""
 
+from collections.abc import Iterator
+
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDoubleSpinBox, QPushButton
 
+from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.event_catalogue import EventCategory, describe_action, injectable_events
 from designer.app.modes.simulate.scenarios.event_chooser import TARGET
-from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
-from designer.app.modes.simulate.scenarios.scenario_picker import ScenarioPicker
+from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.run import run
@@ -17,23 +19,20 @@ from designer.model.scenario import Action, ActionKind, Movement, MovementKind, 
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS
 from designer.resilience.cluster.fault_syntax import LossKind
 from tests.support.product_designs import design_on
+from tests.support.scenario_list import confirm, open_composer, titles
 
 
 @pytest.fixture
-def picker(controller, context, qtbot) -> ScenarioPicker:
-    made = ScenarioPicker(context)
-    qtbot.addWidget(made)
-    made.resize(1240, 760)
-    made.set_design(controller.project, controller.design)
-    SavedScenarios(controller, context, made, made)
-    with qtbot.waitExposed(made):
-        made.show()
-    return made
+def composer(page) -> Iterator[ScenarioDialog]:
+    dialog = open_composer(page.scenarios)
+    yield dialog
+    for left_open in page.findChildren(ScenarioDialog):
+        left_open.reject()
 
 
 @pytest.fixture
-def script(picker):
-    return picker.script
+def script(composer):
+    return composer.script
 
 
 def press(button: QPushButton) -> None:
@@ -192,12 +191,13 @@ def test_enter_on_an_event_adds_it(script):
     assert [action.target for action in script.script()] == ["node:p2"]
 
 
-def test_a_script_is_saved_with_its_hour(picker, controller, script):
+def test_a_script_is_saved_with_its_hour(page, composer, controller, script):
     take(script, "site:site-p")
     take(script, "site:site-p", ActionKind.REPAIR)
-    picker.begins.setTime(picker.begins.time().addSecs(3 * 3600))
+    composer.begins.setTime(composer.begins.time().addSecs(3 * 3600))
 
-    press(picker.keep_script)
+    confirm(composer)
+    press(page.saved_scenarios.save)
 
     kept = controller.project.scenarios[-1]
     assert [(action.kind, action.target) for action in kept.actions] == [
@@ -205,20 +205,12 @@ def test_a_script_is_saved_with_its_hour(picker, controller, script):
         (ActionKind.REPAIR, "site:site-p"),
     ]
     assert kept.begins_at_min == 12 * 60
-    assert picker.saved.count() == 1
-
-
-def test_the_list_is_not_made_before_it_is_seen(context, controller, qtbot):
-    hidden = ScenarioPicker(context)
-    qtbot.addWidget(hidden)
-
-    hidden.set_design(controller.project, controller.design)
-
-    assert hidden.script.chooser.events.count() == 0
+    assert kept.name in titles(page.scenarios)
 
 
 @pytest.fixture
 def page(qtbot, controller, context) -> SimulatePage:
+    controller.set_mode(Mode.SIMULATE)
     made = SimulatePage(controller, context)
     qtbot.addWidget(made)
     made.resize(1280, 700)
@@ -229,13 +221,12 @@ def page(qtbot, controller, context) -> SimulatePage:
     made.hide()
 
 
-def test_a_cancelled_movement_leaves_the_vm_where_it_was(page):
-    script = page.picker.script
+def test_a_cancelled_movement_leaves_the_vm_where_it_was(page, composer, script):
     script.at.setValue(3)
     take(script, "movement", ActionKind.CANCEL)
-    page.picker.together.setChecked(True)
+    composer.during.setCurrentIndex(1)
 
-    press(page.picker.start_failure)
+    confirm(composer)
 
     assert page.facts.timeline.outcome is Outcome.CANCELLED
     assert page.facts.timeline.end.vm("vm-01").node == "p1"

@@ -2,29 +2,33 @@
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
-from PySide6.QtWidgets import QPushButton, QToolButton
 
+from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.event_chooser import TARGET
-from designer.app.modes.simulate.scenarios.scenario_picker import failure
+from designer.app.modes.simulate.scenarios.standard_scenarios import Parameter, failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.scene import Scene
+from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetMemory
+from designer.editing.commands.variants import AddScenario
 from designer.engine.kernel.timeline import Outcome
 from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.resilience.evaluation.matrix import events_of
+from tests.support.scenario_list import click_row, confirm, open_composer, set_parameter, titles
 
 MIGRATION = Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
 
 
 @pytest.fixture
 def page(qtbot, controller, context) -> SimulatePage:
+    controller.set_mode(Mode.SIMULATE)
     page = SimulatePage(controller, context)
     qtbot.addWidget(page)
     page.resize(1280, 700)
-    page.view.tabs.set_open(is_open=True)
+    page.view.details_button.setChecked(True)
     with qtbot.waitExposed(page):
         page.show()
     yield page
@@ -36,25 +40,26 @@ def picture(page: SimulatePage) -> Scene:
     return page.canvas.canvas.value
 
 
-def test_the_picker_offers_every_event_of_the_design(page, controller):
-    events = page.picker.script.chooser.events
+def test_the_composer_offers_every_event_of_the_design(page, controller):
+    dialog = open_composer(page.scenarios)
+    events = dialog.script.chooser.events
     offered = {events.item(row).data(TARGET) for row in range(events.count())}
+    dialog.reject()
 
     assert offered >= set(events_of(controller.design))
 
 
-def test_a_press_on_simulate_shows_the_migration_to_the_other_site(qtbot, page):
-    qtbot.mouseClick(page.picker.findChild(QPushButton, "startMovement"), Qt.MouseButton.LeftButton)
+def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
+    click_row(page.scenarios, "Migrate a VM")
 
-    assert page.facts is not None
+    assert page.playback.is_playing
     assert page.facts.timeline.outcome is Outcome.COMPLETED
     assert page.facts.timeline.end.vm("vm-01").node == "s1"
     assert page.view.tabs.events.table.facts.rowCount() == len(page.facts.timeline.steps)
 
 
 def test_a_press_on_the_failure_runs_the_chosen_event(qtbot, page):
-    page.picker.script.chooser.choose("site:site-p")
-    qtbot.mouseClick(page.picker.findChild(QPushButton, "startFailure"), Qt.MouseButton.LeftButton)
+    click_row(page.scenarios, "Primary site")
 
     assert page.facts is not None
     assert page.facts.timeline.outcome is Outcome.STOPPED, "one vote of three is no majority"
@@ -116,7 +121,6 @@ def test_keys_on_the_ruler_play_the_run(qtbot, page):
 
 
 def test_space_on_the_canvas_plays_and_pauses(qtbot, page):
-    page.run_scenario(MIGRATION)
     page.canvas.setFocus()
     with qtbot.waitSignal(page.playback.cursor_changed):
         qtbot.keyClick(page.canvas, Qt.Key.Key_Space)
@@ -182,21 +186,72 @@ def test_numbers_end_at_what_the_run_amounts_to(page):
     assert figures["votes"] == "3 of 3"
 
 
-def test_a_run_that_cannot_start_says_why_and_offers_another(qtbot, page, controller):
-    same = Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="p1"))
-    page.run_scenario(same)
+def test_one_click_plays_a_saved_scenario(page, controller):
+    controller.run(AddScenario("Loss of S", controller.design_id, None, failure("site:site-s").actions))
 
-    shown = [button.text() for button in page.findChildren(QPushButton) if button.isVisible()]
-    assert page.facts is None or page.facts.timeline.outcome is Outcome.REFUSED
-    assert "Choose another scenario" in shown or "Other scenario…" in shown
+    click_row(page.scenarios, "Loss of S")
+
+    assert page.request.scenario == controller.project.scenarios[0]
+    assert page.playback.is_playing
 
 
-def test_an_edit_of_the_design_marks_the_run_as_old(page, controller):
-    page.run_scenario(MIGRATION)
-    fresh = page.view.stale.isVisible()
+def test_every_row_of_the_list_can_be_simulated(page):
+    for offer in page.scenarios.offers:
+        click_row(page.scenarios, str(offer.title))
+
+        assert page.request.scenario == offer.scenario
+        assert page.message.isHidden() or page.message.title.text() == "There was nothing to move."
+
+
+def test_a_failure_from_elsewhere_plays_and_its_node_can_be_changed(page):
+    page.play_event("node:p2")
+    assert page.playback.is_playing
+    assert page.scenarios.rows.currentItem().text() == "A node"
+    assert page.scenarios.boxes[Parameter.NODE].currentData() == "p2"
+
+    set_parameter(page.scenarios, Parameter.NODE, "s1")
+
+    assert page.request.scenario == failure("node:s1")
+
+
+def test_a_refused_scenario_is_tried_again_after_the_design_is_repaired(page, controller):
+    controller.set_mode(Mode.DESIGN)
+    controller.run(RemoveElements(controller.design_id, ("p2",)))
+    controller.set_mode(Mode.SIMULATE)
+    page.play_event("node:p2")
+    assert page.message.isVisible()
+    assert page.scenarios.isVisible()
+
+    controller.set_mode(Mode.DESIGN)
+    controller.undo()
+    controller.set_mode(Mode.SIMULATE)
+
+    assert page.shows_run
+    assert page.request.scenario == failure("node:p2")
+
+
+@pytest.mark.parametrize("title", ["Migrate a VM", "A node"])
+def test_every_phase_on_the_timeline_has_room_for_its_name(page, title):
+    click_row(page.scenarios, title)
+    ruler = page.view.ruler
+
+    assert len(ruler.bands) > 2
+    for band in ruler.bands:
+        assert ruler.band_area(band).width() > ruler.fontMetrics().horizontalAdvance(str(band.name))
+
+
+def test_a_failure_has_no_figures_of_a_migration(page):
+    page.play_event("node:p1")
+
+    assert [str(figure.name) for figure in page.view.numbers.figures] == ["blackout", "replication", "votes"]
+
+
+def test_an_edit_of_the_design_runs_the_scenario_again(page, controller):
+    page.play_event("node:p1")
     controller.run(SetMemory("two-plus-one", "s1", 131_072))
 
-    assert (fresh, page.view.stale.isVisible()) == (False, True)
+    assert page.facts.design is controller.design
+    assert page.request.scenario == failure("node:p1")
 
 
 def test_a_page_of_a_new_window_goes_on_at_the_same_moment(qtbot, page, controller, context):
@@ -213,22 +268,21 @@ def test_a_page_of_a_new_window_goes_on_at_the_same_moment(qtbot, page, controll
 
 def test_a_scenario_is_kept_with_the_project_and_offered_again(qtbot, page, controller):
     page.run_scenario(failure("site:site-s"))
-    qtbot.mouseClick(page.findChild(QToolButton, "keepScenario"), Qt.MouseButton.LeftButton)
+    qtbot.mouseClick(page.saved_scenarios.save, Qt.MouseButton.LeftButton)
     kept = controller.project.scenarios
 
-    page.choose_scenario()
-
     assert [scenario.actions[0].target for scenario in kept] == ["site:site-s"]
-    assert page.picker.saved.count() == 1
-    assert not page.findChild(QToolButton, "keepScenario").isEnabled()
+    assert titles(page.scenarios)[-3:-1] == ["SAVED", kept[0].name]
+    assert not page.saved_scenarios.save.isEnabled()
 
 
 def test_a_failure_can_strike_during_the_movement(qtbot, page):
-    page.picker.together.setChecked(True)
-    page.picker.script.at.setValue(3.0)
-    page.picker.script.chooser.choose("node:s1")
+    dialog = open_composer(page.scenarios)
+    dialog.during.setCurrentIndex(1)
+    dialog.script.at.setValue(3.0)
+    dialog.script.chooser.choose("node:s1")
 
-    qtbot.mouseClick(page.picker.findChild(QPushButton, "startFailure"), Qt.MouseButton.LeftButton)
+    confirm(dialog)
 
     timeline = page.facts.timeline
     assert timeline.outcome is Outcome.CANCELLED, (
@@ -239,12 +293,13 @@ def test_a_failure_can_strike_during_the_movement(qtbot, page):
 
 def test_a_variant_that_lacks_the_target_says_so_calmly(page, controller):
     controller.adopt(Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1)))), None)
+    controller.set_mode(Mode.SIMULATE)
     page.play_event("node:p2")
 
     controller.show_design("one-plus-one")
 
-    assert page._stack.currentWidget() is page._refused
-    assert "node:p2" in page._refused.text.text()
+    assert page.message.isVisible()
+    assert "node:p2" in page.message.text.text()
 
 
 def test_an_outage_that_the_run_does_not_end_is_not_told_as_over(page):

@@ -1,40 +1,32 @@
 """Simulate offers and shows what the design's storage product has, and nothing else."""
 
 import pytest
-from PySide6.QtCore import Qt
 
 from designer.app.modes.simulate.scenarios.event_catalogue import injectable_events
-from designer.app.modes.simulate.scenarios.scenario_picker import ScenarioPicker, failure, scenario_title
+from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
+from designer.app.modes.simulate.scenarios.standard_scenarios import Parameter, failure, scenario_title
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.base.texts import ENGLISH
 from designer.engine.run import run
-from designer.model.project import Project
 from designer.model.scenario import ActionKind, Movement, MovementKind
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from tests.support.product_designs import design_on
+from tests.support.scenario_list import click_row, set_parameter, titles
 
 
-def _show(picker, product):
-    design = design_on(product)
-    picker.set_design(Project(title="T", designs=(design,)), design)
-    return design
+def test_the_list_moves_a_volume_only_if_the_design_has_a_csv(qtbot, context):
+    scenarios, design = ScenarioList(context), design_on(STORAGE_REPLICA)
+    qtbot.addWidget(scenarios)
+    scenarios.set_design(design, ())
+    click_row(scenarios, "Move a volume")
 
-
-def test_the_picker_moves_a_volume_only_if_the_design_has_a_csv(qtbot, context):
-    picker = ScenarioPicker(context)
-    qtbot.addWidget(picker)
-    design = _show(picker, STORAGE_REPLICA)
-    picker.kind.setCurrentIndex(picker.kind.findData(MovementKind.MOVE_VOLUME.value))
-    picker.volume.setCurrentIndex(1)
-
-    with qtbot.waitSignal(picker.chosen) as chosen:
-        qtbot.mouseClick(picker.start_movement, Qt.MouseButton.LeftButton)
+    with qtbot.waitSignal(scenarios.chosen) as chosen:
+        set_parameter(scenarios, Parameter.VOLUME, design.luns[1].id)
 
     assert chosen.args[0].movement == Movement(kind=MovementKind.MOVE_VOLUME, lun=design.luns[1].id, to="s1")
     assert ENGLISH.render(scenario_title(design, chosen.args[0])) == f"Move volume {design.luns[1].name} → S1"
-    _show(picker, SRDF_CE)
-    assert picker.kind.findData(MovementKind.MOVE_VOLUME.value) == -1
-    assert picker.movement().kind is MovementKind.LIVE
+    scenarios.set_design(design_on(SRDF_CE), ())
+    assert "Move a volume" not in titles(scenarios)
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,6 @@
 """A searchable list for selecting a failure, repair or cancellation, with packet loss and latency fields."""
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import (
     QComboBox,
     QDoubleSpinBox,
@@ -14,6 +13,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.simulate.scenarios.event_catalogue import (
     EventCategory,
     InjectableEvent,
@@ -24,7 +24,7 @@ from designer.app.modes.simulate.scenarios.event_catalogue import (
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import pad_spin_box, plain_label
 from designer.base.texts import Message, msg, msg_n
-from designer.drawing.graphics.ink import Role
+from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 
@@ -36,8 +36,18 @@ _HEADING_POINTS = 8.25
 _MAX_LOSS, _DEFAULT_LOSS, _MAX_LATENCY = 99.0, 1.0, 60_000.0
 
 
+def heading_item(context: AppContext, text: Message) -> QListWidgetItem:
+    """Create a list heading that cannot be selected."""
+    item = QListWidgetItem(context.text(text).upper())
+    item.setFlags(Qt.ItemFlag.NoItemFlags)
+    item.setFont(interface_font(_HEADING_POINTS, Face.SEMIBOLD))
+    item.setForeground(context.colour(Role.FAINT))
+    item.setTextAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignBottom)
+    return item
+
+
 class EventChooser(QWidget):
-    """Lists a design's events. The list is built when first shown and limited to the first matches."""
+    """Lists a design's events. The list is limited to the first matches."""
 
     activated = Signal()
     """An item was double-clicked, or Enter was pressed on it."""
@@ -49,7 +59,7 @@ class EventChooser(QWidget):
         self._context = context
         self._design: Design | None = None
         self._failed: frozenset[str] = frozenset()
-        self._cache: tuple[Design, dict[ActionKind, tuple[tuple[InjectableEvent, str], ...]]] | None = None
+        self._known: dict[ActionKind, tuple[tuple[InjectableEvent, str], ...]] = {}
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(6)
@@ -82,17 +92,8 @@ class EventChooser(QWidget):
 
         ``failed`` holds the targets that have already failed and cannot fail again.
         """
-        if design is self._design:
-            return
-        self._design, self._failed = design, failed
-        if self.isVisible():
-            self._refresh_categories()
-
-    def showEvent(self, event: QShowEvent) -> None:
-        """Build the list lazily, because it is long for hundreds of nodes."""
-        super().showEvent(event)
-        if self._design is not None and (self._cache is None or self._cache[0] is not self._design):
-            self._refresh_categories()
+        self._design, self._failed, self._known = design, failed, {}
+        self._refresh_categories()
 
     def happening(self) -> InjectableEvent | None:
         """Return the selected event, or None."""
@@ -176,17 +177,14 @@ class EventChooser(QWidget):
         design = self._design
         if design is None:
             return ()
-        if self._cache is None or self._cache[0] is not design:
-            self._cache = (design, {})
-        known = self._cache[1]
-        if kind not in known:
+        if kind not in self._known:
             gone = self._failed if kind is ActionKind.FAIL else frozenset()
-            known[kind] = tuple(
+            self._known[kind] = tuple(
                 (happening, self._capitalised(happening.text))
                 for happening in injectable_events(design, kind)
                 if happening.target not in gone
             )
-        return known[kind]
+        return self._known[kind]
 
     def _refresh_categories(self) -> None:
         kept = self.sort.currentData()
@@ -216,7 +214,7 @@ class EventChooser(QWidget):
         for happening, text in found[:_MAX_SHOWN]:
             if not sort and happening.sort is not heading:
                 heading = happening.sort
-                self._add_heading(heading)
+                self.events.addItem(heading_item(self._context, category_name(heading)))
             item = QListWidgetItem(self._context.icon(happening.icon), text)
             item.setData(TARGET, happening.target)
             item.setData(_HAPPENING, happening)
@@ -229,17 +227,6 @@ class EventChooser(QWidget):
         self.events.blockSignals(False)
         self._show_overflow(len(found))
         self._on_selection_changed()
-
-    def _add_heading(self, sort: EventCategory) -> None:
-        """Add a category heading that cannot be selected."""
-        item = QListWidgetItem(self._context.text(category_name(sort)).upper())
-        item.setFlags(Qt.ItemFlag.NoItemFlags)
-        font = item.font()
-        font.setPointSizeF(_HEADING_POINTS)
-        font.setBold(True)
-        item.setFont(font)
-        item.setForeground(self._context.colour(Role.FAINT))
-        self.events.addItem(item)
 
     def _show_overflow(self, count: int) -> None:
         more = count - _MAX_SHOWN

@@ -1,4 +1,6 @@
-"""The dialog for editing a saved scenario: name, note, start time and events."""
+"""The dialog in which a scenario is composed, or a saved one edited."""
+
+from collections.abc import Iterable
 
 from PySide6.QtCore import QTime
 from PySide6.QtWidgets import (
@@ -13,30 +15,32 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from designer.app.modes.simulate.scenarios.scenario_picker import scenario_title
 from designer.app.modes.simulate.scenarios.script_editor import ScriptEditor
+from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, LONGEST_NAME, scenario_title
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Design
-from designer.model.scenario import Scenario
+from designer.model.scenario import Action, Movement, Scenario
 
 _MINUTES = 60
 
 
 class ScenarioDialog(Dialog):
-    """Edits everything but the scenario's migration, which is read-only."""
+    """Edits a scenario's events and the move during which they happen; for a saved one also its name and note."""
 
-    def __init__(self, context: AppContext, design: Design, scenario: Scenario, parent: QWidget | None = None) -> None:
+    def __init__(
+        self, context: AppContext, design: Design, scenario: Scenario, moves: Iterable[Movement], *, parent: QWidget
+    ) -> None:
         super().__init__(parent)
         self._context = context
-        self._design = design
+        self._is_saved = scenario.id != AD_HOC_ID
         self._original = scenario
         self.setObjectName("scenario")
-        self.setWindowTitle(context.text(msg("Saved scenario")))
-        self.resize(720, 700)
+        self.setWindowTitle(context.text(msg("Saved scenario") if self._is_saved else msg("Combine failures")))
+        self.resize(720, 660)
         self.name = QLineEdit(scenario.name)
-        self.name.setMaxLength(120)
+        self.name.setMaxLength(LONGEST_NAME)
         self.note = QPlainTextEdit(scenario.note)
         self.note.setTabChangesFocus(True)
         self.note.setFixedHeight(64)
@@ -46,6 +50,15 @@ class ScenarioDialog(Dialog):
         self.everywhere.addItem(context.text(msg("this variant, {label}", label=design.label)), design.id)
         self.everywhere.addItem(context.text(msg("any variant")), None)
         self.everywhere.setCurrentIndex(0 if scenario.design else 1)
+        self.begins.setToolTip(
+            context.text(msg("Time of day at which the run starts; matters for the failback window"))
+        )
+        self._moves = tuple(dict.fromkeys((None, scenario.movement, *moves)))
+        self.during = QComboBox()
+        self.during.addItem(context.text(msg("normal operation")))
+        for movement in self._moves[1:]:
+            self.during.addItem(context.text(scenario_title(design, scenario.evolve(movement=movement, actions=()))))
+        self.during.setCurrentIndex(self._moves.index(scenario.movement))
         self.script = ScriptEditor(context)
         self.script.set_design(design)
         self.script.set_actions(scenario.actions)
@@ -58,12 +71,7 @@ class ScenarioDialog(Dialog):
         self._error_label.setProperty("role", "error")
         self._error_label.setWordWrap(True)
         column.addWidget(self._error_label)
-        buttons = QDialogButtonBox.StandardButton
-        self.buttons = QDialogButtonBox(buttons.Save | buttons.Cancel)
-        self.buttons.button(buttons.Save).setText(context.text(msg_in("action", "Save")))
-        self.buttons.button(buttons.Cancel).setText(context.text(msg("Cancel")))
-        self.buttons.accepted.connect(self._accept_if_valid)
-        self.buttons.rejected.connect(self.reject)
+        self.buttons = self._buttons()
         column.addWidget(self.buttons)
 
     def scenario(self) -> Scenario:
@@ -73,27 +81,36 @@ class ScenarioDialog(Dialog):
             name=self.name.text().strip(),
             note=self.note.toPlainText().strip(),
             design=self.everywhere.currentData(),
+            movement=self._moves[self.during.currentIndex()],
             begins_at_min=begins.hour() * _MINUTES + begins.minute(),
-            actions=self.script.script(),
+            actions=self._actions(),
         )
+
+    def _actions(self) -> tuple[Action, ...]:
+        """Return the listed events; while composing, the selected event if none is listed."""
+        selected = None if self._is_saved else self.script.chooser.action(round(self.script.at.value() * 1000))
+        return self.script.script() or (() if selected is None else (selected,))
+
+    def _buttons(self) -> QDialogButtonBox:
+        buttons = QDialogButtonBox.StandardButton
+        box = QDialogButtonBox(buttons.Save | buttons.Cancel)
+        accept = msg_in("action", "Save") if self._is_saved else msg_in("action", "Simulate")
+        box.button(buttons.Save).setText(self._context.text(accept))
+        box.button(buttons.Cancel).setText(self._context.text(msg("Cancel")))
+        box.accepted.connect(self._accept_if_valid)
+        box.rejected.connect(self.reject)
+        return box
 
     def _form(self) -> QFormLayout:
         form = QFormLayout()
         form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
-        rows: tuple[tuple[Message, QWidget], ...] = (
-            (msg("Name"), self.name),
-            (msg_in("scenario", "Applies to"), self.everywhere),
-            (msg("Start time"), self.begins),
-            (msg("Note"), self.note),
-        )
+        rows: list[tuple[Message, QWidget]] = [(msg("During"), self.during), (msg("Start time"), self.begins)]
+        if self._is_saved:
+            rows[:0] = (msg("Name"), self.name), (msg_in("scenario", "Applies to"), self.everywhere)
+            rows.append((msg("Note"), self.note))
         for label, field in rows:
             field.setAccessibleName(self._context.text(label))
             form.addRow(self._context.text(label), field)
-        if self._original.movement is not None:
-            moved = self._original.evolve(actions=())
-            title = QLabel(self._context.text(scenario_title(self._design, moved)))
-            title.setWordWrap(True)
-            form.addRow(self._context.text(msg("Migration")), title)
         return form
 
     def _accept_if_valid(self) -> None:
@@ -105,6 +122,6 @@ class ScenarioDialog(Dialog):
     def _validate(self) -> Message | None:
         if not self.name.text().strip():
             return msg("A scenario needs a name.")
-        if not self.script.script() and self._original.movement is None:
+        if not self._actions() and not self.during.currentIndex():
             return msg("This scenario is empty. Add an event.")
         return None

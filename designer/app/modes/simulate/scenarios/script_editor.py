@@ -106,6 +106,11 @@ class ScriptEditor(QWidget):
             self._show_lines(min(row, len(self._actions) - 1))
             self.changed.emit()
 
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Keep Enter, which adds an event or ends an entry, from also closing the dialog."""
+        if event.key() not in {Qt.Key.Key_Return, Qt.Key.Key_Enter}:
+            super().keyPressEvent(event)
+
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Remove the selected row on Delete or Backspace."""
         if watched is self.lines and event.type() is QEvent.Type.KeyPress and isinstance(event, QKeyEvent):

@@ -1,14 +1,17 @@
-"""The timeline ruler: phases as bands, steps as ticks, and a playhead; click or drag to seek.
+"""The timeline: a run's phases as named bands, and a playhead; click or drag to seek.
 
-Its axis is the playback pace, so the playhead moves evenly; shortened waits carry an axis-break mark.
+Each band is wide enough for its name or, if there are too many, the longest of each phase. The rest of the width is
+shared by playing time.
 """
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
+from itertools import accumulate
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import (
     QFocusEvent,
+    QFontMetricsF,
     QHelpEvent,
     QKeyEvent,
     QMouseEvent,
@@ -16,7 +19,7 @@ from PySide6.QtGui import (
     QPainterPath,
     QPaintEvent,
     QPen,
-    QPolygonF,
+    QResizeEvent,
 )
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
@@ -27,17 +30,17 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import blended
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.base.units import US_PER_S, seconds_text
+from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import Phase
 
-_HEAD = 12
-_BAND = 22
-_TICKS = 7
+_HEAD = 8
+_BAND = 24
 _SIDE = 8
-_REACH = 8
-"""Pixels that the playhead and the marks extend to either side."""
-_MIN_LABEL_WIDTH = 26
+_REACH = 4
+"""Pixels that the playhead and a breakpoint extend to either side."""
+_NAME_MARGIN = 6
+_MAX_NAMES_SHARE = 0.9
 _UNPLAYED_TINT = 0.32
 
 
@@ -55,12 +58,15 @@ class Band:
 
 
 def phase_bands(phases: Sequence[str]) -> tuple[Band, ...]:
-    """Group consecutive equal phases into bands."""
+    """Group consecutive equal phases into bands. A single step of an earlier phase does not split a band."""
     bands: list[Band] = []
+    seen: set[str] = set()
     for place, word in enumerate(phases):
         phase = Phase(word)
-        if bands and bands[-1].phase is phase:
-            bands[-1] = Band(bands[-1].first, place, phase)
+        is_aside = word in seen and place + 1 < len(phases) and phases[place + 1] == bands[-1].phase
+        seen.add(word)
+        if bands and (bands[-1].phase is phase or is_aside):
+            bands[-1] = Band(bands[-1].first, place, bands[-1].phase)
         else:
             bands.append(Band(place, place, phase))
     return tuple(bands)
@@ -103,8 +109,11 @@ class PhaseRuler(QWidget):
         self._pace = Pace(Track(), Clock.EVENT)
         self._bands: tuple[Band, ...] = ()
         self._shown = Cursor()
-        self._faults: tuple[int, ...] = ()
-        self._detail: Message | None = None
+        self._positions: tuple[float, ...] = ()
+        self._edges: tuple[float, ...] = ()
+        self._named: frozenset[Band] = frozenset()
+        self.setFont(interface_font(8.5, Face.MEDIUM))
+        self._lay_out()
         self.setObjectName("phaseRuler")
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
@@ -115,44 +124,39 @@ class PhaseRuler(QWidget):
         playback.cursor_changed.connect(self._show_cursor)
         playback.halts_changed.connect(self.update)
 
-    def set_detail(self, detail: Message | None) -> None:
-        """Set extra text for the current band, such as the pre-copy round; None clears it."""
-        if detail != self._detail:
-            self._detail = detail
-            self.update()
-
-    def set_faults(self, steps: Sequence[int]) -> None:
-        """Mark the steps at which something fails."""
-        self._faults = tuple(steps)
-        self.update()
-
     @property
     def bands(self) -> tuple[Band, ...]:
         return self._bands
 
     def band_area(self, band: Band) -> QRectF:
-        left = self._x(self._pace.starts[band.first])
-        right = self._x(self._pace.starts[band.last + 1])
-        return QRectF(left, _HEAD, right - left, _BAND)
+        index = bisect_left(self._bands, band.first, key=lambda other: other.first)
+        return QRectF(self._edges[index], _HEAD, self._edges[index + 1] - self._edges[index], _BAND)
 
     def sizeHint(self) -> QSize:
-        return QSize(480, _HEAD + _BAND + _TICKS + 2)
+        return QSize(480, 2 * _HEAD + _BAND)
 
     def minimumSizeHint(self) -> QSize:
         return QSize(160, self.sizeHint().height())
 
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._lay_out()
+
     def paintEvent(self, event: QPaintEvent) -> None:
+        if not self._bands:
+            return
+        here = self._x(self._pace.position(self._playback.cursor))
+        first = max(bisect_left(self._edges, event.rect().left()) - 1, 0)
         with QPainter(self) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            if not self._bands:
-                painter.setPen(Qt.PenStyle.NoPen)
-                painter.setBrush(self._context.colour(Role.TRACK))
-                painter.drawRoundedRect(QRectF(_SIDE, _HEAD, self.width() - 2 * _SIDE, _BAND), 4, 4)
-                return
-            steps = self._steps_between(event.rect().left() - _REACH, event.rect().right() + _REACH)
-            self._paint_bands(painter, steps)
-            self._paint_ticks(painter, steps)
-            self._paint_playhead(painter)
+            for band in self._bands[first : bisect_right(self._edges, event.rect().right() + 1)]:
+                self._paint_band(painter, band, here)
+            ink = self._context.colour(Role.PRIMARY if self.hasFocus() else Role.TEXT)
+            painter.setPen(QPen(ink, 2))
+            painter.drawLine(QPointF(here, 3), QPointF(here, self.height() - 3))
+            painter.setBrush(ink)
+            for step in self._playback.halts:
+                painter.drawEllipse(QPointF(self._x(self._pace.starts[step]), _HEAD / 2), 2, 2)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         if event.button() is Qt.MouseButton.LeftButton:
@@ -186,121 +190,81 @@ class PhaseRuler(QWidget):
         track = self._pace.track
         begin = track.starts_us[band.first]
         end = track.starts_us[band.last + 1] if band.last + 1 < len(track.starts_us) else track.end.time_us
-        return self._context.text(
-            msg(
-                "{phase}: {length}, from {start}",
-                phase=band.name,
-                length=seconds_text((end - begin) / US_PER_S),
-                start=seconds_text(begin / US_PER_S),
-            )
+        text = msg(
+            "{phase}: {length}, from {start}",
+            phase=band.name,
+            length=duration_text(end - begin),
+            start=duration_text(begin),
         )
+        return self._context.text(text)
 
     def _on_pace_changed(self) -> None:
         self._pace = self._playback.pace
         self._bands = phase_bands(self._pace.track.phases)
         self._shown = self._playback.cursor
+        self._lay_out()
         self.update()
+
+    def _lay_out(self) -> None:
+        """Compute the axis position and the x coordinate of every band's edges."""
+        starts, room, metrics = self._pace.starts, self.width() - 2 * _SIDE, QFontMetricsF(self.font())
+        lengths = {band: starts[band.last + 1] - starts[band.first] for band in self._bands}
+        names = {
+            band: metrics.horizontalAdvance(self._context.text(band.name)) + 2 * _NAME_MARGIN + 3
+            for band in self._bands
+        }
+        if sum(names.values()) > room * _MAX_NAMES_SHARE:
+            longest = {band.phase: band for band in sorted(self._bands, key=lengths.__getitem__)}
+            names = {band: names[band] for band in longest.values()}
+        reserved = min(sum(names.values()), room * _MAX_NAMES_SHARE)
+        per_name, per_second = reserved / (sum(names.values()) or 1), (room - reserved) / (sum(lengths.values()) or 1)
+        widths = (names.get(band, 0) * per_name + length * per_second for band, length in lengths.items())
+        self._named = frozenset(names)
+        self._edges = tuple(accumulate(widths, initial=float(_SIDE)))
+        self._positions = (*(starts[band.first] for band in self._bands), starts[-1])
 
     def _show_cursor(self, cursor: Cursor) -> None:
         self.setAccessibleDescription(
             self._context.text(msg("Step {step} of {n}", step=cursor.step + 1, n=len(self._pace.track.starts_us)))
         )
         before, self._shown = self._shown, cursor
-        if self._detail is not None and before.step != cursor.step:
-            self.update()  # the detail may move to another band
-            return
         left, right = sorted(round(self._x(self._pace.position(shown))) for shown in (before, cursor))
         self.update(left - _REACH, 0, right - left + 2 * _REACH, self.height())
 
-    def _steps_between(self, left: float, right: float) -> range:
-        """Return the indices of the steps that are drawn between two x coordinates."""
-        starts = self._pace.starts
-        first = max(bisect_left(starts, left, key=self._x) - 1, 0)
-        return range(first, min(bisect_right(starts, right, key=self._x), len(starts) - 1))
-
     def _seek(self, x: float) -> None:
-        room = self.width() - 2 * _SIDE
-        if room > 0 and self._bands:
-            self.sought.emit((x - _SIDE) / room * self._pace.total)
+        if _SIDE < x < self._edges[-1]:
+            self.sought.emit(_interpolated(x, self._edges, self._positions))
+        else:
+            self.sought.emit(0.0 if x <= _SIDE else self._pace.total)
 
     def _x(self, position: float) -> float:
-        share = position / self._pace.total if self._pace.total else 0.0
-        return _SIDE + share * (self.width() - 2 * _SIDE)
-
-    def _paint_bands(self, painter: QPainter, steps: range) -> None:
-        here = self._x(self._pace.position(self._playback.cursor))
-        outline = QPainterPath()
-        outline.addRoundedRect(QRectF(_SIDE, _HEAD, self.width() - 2 * _SIDE, _BAND), 4, 4)
-        painter.save()
-        painter.setClipPath(outline)
-        painter.fillPath(outline, self._context.colour(Role.TRACK))  # shows under a film's opening and closing
-        painter.setFont(interface_font(8.5, Face.MEDIUM))
-        for band in self._bands:
-            if band.last >= steps.start and band.first < steps.stop:
-                self._paint_band(painter, band, here)
-        painter.restore()
+        return _interpolated(position, self._positions, self._edges)
 
     def _paint_band(self, painter: QPainter, band: Band, here: float) -> None:
         area = self.band_area(band)
-        strong = self._context.colour(PHASE_ROLES[band.phase])
-        painter.fillRect(area, blended(strong, self._context.colour(Role.PANEL), _UNPLAYED_TINT))
-        passed = QRectF(area.left(), area.top(), min(max(here - area.left(), 0.0), area.width()), area.height())
-        painter.fillRect(passed, strong)
-        painter.setPen(QPen(self._context.colour(Role.PANEL), 1))
-        painter.drawLine(area.topRight(), area.bottomRight())
-        if area.width() < _MIN_LABEL_WIDTH:
-            return
+        gap = min(1.0, area.width() / 4)
+        area.adjust(gap, 0, -gap, 0)
+        label = area.adjusted(_NAME_MARGIN, 0, -_NAME_MARGIN, 0)
         name = self._context.text(band.name)
-        if painter.fontMetrics().horizontalAdvance(name) > area.width() - 12:
-            return  # a clipped name is unreadable; the table and the tooltip show it
-        if self._detail is not None and band.first <= self._playback.cursor.step <= band.last:
-            whole = f"{name} · {self._context.text(self._detail)}"
-            name = painter.fontMetrics().elidedText(whole, Qt.TextElideMode.ElideRight, int(area.width()) - 10)
-        for part, role in ((passed, Role.ON_SOLID), (area.adjusted(passed.width(), 0, 0, 0), Role.TEXT)):
-            painter.save()
-            painter.setClipRect(part, Qt.ClipOperation.IntersectClip)
-            painter.setPen(self._context.colour(role))
-            painter.drawText(
-                area.adjusted(6, 0, -4, 0), Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft, name
-            )
-            painter.restore()
+        shown = QFontMetricsF(self.font()).elidedText(name, Qt.TextElideMode.ElideRight, label.width())
+        strong = self._context.colour(PHASE_ROLES[band.phase])
+        faint = blended(strong, self._context.colour(Role.PANEL), _UNPLAYED_TINT)
+        passed = QRectF(area.left(), area.top(), min(max(here - area.left(), 0.0), area.width()), area.height())
+        outline = QPainterPath()
+        outline.addRoundedRect(area, 4, 4)
+        for part, ground, role in ((area, faint, Role.TEXT), (passed, strong, Role.ON_SOLID)):
+            painter.setClipRect(part)
+            painter.fillPath(outline, ground)
+            if shown == name or band in self._named:
+                painter.setPen(self._context.colour(role))
+                painter.drawText(label, Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft, shown)
+        painter.setClipping(False)
 
-    def _paint_ticks(self, painter: QPainter, steps: range) -> None:
-        top = _HEAD + _BAND + 2
-        painter.setPen(QPen(self._context.colour(Role.FAINT), 1))
-        seen = -1
-        for place in steps:
-            start = self._pace.starts[place]
-            x = round(self._x(start))
-            if x != seen:
-                painter.drawLine(QPointF(x + 0.5, top), QPointF(x + 0.5, top + 4))
-            seen = x
-            if self._pace.is_shortened(place):
-                self._paint_break(painter, (self._x(start) + self._x(self._pace.starts[place + 1])) / 2)
-        painter.setPen(Qt.PenStyle.NoPen)
-        painter.setBrush(self._context.colour(Role.FAILED))
-        for place in self._faults:
-            tip = QPointF(self._x(self._pace.starts[place]), top)
-            painter.drawPolygon(QPolygonF([tip + QPointF(-4, 6), tip + QPointF(4, 6), tip]))
 
-        painter.setBrush(self._context.colour(Role.TEXT))
-        for place in self._playback.halts:
-            painter.drawEllipse(QPointF(self._x(self._pace.starts[place]), _HEAD - 5), 3.5, 3.5)
-
-    def _paint_break(self, painter: QPainter, x: float) -> None:
-        """Paint an axis-break mark where time is compressed."""
-        bottom = _HEAD + _BAND
-        painter.save()
-        painter.setPen(QPen(self._context.colour(Role.PANEL), 1.6))
-        for shift in (-2.0, 2.0):
-            painter.drawLine(QPointF(x + shift - 1, bottom), QPointF(x + shift + 1, bottom - 4))
-        painter.restore()
-
-    def _paint_playhead(self, painter: QPainter) -> None:
-        x = self._x(self._pace.position(self._playback.cursor))
-        ink = self._context.colour(Role.PRIMARY if self.hasFocus() else Role.TEXT)
-        painter.setPen(QPen(ink, 2))
-        painter.drawLine(QPointF(x, _HEAD - 2), QPointF(x, _HEAD + _BAND + _TICKS))
-        painter.setPen(Qt.PenStyle.NoPen)
-        painter.setBrush(ink)
-        painter.drawPolygon(QPolygonF([QPointF(x - 6, 1), QPointF(x + 6, 1), QPointF(x, _HEAD - 2)]))
+def _interpolated(value: float, inputs: Sequence[float], outputs: Sequence[float]) -> float:
+    """Interpolate linearly between ascending points, clamping at both ends."""
+    index = bisect_right(inputs, value)
+    if not 0 < index < len(inputs):
+        return outputs[-1 if index else 0]
+    share = (value - inputs[index - 1]) / (inputs[index] - inputs[index - 1])
+    return outputs[index - 1] + share * (outputs[index] - outputs[index - 1])

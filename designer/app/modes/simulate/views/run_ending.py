@@ -7,7 +7,6 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.simulate.views.run_facts import (
     KIB_PER_MIB,
     RunFacts,
-    outcome_role,
     outcome_text,
     vm_role,
     vm_text,
@@ -16,12 +15,10 @@ from designer.app.modes.simulate.views.storage_facts import pair_role
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.parts import PADDING
 from designer.base.texts import Decimal, Message, msg, msg_n
-from designer.base.units import US_PER_S, percent_text, seconds_text
+from designer.base.units import US_PER_S, duration_text, percent_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import PairWrites, VmState
-from designer.engine.kernel.timeline import Timeline
 from designer.model.help.role_texts import has_only_vms
 from designer.model.help.role_wording import worded_for
 from designer.resilience.network.migration_options import saving_percent
@@ -39,7 +36,7 @@ def ending_texts(facts: RunFacts) -> tuple[Message, ...]:
     timeline = facts.timeline
     texts = [worded_for(facts.design, outcome_text(timeline))]
     texts += _losses(facts)
-    texts.append(msg("{length} in total", length=seconds_text(timeline.total_us / US_PER_S)))
+    texts.append(msg("{length} in total", length=duration_text(timeline.total_us)))
     if timeline.rounds and (saving := saving_percent(facts.design)):
         texts.append(msg("memory copy assumed {saving} shorter than over TCP/IP", saving=percent_text(saving)))
     if timeline.has_resync:
@@ -80,7 +77,7 @@ def _lost_text(lost: float, written_us: int) -> Message:
     return msg(
         "{amount} of acknowledged writes lost (RPO achieved: {time})",
         amount=amount,
-        time=seconds_text(written_us / US_PER_S),
+        time=duration_text(written_us),
     )
 
 
@@ -93,20 +90,15 @@ class EndingLine(ElidedLabel):
         self._summary = ""
         self.setObjectName("runEnding")
         self.setFont(interface_font(9.25, Face.MEDIUM))
-        self.setContentsMargins(PADDING, 0, PADDING, 2)
 
     def show_run(self, facts: RunFacts) -> None:
         self._summary = " · ".join(self._context.text(text).removesuffix(".") for text in ending_texts(facts))
-        self.setStyleSheet(f"color: #{self._context.ink[_ending_role(facts.timeline)]};")
+        role = Role.FAILED if facts.timeline.violations else Role.DIM
+        self.setStyleSheet(f"color: #{self._context.ink[role]};")
 
     def reveal(self, *, is_reached: bool) -> None:
         """Show the summary only when playback has reached the end of the run."""
         self.setText(self._summary if is_reached else "")
-
-
-def _ending_role(timeline: Timeline) -> Role:
-    lost = any(account.lost for account in timeline.end.writes)
-    return Role.FAILED if timeline.violations or lost else outcome_role(timeline.outcome)
 
 
 class EndingTable(QWidget):
@@ -145,7 +137,7 @@ class EndingTable(QWidget):
         outage = vm.outage_us
         if vm.down_since_us is not None:
             outage = max(outage, facts.timeline.total_us - vm.down_since_us)
-        length: Message | str = seconds_text(outage / US_PER_S) if outage else _NONE
+        length: Message | str = duration_text(outage) if outage else _NONE
         if is_down:
             length = msg("over {length}", length=length)
         sessions: Message | str = msg("dropped") if is_dropped else msg("kept")
@@ -171,7 +163,7 @@ class EndingTable(QWidget):
             is_lost = account.lost > 0
             role = Role.FAILED if is_lost else Role.DIM
             lost: Message | str = msg("{value}\u00a0MiB", value=Decimal(lost_mib(account), 1)) if is_lost else _NONE
-            written: Message | str = seconds_text(account.lost_us / US_PER_S) if is_lost else _NONE
+            written: Message | str = duration_text(account.lost_us) if is_lost else _NONE
             side = facts.name_of(pair.writable) if pair.writable else _NONE
             state = facts.storage.pair_state(pair) if pair.target is not None else _NONE
             rows.append(

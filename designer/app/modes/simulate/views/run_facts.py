@@ -13,14 +13,13 @@ from designer.app.modes.simulate.playback import Track
 from designer.app.modes.simulate.views.number_strip import Figure
 from designer.app.modes.simulate.views.storage_facts import ObjectState, StorageFacts, health_words
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
-from designer.base.units import US_PER_S, seconds_text
+from designer.base.units import US_PER_S, duration_text
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import (
     ClusterState,
     Health,
     NodeCondition,
-    Phase,
     Procedure,
     ProcedureKind,
     QuorumState,
@@ -52,13 +51,6 @@ class RunFacts:
         return Track(tuple(s.time_us for s in steps), tuple(s.phase.value for s in steps), self.timeline.total_us)
 
     @cached_property
-    def fault_steps(self) -> tuple[int, ...]:
-        """The indices of the steps at which a fault is injected."""
-        return tuple(
-            place for place, step in enumerate(self.timeline.steps) if step.cause is None and step.phase is Phase.DETECT
-        )
-
-    @cached_property
     def ran_at_start(self) -> frozenset[str]:
         """The VMs that were running at the start."""
         return frozenset(vm.id for vm in self.timeline.start.vms if vm.condition is VmCondition.RUNNING)
@@ -79,14 +71,8 @@ class RunFacts:
 
     def figures(self, place: int, moment: Moment) -> tuple[Figure, ...]:
         """Return the strip's metrics at a moment; ``place`` is the moment's step index."""
-        return (
-            Figure(msg("elapsed"), seconds_text(moment.time_us / US_PER_S)),
-            self._blackout(moment),
-            self._sent(place, moment),
-            self._throughput(moment),
-            self.storage.figure(moment.state),
-            votes_figure(moment.state.quorum),
-        )
+        copying = (self._sent(place, moment), self._throughput(moment)) if self.timeline.sent_kib else ()
+        return self._blackout(moment), *copying, self.storage.figure(moment.state), votes_figure(moment.state.quorum)
 
     def sent_kib(self, place: int, moment: Moment) -> int:
         """KiB sent over the migration network up to the moment."""
@@ -134,13 +120,13 @@ class RunFacts:
         is_down = any(vm.down_since_us is not None for vm in moment.state.vms)
         if is_down and moment.time_us >= self.timeline.total_us:
             origin = msg("VMs are still down at the end of the run; recovery needs manual intervention or a repair.")
-            shown = msg("over {length}", length=seconds_text(longest / US_PER_S))
+            shown = msg("over {length}", length=duration_text(longest))
             return Figure(msg("blackout"), shown, Role.FAILED, origin)
         role = Role.PENDING if is_down else Role.TEXT
         caveats = caveats_note(self.design, Result.MIGRATION if self.timeline.rounds else Result.RECOVERY)
         origin = sentences(msg("The longest interruption of any VM so far."), figures_note(self.design), caveats)
         has_any = longest > 0 or is_down
-        return Figure(msg("blackout"), seconds_text(longest / US_PER_S) if has_any else _NONE, role, origin)
+        return Figure(msg("blackout"), duration_text(longest) if has_any else _NONE, role, origin)
 
     def _sent(self, place: int, moment: Moment) -> Figure:
         mib = self.sent_kib(place, moment) // KIB_PER_MIB
@@ -240,17 +226,6 @@ def votes_figure(quorum: QuorumState) -> Figure:
     if not quorum.living:
         return Figure(msg("votes"), msg("no quorum"), Role.FAILED, origin)
     return Figure(msg("votes"), msg("{held} of {n}", held=quorum.votes_held, n=quorum.total), Role.TEXT, origin)
-
-
-def round_text(moment: Moment) -> Message | None:
-    """Describe the current pre-copy round; None outside the memory phase."""
-    for interval in moment.intervals:
-        procedure = moment.state.procedure_of(interval.subject)
-        if interval.round and procedure is not None:
-            return msg(
-                "round {round} of {last}", round=interval.round, last=max(stage.round for stage in procedure.stages)
-            )
-    return None
 
 
 def outcome_text(timeline: Timeline) -> Message:

@@ -1,0 +1,181 @@
+"""The list of scenarios: moves, failures and saved ones. One click or Enter chooses one."""
+
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QComboBox, QFormLayout, QListWidget, QListWidgetItem, QVBoxLayout, QWidget
+
+from designer.app.modes.simulate.scenarios.event_chooser import heading_item
+from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
+from designer.app.modes.simulate.scenarios.standard_scenarios import (
+    AD_HOC_ID,
+    Offer,
+    Parameter,
+    has_same_events,
+    parameters_of,
+    standard_failures,
+    standard_moves,
+)
+from designer.app.services.context import AppContext
+from designer.app.widgets.parts import RADIUS, ROW, UNIT
+from designer.base.texts import msg, msg_in
+from designer.drawing.graphics.ink import Role
+from designer.model.design import Design
+from designer.model.scenario import Movement, Scenario
+
+_OFFER_INDEX = int(Qt.ItemDataRole.UserRole)
+_HEADINGS = (msg_in("scenarios", "Move"), msg_in("scenarios", "Fail"), msg_in("scenarios", "Saved"))
+_LABELS = {
+    Parameter.VM: msg("VM"),
+    Parameter.VOLUME: msg("Volume"),
+    Parameter.NODE: msg_in("movement", "Node"),
+    Parameter.ARRAY: msg("Array"),
+    Parameter.TO: msg_in("movement", "To"),
+    Parameter.KIND: msg_in("movement", "Type"),
+}
+
+
+class ScenarioList(QWidget):
+    """Lists a design's scenarios, with the parameters of the current one below."""
+
+    chosen = Signal(object)
+    """A :class:`Scenario` to play."""
+    current_changed = Signal()
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self._design: Design | None = None
+        self.saved: tuple[Scenario, ...] = ()
+        self._wanted: dict[str, str] = {}
+        self._combined = Scenario(id=AD_HOC_ID, name=AD_HOC_ID)
+        self._selected: Scenario | None = None
+        self.offers: tuple[Offer, ...] = ()
+        self.rows = self._build_rows()
+        self._form = QFormLayout()
+        self._form.setContentsMargins(UNIT, 0, UNIT, 0)
+        self.boxes = {parameter: self._add_box(parameter) for parameter in Parameter}
+        column = QVBoxLayout(self)
+        column.setContentsMargins(2 * UNIT, 0, 2 * UNIT, 2 * UNIT)
+        column.addWidget(self.rows, 1)
+        column.addLayout(self._form)
+        self._show_choices()
+
+    @property
+    def current(self) -> Offer | None:
+        index = self.rows.currentItem().data(_OFFER_INDEX) if self.rows.currentRow() >= 0 else None
+        return None if index is None else self.offers[index]
+
+    @property
+    def scenario(self) -> Scenario | None:
+        """The current row's scenario, or else the one last passed to :meth:`select`."""
+        return self._selected if self.current is None else self.current.scenario
+
+    @property
+    def moves(self) -> tuple[Movement, ...]:
+        """The standard moves, with the parameters as they are set."""
+        standard = (offer.scenario for offer in self.offers if offer.scenario.id == AD_HOC_ID)
+        return tuple(scenario.movement for scenario in standard if scenario.movement is not None)
+
+    def set_design(self, design: Design, saved: tuple[Scenario, ...]) -> None:
+        """List the design's standard scenarios and the saved ones, with none selected."""
+        self._design, self.saved = design, saved
+        self.rows.setCurrentRow(-1)
+        self.rows.clear()
+        index = 0
+        for heading, offers in zip(_HEADINGS, self._update_offers(), strict=True):
+            if offers:
+                self.rows.addItem(heading_item(self._context, heading))
+            for offer in offers:
+                item = QListWidgetItem(self._context.text(offer.title), self.rows)
+                item.setData(_OFFER_INDEX, index)
+                item.setToolTip(offer.scenario.note or item.text())
+                index += 1
+        combine = QListWidgetItem(self._context.text(msg("Combine failures…")), self.rows)
+        combine.setForeground(self._context.colour(Role.PRIMARY))
+
+    def select(self, scenario: Scenario) -> None:
+        """Highlight the row that stands for a scenario, if there is one, and show its parameters."""
+        self._selected = scenario
+        if scenario.id == AD_HOC_ID:
+            self._wanted |= parameters_of(scenario)
+            self._update_offers()
+        for row in range(self.rows.count()):
+            index = self.rows.item(row).data(_OFFER_INDEX)
+            offered = None if index is None else self.offers[index].scenario
+            if offered is not None and offered.id == scenario.id and has_same_events(offered, scenario):
+                self.rows.setCurrentRow(row)
+                break
+        else:
+            self.rows.setCurrentRow(-1)
+        self._show_choices()
+
+    def _build_rows(self) -> QListWidget:
+        rows, ink = QListWidget(), self._context.ink
+        rows.setObjectName("scenarioList")
+        rows.setAccessibleName(self._context.text(msg("Scenarios")))
+        rows.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        rows.setStyleSheet(
+            "QListView { border: 0; outline: 0; activate-on-singleclick: 1; }"
+            f"QListView::item {{ height: {ROW}px; padding: 0 {UNIT}px; border: 1px solid transparent;"
+            f" border-radius: {RADIUS}px; }}"
+            f"QListView::item:selected {{ background: #{ink[Role.PRIMARY_TINT]}; color: #{ink[Role.PRIMARY]}; }}"
+            f"QListView::item:focus {{ border-color: #{ink[Role.PRIMARY]}; }}"
+        )
+        rows.itemActivated.connect(self._choose)
+        rows.currentRowChanged.connect(self._show_choices)
+        return rows
+
+    def _add_box(self, parameter: Parameter) -> QComboBox:
+        box = QComboBox()
+        box.setAccessibleName(self._context.text(_LABELS[parameter]))
+        box.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
+        box.activated.connect(partial(self._set_parameter, parameter))
+        self._form.addRow(box.accessibleName(), box)
+        return box
+
+    def _update_offers(self) -> tuple[tuple[Offer, ...], ...]:
+        """Apply the wanted parameters, and return the offers under each heading."""
+        if self._design is None:
+            return ()
+        groups = (
+            tuple(standard_moves(self._design, self._wanted)),
+            tuple(standard_failures(self._design, self._wanted)),
+            tuple(Offer(scenario.name, scenario) for scenario in self.saved),
+        )
+        self.offers = tuple(offer for group in groups for offer in group)
+        return groups
+
+    def _show_choices(self) -> None:
+        choices = {choice.parameter: choice for choice in self.current.choices} if self.current else {}
+        for parameter, box in self.boxes.items():
+            self._form.setRowVisible(box, parameter in choices)
+            box.clear()
+            if parameter in choices:
+                for value, name in choices[parameter].options.items():
+                    box.addItem(self._context.text(name), value)
+                box.setCurrentIndex(box.findData(choices[parameter].value))
+        self.current_changed.emit()
+
+    def _set_parameter(self, parameter: Parameter, index: int) -> None:
+        if parameter is Parameter.VM:
+            # Another VM starts from its own defaults: it may be at the other site, or not be a VM.
+            self._wanted.pop(Parameter.TO, None)
+            self._wanted.pop(Parameter.KIND, None)
+        self._wanted[parameter] = self.boxes[parameter].itemData(index)
+        self._update_offers()
+        self._show_choices()
+        self._choose()
+
+    def _choose(self) -> None:
+        if self.current is not None:
+            self.chosen.emit(self.current.scenario)
+        elif self._design is not None:
+            dialog = ScenarioDialog(self._context, self._design, self._combined, self.moves, parent=self)
+            dialog.accepted.connect(partial(self._choose_combined, dialog))
+            dialog.finished.connect(dialog.deleteLater)
+            dialog.open()
+
+    def _choose_combined(self, dialog: ScenarioDialog) -> None:
+        self._combined = dialog.scenario()
+        self.chosen.emit(self._combined)

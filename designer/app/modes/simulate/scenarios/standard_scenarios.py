@@ -1,0 +1,186 @@
+"""The moves and failures that every design offers, and the titles of scenarios."""
+
+from collections.abc import Iterator, Mapping
+from enum import StrEnum
+
+from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
+from designer.base.errors import UnknownElement
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.model.design import Design
+from designer.model.products import mediator_of
+from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+
+AD_HOC_ID = "run"
+"""The id of a scenario that is not saved."""
+LONGEST_NAME = 120
+
+
+class Parameter(StrEnum):
+    """What the user can change in a standard scenario."""
+
+    VM = "vm"
+    VOLUME = "lun"
+    NODE = "node"
+    ARRAY = "array"
+    TO = "to"
+    KIND = "kind"
+
+
+@record
+class Choice:
+    """The values of a parameter with their names, and the value in use."""
+
+    parameter: Parameter
+    options: Mapping[str, Message | str]
+    value: str
+
+
+@record
+class Offer:
+    """A row of the scenario list."""
+
+    title: Message | str
+    scenario: Scenario
+    choices: tuple[Choice, ...] = ()
+
+
+def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
+    """Yield the planned operations; ``wanted`` holds parameter values, each used where it applies."""
+    if len(design.nodes) < 2:
+        return
+    if design.vms:
+        yield _migration(design, wanted)
+    node = _choice(Parameter.NODE, _node_names(design), wanted, design.vms[0].node if design.vms else None)
+    yield _move(msg("Drain a node"), Movement(kind=MovementKind.DRAIN, node=node.value), node)
+    if volumes := {lun.id: lun.name for lun in design.luns if lun.csv}:
+        volume = _choice(Parameter.VOLUME, volumes, wanted)
+        to = _choice(Parameter.TO, _node_names(design), wanted, _remote_node(design, design.nodes[0].id))
+        movement = Movement(kind=MovementKind.MOVE_VOLUME, lun=volume.value, to=to.value)
+        yield _move(msg("Move a volume"), movement, volume, to)
+    yield _move(movement_kind_name(MovementKind.FAILBACK), Movement(kind=MovementKind.FAILBACK))
+
+
+def standard_failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
+    """Yield the single failures of the parts that the design has."""
+    if not design.nodes:
+        return
+    node = _choice(Parameter.NODE, _node_names(design), wanted, design.vms[0].node if design.vms else None)
+    yield Offer(msg("A node"), failure(f"node:{node.value}"), (node,))
+    yield from (Offer(site.name, failure(f"site:{site.id}")) for site in design.sites)
+    for title, links in (
+        (msg("The LAN"), design.network_links),
+        (msg("The replication link"), design.replication_links),
+    ):
+        if links:
+            yield Offer(title, failure("+".join(f"link:{link.id}" for link in links)))
+    if design.arrays:
+        array = _choice(Parameter.ARRAY, {array.id: array.name for array in design.arrays}, wanted)
+        yield Offer(msg("An array"), failure(f"array:{array.value}"), (array,))
+    if design.witness is not None:
+        yield Offer(msg("The witness"), failure("witness"))
+    if mediator_of(design) is not None:
+        yield Offer(msg("The mediator"), failure("mediator"))
+
+
+def parameters_of(scenario: Scenario) -> dict[str, str]:
+    """Return the parameter values with which a standard scenario would equal this one."""
+    if scenario.movement is not None:
+        return scenario.movement.model_dump(mode="json", exclude_none=True)
+    return dict(action.target.partition(":")[::2] for action in scenario.actions)
+
+
+def has_same_events(first: Scenario, second: Scenario) -> bool:
+    """Whether two scenarios give the same run, whatever their names."""
+    return all(getattr(first, name) == getattr(second, name) for name in ("movement", "actions", "begins_at_min"))
+
+
+def movement_kind_name(kind: MovementKind) -> Message:
+    return {
+        MovementKind.LIVE: msg("Live migration"),
+        MovementKind.QUICK: msg("Quick migration"),
+        MovementKind.MOVE: msg("Planned move"),
+        MovementKind.DRAIN: msg("Drain roles"),
+        MovementKind.FAILBACK: msg("Failback"),
+        MovementKind.MOVE_VOLUME: msg("Move volume"),
+    }[kind]
+
+
+def scenario_title(design: Design, scenario: Scenario) -> Message:
+    """Summarise a scenario in one line, or return its name if it refers to elements that the design lacks."""
+    try:
+        return _summary(design, scenario)
+    except UnknownElement:
+        return msg("{name}", name=scenario.name)
+
+
+def failure(target: str, *, at_s: float = 0.0, movement: Movement | None = None) -> Scenario:
+    """Return a scenario in which the target fails, optionally during a migration."""
+    action = Action(kind=ActionKind.FAIL, target=target, at_ms=round(at_s * 1000))
+    return Scenario(id=AD_HOC_ID, name=target[:LONGEST_NAME], movement=movement, actions=(action,))
+
+
+def _summary(design: Design, scenario: Scenario) -> Message:
+    parts: list[Message] = []
+    if scenario.movement is not None:
+        parts.append(_movement_title(design, scenario.movement))
+    if scenario.actions:
+        parts.append(describe_action(design, scenario.actions[0]))
+    if len(scenario.actions) > 1:
+        parts.append(msg_n("and {n} more event", "and {n} more events", len(scenario.actions) - 1))
+    if len(parts) > 1:
+        return msg("{first}; {second}", first=parts[0], second=parts[1])
+    return parts[0] if parts else msg("{name}", name=scenario.name)
+
+
+def _movement_title(design: Design, movement: Movement) -> Message:
+    kind = movement_kind_name(movement.kind)
+    if movement.vm is not None and movement.to is not None:
+        source = design.name_of(design.vm(movement.vm).node)
+        return msg(
+            "{kind} {vm}: {source} → {target}",
+            kind=kind,
+            vm=design.name_of(movement.vm),
+            source=source,
+            target=design.name_of(movement.to),
+        )
+    if movement.lun is not None and movement.to is not None:
+        volume = design.lun(movement.lun).name
+        return msg("{kind} {volume} → {target}", kind=kind, volume=volume, target=design.name_of(movement.to))
+    return msg("{kind}: {node}", kind=kind, node=design.name_of(movement.node)) if movement.node is not None else kind
+
+
+def _migration(design: Design, wanted: Mapping[str, str]) -> Offer:
+    """Offer the move of one role, by default to the other site. Only a VM can be migrated."""
+    first_vm = next((vm.id for vm in design.vms if vm.is_vm), None)
+    vm = _choice(Parameter.VM, {vm.id: vm.name for vm in design.vms}, wanted, first_vm)
+    role = design.vm(vm.value)
+    to = _choice(Parameter.TO, _node_names(design, without=role.node), wanted, _remote_node(design, role.node))
+    kinds = (MovementKind.LIVE, MovementKind.QUICK, MovementKind.MOVE) if role.is_vm else (MovementKind.MOVE,)
+    kind = _choice(Parameter.KIND, {kind.value: movement_kind_name(kind) for kind in kinds}, wanted)
+    movement = Movement(kind=MovementKind(kind.value), vm=vm.value, to=to.value)
+    return _move(msg("Move a role") if first_vm is None else msg("Migrate a VM"), movement, vm, to, kind)
+
+
+def _move(title: Message, movement: Movement, *choices: Choice) -> Offer:
+    return Offer(title, Scenario(id=AD_HOC_ID, name=movement.kind.value, movement=movement), choices)
+
+
+def _choice(
+    parameter: Parameter, options: Mapping[str, Message | str], wanted: Mapping[str, str], default: str | None = None
+) -> Choice:
+    value = next(value for value in (wanted.get(parameter), default, *options) if value and value in options)
+    return Choice(parameter, options, value)
+
+
+def _node_names(design: Design, *, without: str = "") -> dict[str, Message]:
+    return {
+        node.id: msg("{node} · {site}", node=node.name, site=design.site(node.site).name)
+        for node in design.nodes
+        if node.id != without
+    }
+
+
+def _remote_node(design: Design, home: str) -> str | None:
+    site = design.node(home).site
+    return next((node.id for node in design.nodes if node.site != site), None)
