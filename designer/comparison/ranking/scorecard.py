@@ -90,6 +90,12 @@ def scorecards(assessments: Sequence[Assessment]) -> tuple[Scorecard, ...]:
     return tuple(_scorecard(assessment, by_core, is_price_comparable=is_price_comparable) for assessment in assessments)
 
 
+def failure_of(design: Design, effect: Effect | None) -> Failure | None:
+    if effect is None:
+        return None
+    return Failure(effect, _recovery(design, effect), effect.stopped_count, len(effect.left_off))
+
+
 def _price_scope(assessment: Assessment) -> object:
     """Return what a total covers. Totals with gaps compare only if the gaps hide no difference between the variants."""
     cost, hardware = assessment.cost, assessment.hardware
@@ -106,10 +112,10 @@ def _scorecard(assessment: Assessment, by_core: set[bool], *, is_price_comparabl
     fits = (memory_left(design, effect.verdict).fit for effect in singles.of(FailureKind.SITE))
     return Scorecard(
         assessment=assessment,
-        node=_failure(design, singles.worst(FailureKind.NODE)),
-        site=_failure(design, singles.worst(FailureKind.SITE)),
-        link=_failure(design, singles.worst(FailureKind.LINK)),
-        site_then_node=_failure(design, assessment.site_then_node),
+        node=failure_of(design, singles.worst(FailureKind.NODE)),
+        site=failure_of(design, singles.worst(FailureKind.SITE)),
+        link=failure_of(design, singles.worst(FailureKind.LINK)),
+        site_then_node=failure_of(design, assessment.site_then_node),
         idle=len(at_start(design).idle),
         fit=max(fits, default=Fit.ENOUGH),
         errors=_open_findings(design, Severity.ERROR),
@@ -118,12 +124,6 @@ def _scorecard(assessment: Assessment, by_core: set[bool], *, is_price_comparabl
         licensed_cores=assessment.hardware.licensed_cores if all(by_core) else 0,
         server_licences=0 if any(by_core) else assessment.hardware.licences,
     )
-
-
-def _failure(design: Design, effect: Effect | None) -> Failure | None:
-    if effect is None:
-        return None
-    return Failure(effect, _recovery(design, effect), effect.stopped_count, len(effect.left_off))
 
 
 def _recovery(design: Design, effect: Effect) -> Recovery:

@@ -6,6 +6,7 @@ from math import inf
 
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.rules.products import figures_note
+from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import Judgement, joined
 from designer.assessment.rack_words import worded_for
 from designer.assessment.targets import exceeds_rto
@@ -17,8 +18,9 @@ from designer.comparison.criterion import HEADROOM
 from designer.comparison.memory_left import Fit
 from designer.comparison.ranking.measures import Topic, downtime_s, free_percent, time_text
 from designer.comparison.ranking.scorecard import Failure, Recovery, Scorecard
+from designer.model.design import Design
 
-__all__ = ["Answer", "KeyRow", "Topic", "key_caveats", "key_rows"]
+__all__ = ["Answer", "KeyRow", "Topic", "failure_answer", "key_caveats", "key_rows"]
 
 
 @record
@@ -72,6 +74,33 @@ def key_caveats(comparison: Comparison) -> tuple[Message, ...]:
     """Return the sentences that must stand below the rows: design errors that the figures assume to be corrected."""
     notes = (figures_note(column.design) for column in comparison.columns)
     return tuple(dict.fromkeys(note for note in notes if note is not None))
+
+
+def failure_answer(design: Design, kind: FailureKind, failure: Failure | None) -> Answer:
+    """Word and rate the worst failure of one kind.
+
+    A cut link that stops VMs is rated doubtful even if they recover, since both sites are healthy.
+    """
+    if failure is None:
+        return _blank(msg("This event does not apply to the design."))
+    effect = failure.effect
+    text, count = effect.impact.label, None
+    if kind is not FailureKind.SITE and failure.recovery is Recovery.ON_SITE and not failure.off:
+        text = msg_n("{n} VM restarts on site", "{n} VMs restart on site", failure.stopped)
+    elif failure.off:
+        count = _off_text(failure.off)
+    elif failure.stopped:
+        count = msg_n("{n} VM", "{n} VMs", failure.stopped)
+    time = time_text(effect.rto_s) if 0 < effect.rto_s < inf else None
+    rpo_s = design.cluster.targets.data_loss_s
+    is_late, loses_too_much = exceeds_rto(design, effect), rpo_s is not None and effect.rpo_s > rpo_s
+    note = joined(count, time, _data_loss(failure), msg("misses the RTO") if is_late else None)
+    tone = effect.impact.tone
+    if is_late or loses_too_much:
+        tone = Judgement.BAD
+    elif tone is Judgement.GOOD and (effect.rpo_s or (kind is FailureKind.LINK and failure.stopped)):
+        tone = Judgement.DOUBTFUL
+    return Answer(worded_for(text, design), _explanation(failure), note, tone, effect.event)
 
 
 def _answers(comparison: Comparison, answer: Callable[[Scorecard], Answer], criterion_id: str | None) -> list[Answer]:
@@ -132,41 +161,10 @@ def _targets(card: Scorecard) -> Answer:
     return Answer(text, reason, joined(*(check.title for check in missed)), Judgement.BAD, event)
 
 
-def _single_failure(card: Scorecard, failure: Failure | None, *, counts_vms: bool) -> Answer:
-    """``counts_vms`` is for failures that need not stop a whole site; the others name how the VMs recover."""
-    if failure is None:
-        return _blank(msg("This event does not apply to the design."))
-    effect = failure.effect
-    text, count = effect.impact.label, None
-    if counts_vms and failure.recovery is Recovery.ON_SITE and not failure.off:
-        text = msg_n("{n} VM restarts on site", "{n} VMs restart on site", failure.stopped)
-    elif failure.off:
-        count = _off_text(failure.off)
-    elif failure.stopped:
-        count = msg_n("{n} VM", "{n} VMs", failure.stopped)
-    time = time_text(effect.rto_s) if 0 < effect.rto_s < inf else None
-    rpo_s = card.design.cluster.targets.data_loss_s
-    is_late, loses_too_much = exceeds_rto(card.design, effect), rpo_s is not None and effect.rpo_s > rpo_s
-    note = joined(count, time, _data_loss(failure), msg("misses the RTO") if is_late else None)
-    tone = effect.impact.tone
-    if is_late or loses_too_much:
-        tone = Judgement.BAD
-    elif effect.rpo_s and tone is Judgement.GOOD:
-        tone = Judgement.DOUBTFUL
-    return Answer(worded_for(text, card.design), _explanation(failure), note, tone, effect.event)
-
-
 def _data_loss(failure: Failure) -> Message | None:
     if failure.effect.rpo_s:
         return msg("data may be lost")
     return msg("no data lost") if failure.recovery in {Recovery.FAILOVER, Recovery.MANUAL} else None
-
-
-def _link(card: Scorecard) -> Answer:
-    """A cut link that stops VMs is rated doubtful even if they recover, since both sites are healthy."""
-    answer = _single_failure(card, card.link, counts_vms=True)
-    stops_vms = card.link is not None and card.link.stopped
-    return replace(answer, tone=Judgement.DOUBTFUL) if stops_vms and answer.tone is Judgement.GOOD else answer
 
 
 def _site_then_node(card: Scorecard) -> Answer:
@@ -236,9 +234,9 @@ _ROWS: tuple[tuple[Topic, Message, Message, Callable[[Scorecard], Answer], str |
     (Topic.HARDWARE, msg("Hardware"), msg("both sites"), _hardware, "licences"),
     (Topic.COST, msg("Cost"), msg("as entered"), _cost, "cost"),
     (Topic.TARGETS, msg("Targets"), msg("any single failure"), _targets, None),
-    (Topic.NODE, msg("A node fails"), _WORST, lambda card: _single_failure(card, card.node, counts_vms=True), None),
-    (Topic.SITE, msg("A site fails"), _WORST, lambda card: _single_failure(card, card.site, counts_vms=False), None),
-    (Topic.LINK, msg("One link is cut"), msg("LAN or replication"), _link, None),
+    (Topic.NODE, msg("A node fails"), _WORST, lambda card: failure_answer(card.design, FailureKind.NODE, card.node), None),
+    (Topic.SITE, msg("A site fails"), _WORST, lambda card: failure_answer(card.design, FailureKind.SITE, card.site), None),
+    (Topic.LINK, msg("One link is cut"), msg("LAN or replication"), lambda card: failure_answer(card.design, FailureKind.LINK, card.link), None),
     (Topic.SITE_THEN_NODE, msg("A site, then a node"), _WORST, _site_then_node, None),
     (Topic.HEADROOM, msg("Memory headroom"), msg("after the worst failure"), _headroom, HEADROOM),
     (Topic.DOWNTIME, msg("Downtime per VM"), msg("estimated"), _downtime, "minutes-per-year"),

@@ -1,0 +1,1 @@
+"""The guide in the right panel: what failures do, what the design lacks, and its main choices."""

@@ -1,0 +1,139 @@
+"""If this fails: one card for each kind of failure, evaluated in a background thread."""
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWidget
+
+from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.runtime.background import Outcome
+from designer.app.services.context import AppContext
+from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.parts import ICON, RADIUS, UNIT, section_head
+from designer.app.widgets.theme import mixed
+from designer.base.texts import Message, msg
+from designer.drawing.graphics.ink import Face, Role
+from designer.model.design import Design
+
+if TYPE_CHECKING:
+    from designer.comparison.summary.key_rows import Answer
+
+_CHANNEL = "if this fails"
+_HEIGHT = 60
+_TITLES = msg("A node"), msg("A site"), msg("A link between the sites"), msg("An array")
+_CAMPUS_TITLES = msg("A node"), msg("A rack"), msg("A link between the racks"), msg("A drive")
+_SIGNS = {
+    "good": ("circle-check", Role.ONLINE),
+    "doubtful": ("alert-circle", Role.PENDING),
+    "bad": ("circle-x", Role.FAILED),
+    "": ("circle", Role.FAINT),
+}
+"""By the value of ``Judgement``, whose module loads the evaluator."""
+
+
+class FailureCards(QWidget):
+    """The cards keep their text until the next answers arrive, and their height always."""
+
+    play_asked = Signal(str, str)
+    """The variant's id and the event."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self._design_id = ""
+        self.cards = tuple(FailureCard(context, title) for title in _TITLES)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(UNIT)
+        column.addWidget(section_head(context, msg("If this fails")))
+        for card in self.cards:
+            card.clicked.connect(self._play)
+            column.addWidget(card)
+
+    def evaluate(self, design: Design) -> None:
+        self._context.tasks.submit(_CHANNEL, partial(_answers, design), self._show)
+
+    def _show(self, outcome: "Outcome[tuple[Design, tuple[Answer, ...]]]") -> None:
+        if outcome.value is not None:
+            design, answers = outcome.value
+            self._design_id = design.id
+            titles = _TITLES if design.pool is None else _CAMPUS_TITLES
+            for card, title, answer in zip(self.cards, titles, answers, strict=True):
+                card.show_answer(title, answer)
+
+    def _play(self) -> None:
+        card = self.sender()
+        assert isinstance(card, FailureCard)
+        self.play_asked.emit(self._design_id, card.fault)
+
+
+class FailureCard(QPushButton):
+    """Disabled while there is no failure to play."""
+
+    def __init__(self, context: AppContext, title: Message) -> None:
+        super().__init__()
+        self._context = context
+        self.fault = ""
+        self.setFixedHeight(_HEIGHT)
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.setAccessibleName(context.text(title))
+        self.setEnabled(False)
+        self._sign, self._play = QLabel(), QLabel()
+        self._play.setPixmap(context.icons.pixmap("player-play", Role.DIM, 14))
+        self.title, self.outcome, self.note = ElidedLabel(context.text(title)), ElidedLabel(), ElidedLabel()
+        self.note.setProperty("role", "dim")
+        lines = QVBoxLayout()
+        lines.setSpacing(0)
+        lines.setAlignment(Qt.AlignmentFlag.AlignVCenter)
+        for label, points in ((self.title, 9.75), (self.outcome, 9.0), (self.note, 8.5)):
+            label.setFont(interface_font(points, Face.SEMIBOLD if label is self.title else Face.REGULAR))
+            lines.addWidget(label)
+        row = QHBoxLayout(self)
+        row.setContentsMargins(2 * UNIT, 0, UNIT, 0)
+        row.setSpacing(RADIUS)
+        row.addWidget(self._sign)
+        row.addLayout(lines, 1)
+        row.addWidget(self._play)
+        self._play.hide()
+        self._show_tone("")
+
+    def show_answer(self, title: Message, answer: "Answer") -> None:
+        lines = [self._context.text(line) for line in (title, answer.text, answer.note or "")]
+        for label, line in zip((self.title, self.outcome, self.note), lines, strict=True):
+            label.setText(line)
+            label.setVisible(bool(line))
+            label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)  # the card's tooltip says more
+        reason = self._context.text(answer.reason)
+        self.setAccessibleName(", ".join(filter(None, lines)))
+        self.setAccessibleDescription(reason)
+        self.setToolTip("\n".join(filter(None, (*lines[1:], reason))))
+        self.fault = answer.event
+        self.setEnabled(bool(answer.event))
+        self._play.setVisible(bool(answer.event))
+        self._show_tone(answer.tone or "")
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}:
+            self.click()
+        else:
+            super().keyPressEvent(event)
+
+    def _show_tone(self, tone: str) -> None:
+        (icon, role), ink = _SIGNS[tone], self._context.ink
+        self._sign.setPixmap(self._context.icons.pixmap(icon, role, ICON))
+        tint = mixed(ink, role, Role.PANEL, 0.1)
+        sheet = (
+            f"QPushButton {{ background: {tint}; border-color: {tint}; padding: 0; min-height: {_HEIGHT - 2}px; }}"
+            f"QPushButton:hover {{ border-color: #{ink[role]}; }}"
+            f"QPushButton:focus {{ border-color: #{ink[Role.TEXT]}; }}"
+        )
+        if sheet != self.styleSheet():
+            self.setStyleSheet(sheet)
+
+
+def _answers(design: Design) -> "tuple[Design, tuple[Answer, ...]]":
+    from designer.comparison.summary.if_this_fails import if_this_fails  # noqa: PLC0415 - imported on the worker thread
+
+    return design, if_this_fails(design)
