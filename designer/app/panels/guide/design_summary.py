@@ -1,0 +1,52 @@
+"""The main choices of a whole design, each a button that leads to where it is changed."""
+
+from PySide6.QtWidgets import QFormLayout, QPushButton, QSizePolicy, QWidget
+
+from designer.app.services.context import AppContext
+from designer.app.widgets.parts import UNIT, plain_label, section_head
+from designer.base.texts import Message, msg
+from designer.base.units import duration_text, memory_text, microseconds
+from designer.drawing.graphics.ink import Role
+from designer.model.design import Design
+from designer.model.help.role_texts import role_counts
+
+_TITLES = {"workload": msg("Workload"), "distance": msg("Distance"), "targets": msg("Targets")}
+
+
+class DesignSummary(QWidget):
+    """Windows and the storage product are left to the platform button, which is always in sight."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self.buttons = {name: QPushButton() for name in _TITLES}
+        form = QFormLayout(self)
+        form.setContentsMargins(0, 0, 0, 0)
+        form.setVerticalSpacing(UNIT)
+        form.addRow(section_head(context, msg("Design")))
+        for name, button in self.buttons.items():
+            button.setStyleSheet("QPushButton { text-align: left; padding: 3px 8px; }")
+            button.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+            form.addRow(plain_label(context, _TITLES[name], role=Role.DIM), button)
+
+    def show_design(self, design: Design) -> None:
+        for name, facts in _facts(design).items():
+            value = " · ".join(map(self._context.text, facts or (msg("not set"),)))
+            self.buttons[name].setText(value)
+            self.buttons[name].setToolTip(value)
+            self.buttons[name].setAccessibleName(f"{self._context.text(_TITLES[name])}: {value}")
+
+
+def _facts(design: Design) -> dict[str, tuple[Message, ...]]:
+    targets = design.cluster.targets
+    memory_mib = sum(vm.memory.startup_mib for vm in design.vms if vm.is_vm)
+    distance_km = max((link.distance_km for link in (*design.network_links, *design.replication_links)), default=0)
+    return {
+        "workload": (role_counts(design.vms), memory_text(memory_mib)),
+        "distance": (msg("{value}\u00a0km", value=distance_km),) if distance_km else (),
+        "targets": tuple(
+            msg("{name} {time}", name=name, time=duration_text(microseconds(time_s)) if time_s else "0")
+            for name, time_s in (("RTO", targets.recovery_s), ("RPO", targets.data_loss_s))
+            if time_s is not None
+        ),
+    }

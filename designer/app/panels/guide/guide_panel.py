@@ -1,0 +1,124 @@
+"""The right panel: the guide while nothing is selected, otherwise the inspector."""
+
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QScrollArea, QStackedWidget, QVBoxLayout
+
+from designer.app.commands.actions import ActionSet
+from designer.app.document.document_controller import Change, DocumentController
+from designer.app.panels.guide.design_summary import DesignSummary
+from designer.app.panels.guide.failure_cards import FailureCards
+from designer.app.panels.guide.step_list import StepList
+from designer.app.panels.properties.inspector import Inspector
+from designer.app.services.context import AppContext
+from designer.app.widgets.lazy_refresh import LazyRefresh
+from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
+from designer.base.texts import msg
+from designer.editing.next_steps import next_steps
+
+
+class GuidePanel(QStackedWidget):
+    """While a design is being drawn, the guide also stays for the element just placed, although that is selected."""
+
+    play_asked = Signal(str, str)
+    """The variant's id and the event."""
+    migration_asked = Signal(str)
+    """The id of the VM to migrate."""
+
+    def __init__(
+        self, controller: DocumentController, context: AppContext, actions: ActionSet, inspector: Inspector
+    ) -> None:
+        super().__init__()
+        self._controller = controller
+        self._inspector = inspector
+        self._unfinished: set[str] = set()
+        """The variants that lacked something, until their last step is taken."""
+        self._just_placed: frozenset[str] = frozenset()
+        self.failures, self.steps, self.summary = FailureCards(context), StepList(context), DesignSummary(context)
+        self.settings = push_button(context, msg("All cluster settings…"))
+        self.settings.setProperty("kind", "link")
+        body = Scrolled()
+        column = QVBoxLayout(body)
+        column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
+        column.setSpacing(4 * UNIT)
+        for part in (self.failures, self.steps, self.summary):
+            column.addWidget(part)
+        column.addWidget(self.settings, 0, Qt.AlignmentFlag.AlignLeft)
+        column.addStretch(1)
+        self.page = QScrollArea()
+        self.page.setWidgetResizable(True)
+        self.page.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self.page.setWidget(body)
+        self.addWidget(self.page)
+        self.addWidget(inspector)
+        self._refresh = LazyRefresh(self.page)
+        self._refresh.due.connect(self._show_design)
+        self.failures.play_asked.connect(self.play_asked)
+        self.steps.taken.connect(self._take)
+        self.settings.clicked.connect(self._show_cluster_settings)
+        self.summary.buttons["workload"].clicked.connect(partial(actions.trigger, "panel.tables"))
+        self.summary.buttons["distance"].clicked.connect(self._select_link)
+        self.summary.buttons["targets"].clicked.connect(self._show_cluster_settings)
+        controller.document_changed.connect(self._follow_change)
+        controller.selection_changed.connect(self._follow_selection)
+        controller.design_shown.connect(self._start_over)
+        self._start_over()
+
+    def show_inspector(self) -> None:
+        """Show the selection's properties, or the cluster settings, until the next selection or click on the canvas."""
+        self.setCurrentWidget(self._inspector)
+
+    def follow_click(self) -> None:
+        """Return to the page of the selection after a click on the canvas, which need not change the selection."""
+        self._just_placed = frozenset()
+        self._follow_selection()
+
+    def _start_over(self) -> None:
+        self.follow_click()
+        self._refresh.ask()
+
+    def _follow_change(self, change: Change) -> None:
+        design_id = self._controller.design_id
+        here = change.change_set.of(design_id)
+        self._just_placed = frozenset(here.added if here is not None and design_id in self._unfinished else ())
+        if self._just_placed:
+            self._follow_selection()
+        if change.alters(design_id):
+            self._refresh.ask()
+
+    def _follow_selection(self) -> None:
+        is_guiding = self._controller.design is not None and self._just_placed.issuperset(self._controller.selection)
+        self.setCurrentWidget(self.page if is_guiding else self._inspector)
+
+    def _show_design(self) -> None:
+        if (design := self._controller.design) is None:
+            return
+        steps = next_steps(design)
+        if not all(step.is_done for step in steps[:-1]):
+            self._unfinished.add(design.id)
+        self.steps.show_steps(steps)
+        self.summary.show_design(design)
+        self.steps.setVisible(design.id in self._unfinished)
+        self.summary.setVisible(design.id not in self._unfinished)
+        self.failures.evaluate(design)
+
+    def _take(self, step_id: str) -> None:
+        design = self._controller.project.design(self._controller.design_id)
+        step = next(step for step in next_steps(design) if step.id == step_id)
+        if step.command is not None:
+            self._controller.break_merging()
+            self._controller.run(step.command)
+        elif design.vms:
+            self._unfinished.discard(design.id)
+            self._refresh.ask()
+            self.migration_asked.emit(next((vm for vm in design.vms if vm.is_vm), design.vms[0]).id)
+
+    def _show_cluster_settings(self) -> None:
+        self._controller.select(())
+        self.show_inspector()
+        self._inspector.focus_default()
+
+    def _select_link(self) -> None:
+        if (design := self._controller.design) is not None:
+            self._controller.select(link.id for link in (*design.replication_links, *design.network_links)[:1])

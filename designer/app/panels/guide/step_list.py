@@ -1,0 +1,79 @@
+"""Next steps: what the design still lacks, each with a button that adds it."""
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWidget
+
+from designer.app.services.context import AppContext
+from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.parts import UNIT, section_head
+from designer.base.texts import msg, msg_in
+from designer.drawing.graphics.ink import Role
+from designer.editing.next_steps import NextStep
+
+_HEIGHT = 30
+
+
+class StepList(QWidget):
+    """Rows are reused, so that the focus stays in the list while the steps are taken one after another."""
+
+    taken = Signal(str)
+    """The id of the step whose button was pressed."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self.rows: list[_StepRow] = []
+        self._column = QVBoxLayout(self)
+        self._column.setContentsMargins(0, 0, 0, 0)
+        self._column.setSpacing(0)
+        self._column.addWidget(section_head(context, msg("Next steps")))
+        self._column.addSpacing(UNIT)
+
+    def show_steps(self, steps: Sequence[NextStep]) -> None:
+        had_focus = self.isAncestorOf(self.window().focusWidget())
+        while len(self.rows) < len(steps):
+            row = _StepRow(self._context)
+            row.button.clicked.connect(self._take)
+            self.rows.append(row)
+            self._column.addWidget(row)
+        first = next((step for step in steps if not step.is_done), None)
+        for row, step in zip(self.rows, steps, strict=False):
+            row.show_step(step, is_next=step is first)
+        for place, row in enumerate(self.rows):
+            row.setVisible(place < len(steps))
+        if had_focus and first is not None:
+            self.rows[steps.index(first)].button.setFocus()
+
+    def _take(self) -> None:
+        self.taken.emit(self.sender().objectName())
+
+
+class _StepRow(QWidget):
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self.setFixedHeight(_HEIGHT)
+        self._sign, self.title, self.button = QLabel(), ElidedLabel(), QPushButton()
+        self.button.setAutoDefault(True)  # answers Enter
+        row = QHBoxLayout(self)
+        row.setContentsMargins(2 * UNIT, 0, 0, 0)
+        row.addWidget(self._sign)
+        row.addWidget(self.title, 1)
+        row.addWidget(self.button)
+
+    def show_step(self, step: NextStep, *, is_next: bool) -> None:
+        text, icons = self._context.text, self._context.icons
+        self._sign.setPixmap(icons.pixmap("circle-check", Role.ONLINE) if step.is_done else icons.pixmap("circle"))
+        self.title.setText(text(step.title))
+        self.title.setAccessibleName(text(msg("{step}: done", step=step.title) if step.is_done else step.title))
+        self.title.setProperty("role", "dim" if step.is_done else None)
+        self.button.setObjectName(step.id)
+        self.button.setText(text(msg_in("action", "Add") if step.command else msg_in("action", "Play")))
+        self.button.setAccessibleName(text(step.button))
+        self.button.setToolTip(text(step.button))
+        self.button.setProperty("kind", "primary" if is_next else None)
+        self.button.setVisible(not step.is_done and (is_next or step.command is not None))
+        for widget in (self.title, self.button):
+            widget.style().polish(widget)
