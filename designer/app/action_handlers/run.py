@@ -53,11 +53,14 @@ class RunHandlers(QObject):
             self.play_event(design.id, format_target((failing(chosen),)))
 
     def move_selection(self) -> None:
-        """Simulate the selected role's move to its first owner at the other site: live for a VM, else offline."""
+        self.move_role(self._controller.selection[0])
+
+    def move_role(self, role_id: str) -> None:
+        """Simulate the role's move to its first owner at the other site: live for a VM, else offline."""
         design = self._controller.design
         if design is None:
             return
-        role = design.vm(self._controller.selection[0])
+        role = design.vm(role_id)
         group, home = design.group_of(role.id), design.node(role.node).site
         owners = (
             () if group is None else group.hosts_among((*group.preferred_owners, *(node.id for node in design.nodes)))

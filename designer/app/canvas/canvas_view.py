@@ -39,6 +39,8 @@ class CanvasView(PictureView):
     """The pointer's :class:`Point` in scene coordinates, or None when it leaves the view."""
     clicked = Signal(str)
     """The id of the element clicked while no tool is active; empty for none."""
+    pressed = Signal()
+    """A tool that is not busy has handled a mouse press."""
     menu_asked = Signal(object, object)
     """A context menu is requested: global position, :class:`Point` in scene coordinates."""
     focus_changed = Signal(bool)
@@ -117,7 +119,10 @@ class CanvasView(PictureView):
             event.accept()
             return
         if self._tool is not None:
+            was_busy = self._tool.is_busy
             self._dispatch(self._tool.press, self._pointer(event))
+            if not was_busy:
+                self.pressed.emit()
         elif event.button() is Qt.MouseButton.LeftButton:
             self.clicked.emit(self._canvas.element_at(self.point_at(position)) or "")
         event.accept()

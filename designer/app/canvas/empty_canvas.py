@@ -4,7 +4,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWidget
 
+from designer.app.bars.platform_button import PlatformButton
 from designer.app.commands.actions import ActionSet
+from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
@@ -13,7 +15,7 @@ from designer.drawing.graphics.ink import Role
 class EmptyCanvas(QWidget):
     """Placeholder centred on the canvas while there is nothing to draw."""
 
-    def __init__(self, context: AppContext, actions: ActionSet, parent: QWidget) -> None:
+    def __init__(self, controller: DocumentController, context: AppContext, actions: ActionSet, parent: QWidget) -> None:
         super().__init__(parent)
         self._context = context
         self._actions = actions
@@ -37,7 +39,8 @@ class EmptyCanvas(QWidget):
         self._buttons["insert.site"].setProperty("kind", "primary")
         self._buttons["variant.new"].setText(context.text(msg("New cluster wizard…")))
         row.addStretch(1)
-        for widget in (picture, self.title, self._hint):
+        self.platform = PlatformButton(controller, context)
+        for widget in (picture, self.title, self.platform, self._hint):
             column.addWidget(widget, 0, Qt.AlignmentFlag.AlignHCenter)
         column.addLayout(row)
         self.hide()
@@ -53,6 +56,7 @@ class EmptyCanvas(QWidget):
         self.title.setText(self._context.text(title))
         self._hint.setText(self._context.text(hint))
         self._buttons["insert.site"].setVisible(variant)
+        self.platform.setVisible(variant)
         wizard = self._buttons["variant.new"]
         wizard.setProperty("kind", None if variant else "primary")
         wizard.style().unpolish(wizard)

@@ -12,6 +12,7 @@ from designer.app.services.context import AppContext
 if TYPE_CHECKING:
     from designer.app.panels.capacity import CapacityTable
     from designer.app.panels.findings.problems import ProblemsPanel
+    from designer.app.panels.guide.guide_panel import GuidePanel
     from designer.app.panels.history import HistoryPanel
     from designer.app.panels.layers_panel import LayersPanel
     from designer.app.panels.model_tree import ModelTree
@@ -40,6 +41,10 @@ class LazyPanels(QObject):
     insert_asked = Signal()
     waive_asked = Signal(object)
     unwaive_asked = Signal(object)
+    play_asked = Signal(str, str)
+    """Carries a variant's id and the event to simulate."""
+    migration_asked = Signal(str)
+    canvas_clicked = Signal()
 
     def __init__(
         self, controller: DocumentController, context: AppContext, actions: ActionSet, parent: QObject | None = None
@@ -48,6 +53,16 @@ class LazyPanels(QObject):
         self._controller = controller
         self._context = context
         self._actions = actions
+
+    @cached_property
+    def guide(self) -> "GuidePanel":
+        from designer.app.panels.guide.guide_panel import GuidePanel
+
+        panel = GuidePanel(self._controller, self._context, self._actions, self.inspector)
+        panel.play_asked.connect(self.play_asked)
+        panel.migration_asked.connect(self.migration_asked)
+        self.canvas_clicked.connect(panel.follow_click)
+        return panel
 
     @cached_property
     def inspector(self) -> "Inspector":

@@ -118,7 +118,7 @@ class SidePanels(QObject):
         return {
             "model": lambda: self.each.tree,
             "layers": lambda: self.each.layers,
-            "inspector": lambda: self.each.inspector,
+            "inspector": lambda: self.each.guide,
             "notes": lambda: self.each.notes,
             "problems": lambda: self.each.problems,
             "votes": lambda: self.each.votes,

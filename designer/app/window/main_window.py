@@ -24,6 +24,7 @@ from designer.app.action_handlers.view import ViewHandlers
 from designer.app.bars.context_menus import ContextMenus
 from designer.app.bars.menus import Menus
 from designer.app.bars.palette_rail import PaletteRail
+from designer.app.bars.platform_button import PlatformButton
 from designer.app.bars.project_tabs import ProjectTabs
 from designer.app.bars.status_items import StatusItems
 from designer.app.bars.tool_bar import action_button
@@ -31,6 +32,7 @@ from designer.app.bars.variant_tabs import VariantTabs
 from designer.app.canvas.accessibility import CanvasAnnouncer
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.canvas.empty_canvas import EmptyCanvas
+from designer.app.canvas.overlays.outlines import Outlines
 from designer.app.canvas.placer import all_placeables
 from designer.app.canvas.presenter import Presenter
 from designer.app.commands.action_context import action_state_of
@@ -212,7 +214,7 @@ class MainWindow(QMainWindow):
     @cached_property
     def empty(self) -> EmptyCanvas:
         """The hint on an empty canvas, built lazily."""
-        empty = EmptyCanvas(self._context, self.actions_set, self.canvas.view.viewport())
+        empty = EmptyCanvas(self._controller, self._context, self.actions_set, self.canvas.view.viewport())
         self.canvas.view.resized.connect(empty.reposition)
         return empty
 
@@ -250,6 +252,9 @@ class MainWindow(QMainWindow):
         self._pages.compare_made.connect(self._connect_compare)
         self.variants = VariantTabs(controller, context)
         self.variants.add_tool(action_button(self.actions_set.action("arrange.auto")))
+        self.platform = PlatformButton(controller, context)
+        self.variants.add_tool(self.platform)
+        self.outlines = Outlines(self.canvas, controller, context)
         self._line = _line()
         centre = QWidget()
         column = self._column = QVBoxLayout(centre)
@@ -366,6 +371,9 @@ class MainWindow(QMainWindow):
         self.each.presets_changed.connect(self._offer_presets)
         self.each.preset_name_asked.connect(self._ask_preset_name)
         self.rail.chosen.connect(self.canvas.use_place)
+        self.each.play_asked.connect(self._run.play_event)
+        self.each.migration_asked.connect(self._run.move_role)
+        self.canvas.view.pressed.connect(self.each.canvas_clicked)
         self.each.rename_asked.connect(self.canvas.rename)
         self.each.revealed.connect(self.canvas.reveal)
         self.each.properties_asked.connect(self.show_properties)
@@ -466,6 +474,7 @@ class MainWindow(QMainWindow):
     def show_properties(self) -> None:
         """Show and focus the inspector."""
         self.panels.show_panel("right", "inspector")
+        self.each.guide.show_inspector()
         self.each.inspector.focus_default()
 
     def open_preferences(self, at: QPoint | None = None, field: int = 0) -> None:

@@ -30,13 +30,13 @@ class Outlines(QObject):
 
     def _follow_design(self) -> None:
         design = self._controller.design
-        steps = next_steps(design) if design is not None and design.sites else ()
-        self._steps = {step.id: step for step in steps if step.outline and not step.is_done}
-        for step in self._steps.values():
-            if step.id not in self.buttons:
-                self.buttons[step.id] = self._new_button(step.id)
-            self.buttons[step.id].setToolTip(self._context.text(step.button))
-            self.buttons[step.id].setAccessibleName(self._context.text(step.button))
+        steps = next_steps(design, self._context.wording) if design is not None and design.sites else ()
+        self._steps = {step.id: step for step in steps}
+        for step in steps:
+            if step.outline is not None and step.command is not None:
+                button = self.buttons[step.id] = self.buttons.get(step.id) or self._new_button(step.id)
+                button.setToolTip(self._context.text(step.command.label(self._controller.project)))
+                button.setAccessibleName(button.toolTip())
         self._place()
 
     def _place(self) -> None:
@@ -45,7 +45,7 @@ class Outlines(QObject):
         for step_id, button in self.buttons.items():
             box = self._steps[step_id].outline if step_id in self._steps else None
             if box is not None:
-                corner = view.mapFromScene(box.x + box.width, box.y + box.height)
+                corner = view.mapFromScene(box.right, box.bottom)
                 button.setGeometry(QRect(view.mapFromScene(box.x, box.y), corner))
                 label, room = f"+ {button.toolTip()}", button.width() - 8
                 button.setText(label if button.fontMetrics().horizontalAdvance(label) <= room else "+")

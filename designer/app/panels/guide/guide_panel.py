@@ -14,8 +14,10 @@ from designer.app.panels.properties.inspector import Inspector
 from designer.app.services.context import AppContext
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
-from designer.base.texts import msg
-from designer.editing.next_steps import next_steps
+from designer.base.texts import msg, msg_in
+from designer.editing.next_steps import NextStep, next_steps
+
+_PLAY = NextStep("play", msg("Play a live migration"), is_done=False, button=msg_in("action", "Play"))
 
 
 class GuidePanel(QStackedWidget):
@@ -31,6 +33,7 @@ class GuidePanel(QStackedWidget):
     ) -> None:
         super().__init__()
         self._controller = controller
+        self._context = context
         self._inspector = inspector
         self._unfinished: set[str] = set()
         """The variants that lacked something, until their last step is taken."""
@@ -94,10 +97,10 @@ class GuidePanel(QStackedWidget):
     def _show_design(self) -> None:
         if (design := self._controller.design) is None:
             return
-        steps = next_steps(design)
-        if not all(step.is_done for step in steps[:-1]):
+        steps = next_steps(design, self._context.wording)
+        if not all(step.is_done for step in steps):
             self._unfinished.add(design.id)
-        self.steps.show_steps(steps)
+        self.steps.show_steps((*steps, _PLAY))
         self.summary.show_design(design)
         self.steps.setVisible(design.id in self._unfinished)
         self.summary.setVisible(design.id not in self._unfinished)
@@ -105,11 +108,11 @@ class GuidePanel(QStackedWidget):
 
     def _take(self, step_id: str) -> None:
         design = self._controller.project.design(self._controller.design_id)
-        step = next(step for step in next_steps(design) if step.id == step_id)
+        step = next((step for step in next_steps(design, self._context.wording) if step.id == step_id), _PLAY)
         if step.command is not None:
             self._controller.break_merging()
             self._controller.run(step.command)
-        elif design.vms:
+        elif step is _PLAY:
             self._unfinished.discard(design.id)
             self._refresh.ask()
             self.migration_asked.emit(next((vm for vm in design.vms if vm.is_vm), design.vms[0]).id)

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWi
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import UNIT, section_head
-from designer.base.texts import msg, msg_in
+from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.next_steps import NextStep
 
@@ -70,9 +70,8 @@ class _StepRow(QWidget):
         self.title.setAccessibleName(text(msg("{step}: done", step=step.title) if step.is_done else step.title))
         self.title.setProperty("role", "dim" if step.is_done else None)
         self.button.setObjectName(step.id)
-        self.button.setText(text(msg_in("action", "Add") if step.command else msg_in("action", "Play")))
-        self.button.setAccessibleName(text(step.button))
-        self.button.setToolTip(text(step.button))
+        self.button.setText(text(step.button))
+        self.button.setAccessibleName(f"{text(step.button)}: {text(step.title)}")
         self.button.setProperty("kind", "primary" if is_next else None)
         self.button.setVisible(not step.is_done and (is_next or step.command is not None))
         for widget in (self.title, self.button):

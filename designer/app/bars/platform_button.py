@@ -1,0 +1,62 @@
+"""The button that shows and changes the Windows version and the storage product of the shown variant."""
+
+from functools import partial
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QMenu, QPushButton
+
+from designer.app.document.document_controller import DocumentController
+from designer.app.services.context import AppContext
+from designer.base.texts import Message, msg
+from designer.editing.commands.drawing import SetPlatform
+from designer.model.design_platform import Platform
+from designer.model.era import Era, facts
+from designer.model.planning.advice import products_for
+from designer.model.planning.platforms import platform_of, product_label
+from designer.model.storage.catalogue import OFFERED
+from designer.model.storage_choice import runs_on
+
+
+class PlatformButton(QPushButton):
+    """A product that needs a later version says so; a version that needs another product names it."""
+
+    def __init__(self, controller: DocumentController, context: AppContext) -> None:
+        super().__init__()
+        self._controller = controller
+        self._context = context
+        self.setToolTip(context.text(msg("Windows version and storage product")))
+        self.setAccessibleDescription(self.toolTip())
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the canvas
+        self.setStyleSheet("QPushButton { padding-right: 24px; }")
+        self.choices = QMenu(self)
+        self.choices.aboutToShow.connect(self._fill)
+        self.setMenu(self.choices)
+        controller.document_changed.connect(self._refresh)
+        controller.design_shown.connect(self._refresh)
+        self._refresh()
+
+    def _refresh(self) -> None:
+        design = self._controller.design
+        self.setEnabled(design is not None)
+        self.setText(self._context.text((Platform() if design is None else platform_of(design)).label))
+
+    def _fill(self) -> None:
+        self.choices.clear()
+        now = platform_of(self._controller.project.design(self._controller.design_id))
+        for era in reversed(Era):
+            fits = runs_on(now.product, era)
+            platform = Platform(era=era, storage=now.storage if fits else products_for(era)[0].id)
+            self._offer(facts(era).label if fits else platform.label, platform, now)
+        self.choices.addSeparator()
+        for product in OFFERED:
+            self._offer(product_label(product, now.era), now.evolve(storage=product.id), now)
+
+    def _offer(self, text: Message | str, platform: Platform, now: Platform) -> None:
+        action = self.choices.addAction(self._context.text(text))
+        action.setCheckable(True)
+        action.setChecked(platform == now)
+        action.setEnabled(runs_on(platform.product, platform.era))
+        action.triggered.connect(partial(self._choose, platform))
+
+    def _choose(self, platform: Platform) -> None:
+        self._controller.run(SetPlatform(self._controller.design_id, platform, self._context.wording))

@@ -1,0 +1,193 @@
+"""The guide: If this fails, Next steps, the outlines, the platform button, and a 2+1 drawn with the mouse."""
+
+from collections.abc import Callable
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QPushButton, QWidget
+from pytestqt.qtbot import QtBot
+
+from designer.analysis.finding import Severity
+from designer.analysis.run import analyse
+from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.window.main_window import MainWindow
+from designer.app.window.workspace import Workspace
+from designer.comparison.compare import compare
+from designer.comparison.summary.key_rows import Topic, key_rows
+from designer.model.design import Design
+from designer.model.era import Era
+from designer.model.project import Project
+from designer.model.scenario import MovementKind
+from designer.model.site import SiteRole
+
+Show = Callable[[Project], MainWindow]
+PRIMARY, SECONDARY = SiteRole.PRIMARY, SiteRole.SECONDARY
+
+
+class Mouse:
+    """Counts clicks. Each goes to the window, which delivers it to whatever lies under the pointer."""
+
+    def __init__(self, window: MainWindow, controller: DocumentController) -> None:
+        self.window = window
+        self.controller = controller
+        self.clicks = 0
+
+    @property
+    def design(self) -> Design:
+        return self.controller.design
+
+    def click(self, widget: QWidget, at: QPoint | None = None) -> None:
+        QTest.qWait(1)
+        assert widget.isVisible()
+        at = widget.rect().center() if at is None else at
+        assert widget.visibleRegion().contains(at), "out of sight"
+        handle, position = self.window.windowHandle(), widget.mapTo(self.window, at)
+        QTest.mouseMove(handle, position)
+        QTest.mouseClick(handle, Qt.MouseButton.LeftButton, pos=position)
+        self.clicks += 1
+
+    def place(self, entry: str, at: QPoint) -> None:
+        self.click(self.window.rail.buttons[entry])
+        self.click(self.window.canvas.view.viewport(), at)
+
+    def take_step(self, step_id: str) -> None:
+        self.click(self.window.each.guide.steps.findChild(QPushButton, step_id))
+
+    def fill_outline(self, step_id: str) -> None:
+        self.click(self.window.outlines.buttons[step_id])
+
+    def on_canvas(self, across: float, down: float) -> QPoint:
+        viewport = self.window.canvas.view.viewport()
+        return QPoint(round(viewport.width() * across), round(viewport.height() * down))
+
+    def on(self, element_id: str, across: float = 0.5, down: float = 0.5) -> QPoint:
+        box = self.window.canvas.picture.symbol_of(element_id).outline.bounds()
+        return self.window.canvas.view.mapFromScene(box.x + box.width * across, box.y + box.height * down)
+
+    def in_site(self, role: SiteRole, across: float = 0.5, down: float = 0.5) -> QPoint:
+        return self.on(self.design.site_with_role(role).id, across, down)
+
+
+@pytest.fixture
+def mouse(open_window: Show, workspace: Workspace, project: Project) -> Mouse:
+    window = open_window(project)
+    window.resize(1366, 768)
+    window.files.new_blank()
+    return Mouse(window, workspace.controller)
+
+
+def draw_from_the_palette(mouse: Mouse) -> None:
+    mouse.place("site", mouse.on_canvas(0.25, 0.6))
+    mouse.place("site", mouse.on_canvas(0.75, 0.6))
+    for role in (PRIMARY, PRIMARY, SECONDARY):
+        mouse.place("node", mouse.in_site(role, 0.9, 0.3))
+    for role in (PRIMARY, SECONDARY):
+        mouse.place("array", mouse.in_site(role, down=0.9))
+    mouse.place("vm", mouse.on(mouse.design.nodes[0].id))
+    mouse.place("witness", mouse.on_canvas(0.5, 0.05))
+
+
+def draw_one_site_and_its_vm_first(mouse: Mouse) -> None:
+    mouse.place("site", mouse.on_canvas(0.25, 0.6))
+    mouse.place("node", mouse.in_site(PRIMARY))
+    mouse.place("vm", mouse.on(mouse.design.nodes[0].id))
+    mouse.place("node", mouse.in_site(PRIMARY, 0.9, 0.3))
+    mouse.place("array", mouse.in_site(PRIMARY, down=0.9))
+    for step_id in ("sites", "witness", "storage", "nodes"):
+        mouse.fill_outline(step_id)
+
+
+def draw_storage_first_with_next_steps(mouse: Mouse) -> None:
+    for step_id in ("sites", "storage", "witness", "nodes", "vms"):
+        mouse.take_step(step_id)
+    mouse.place("node", mouse.in_site(PRIMARY, 0.9, 0.3))
+
+
+@pytest.mark.parametrize(
+    "draw", [draw_from_the_palette, draw_one_site_and_its_vm_first, draw_storage_first_with_next_steps]
+)
+def test_a_drawn_two_plus_one_has_no_error_and_plays_a_live_migration_within_twenty_clicks(
+    mouse: Mouse, qtbot: QtBot, draw: Callable[[Mouse], None]
+) -> None:
+    draw(mouse)
+    mouse.take_step("play")
+
+    design, window = mouse.design, mouse.window
+    assert mouse.clicks <= 20
+    assert [len(design.nodes_in(design.site_with_role(role).id)) for role in (PRIMARY, SECONDARY)] == [2, 1]
+    assert [finding.rule for finding in analyse(design) if finding.severity is Severity.ERROR] == []
+    assert mouse.controller.mode is Mode.SIMULATE
+    qtbot.waitUntil(lambda: window.simulate.playback.is_playing)
+    assert window.simulate.request.scenario.movement.kind is MovementKind.LIVE
+    mouse.controller.set_mode(Mode.DESIGN)
+    assert window.each.guide.summary.isVisible()
+    assert not window.each.guide.steps.isVisible()
+    assert not any(button.isVisible() for button in window.outlines.buttons.values())
+
+
+def test_failures_are_unrated_until_a_vm_runs_and_then_follow_the_drawing(mouse: Mouse) -> None:
+    site = mouse.window.each.guide.failures.cards[1]
+    assert (site.outcome.text(), site.isEnabled()) == ("No VMs yet", False)
+
+    for step_id in ("sites", "nodes", "vms", "witness"):
+        mouse.take_step(step_id)
+    mouse.place("array", mouse.in_site(PRIMARY, down=0.9))
+    with_one_copy, height = site.outcome.text(), site.height()
+    mouse.take_step("storage")
+
+    assert (with_one_copy, site.outcome.text()) == ("Outage", "Automatic failover")
+    assert site.height() == height
+
+
+def test_the_cards_say_what_compare_says(open_window: Show, project: Project) -> None:
+    window = open_window(project)
+    rows = {row.topic: row.answers[0] for row in key_rows(compare(project.designs))}
+
+    shown = [(card.outcome.text(), card.fault) for card in window.each.guide.failures.cards[:3]]
+
+    assert shown == [(str(rows[topic].text), rows[topic].event) for topic in (Topic.NODE, Topic.SITE, Topic.LINK)]
+
+
+def test_enter_on_a_card_plays_its_failure(open_window: Show, project: Project) -> None:
+    window = open_window(project)
+
+    QTest.keyClick(window.each.guide.failures.cards[1], Qt.Key.Key_Return)
+
+    assert [action.target for action in window.simulate.request.scenario.actions] == ["site:site-p"]
+
+
+def test_the_guide_stays_while_drawing_until_an_element_is_clicked(mouse: Mouse) -> None:
+    guide, inspector = mouse.window.each.guide, mouse.window.each.inspector
+    mouse.take_step("sites")
+    mouse.place("node", mouse.in_site(PRIMARY))
+    assert guide.steps.isVisible()
+
+    mouse.click(mouse.window.canvas.view.viewport(), mouse.on(mouse.design.nodes[0].id))
+    assert inspector.isVisible()
+
+    mouse.click(mouse.window.canvas.view.viewport(), mouse.on_canvas(0.02, 0.02))
+    assert guide.steps.isVisible()
+
+
+def test_all_cluster_settings_opens_the_inspector(open_window: Show, project: Project) -> None:
+    window = open_window(project)
+
+    QTest.mouseClick(window.each.guide.settings, Qt.MouseButton.LeftButton)
+
+    assert window.each.inspector.isVisible()
+
+
+def test_the_empty_canvas_changes_the_platform_of_what_is_drawn_next(mouse: Mouse) -> None:
+    button = mouse.window.empty.platform
+    assert button.text().startswith("Windows Server 2025 · ")
+
+    button.choices.aboutToShow.emit()
+    next(action for action in button.choices.actions() if "2012 R2" in action.text()).trigger()
+    button.choices.aboutToShow.emit()
+    replica = next(action for action in button.choices.actions() if "Storage Replica" in action.text())
+    mouse.take_step("sites")
+    mouse.take_step("nodes")
+
+    assert ("needs Windows Server 2016" in replica.text(), replica.isEnabled()) == (True, False)
+    assert {node.os for node in mouse.design.nodes} == {Era.W2012R2}
