@@ -15,7 +15,9 @@ from designer.drawing.graphics.ink import Role
 class EmptyCanvas(QWidget):
     """Placeholder centred on the canvas while there is nothing to draw."""
 
-    def __init__(self, controller: DocumentController, context: AppContext, actions: ActionSet, parent: QWidget) -> None:
+    def __init__(
+        self, controller: DocumentController, context: AppContext, actions: ActionSet, parent: QWidget
+    ) -> None:
         super().__init__(parent)
         self._context = context
         self._actions = actions

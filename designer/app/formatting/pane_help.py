@@ -10,7 +10,7 @@ OF_PANELS: dict[str, Message] = {
     ),
     "layers": msg("Controls what is visible and selectable on the canvas. Hiding a layer does not change the design."),
     "inspector": msg(
-        "Properties of the selection, or of the cluster when nothing is selected. Values accept units, such as 64 GB "
+        "Properties of the selection; with nothing selected, the guide. Values accept units, such as 64 GB "
         "or 2 ms. F1 in a field shows its meaning, range and source."
     ),
     "notes": msg("The description of the variant and the notes on its canvas."),

@@ -142,7 +142,7 @@ def test_failures_are_unrated_until_a_vm_runs_and_then_follow_the_drawing(mouse:
 
 def test_the_cards_say_what_compare_says(open_window: Show, project: Project) -> None:
     window = open_window(project)
-    rows = {row.topic: row.answers[0] for row in key_rows(compare(project.designs))}
+    rows = {row.topic: row.answers[0] for row in key_rows(compare(project))}
 
     shown = [(card.outcome.text(), card.fault) for card in window.each.guide.failures.cards[:3]]
 
