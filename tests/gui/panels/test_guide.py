@@ -111,7 +111,7 @@ def test_a_drawn_two_plus_one_has_no_error_and_plays_a_live_migration_within_twe
     mouse: Mouse, qtbot: QtBot, draw: Callable[[Mouse], None]
 ) -> None:
     draw(mouse)
-    mouse.take_step("play")
+    mouse.take_step("migration")
 
     design, window = mouse.design, mouse.window
     assert mouse.clicks <= 20

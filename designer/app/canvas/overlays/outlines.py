@@ -33,9 +33,9 @@ class Outlines(QObject):
         steps = next_steps(design, self._context.wording) if design is not None and design.sites else ()
         self._steps = {step.id: step for step in steps}
         for step in steps:
-            if step.outline is not None and step.command is not None:
+            if step.outline is not None:
                 button = self.buttons[step.id] = self.buttons.get(step.id) or self._new_button(step.id)
-                button.setToolTip(self._context.text(step.command.label(self._controller.project)))
+                button.setToolTip(self._context.text(step.button))
                 button.setAccessibleName(button.toolTip())
         self._place()
 
@@ -66,4 +66,5 @@ class Outlines(QObject):
 
     def _add(self) -> None:
         if (command := self._steps[self.sender().objectName()].command) is not None:
+            self._controller.select(())  # returns to the guide
             self._canvas.commit(command)

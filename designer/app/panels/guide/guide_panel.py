@@ -14,10 +14,8 @@ from designer.app.panels.properties.inspector import Inspector
 from designer.app.services.context import AppContext
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
-from designer.base.texts import msg, msg_in
-from designer.editing.next_steps import NextStep, next_steps
-
-_PLAY = NextStep("play", msg("Play a live migration"), is_done=False, button=msg_in("action", "Play"))
+from designer.base.texts import msg
+from designer.editing.next_steps import next_steps
 
 
 class GuidePanel(QStackedWidget):
@@ -98,9 +96,9 @@ class GuidePanel(QStackedWidget):
         if (design := self._controller.design) is None:
             return
         steps = next_steps(design, self._context.wording)
-        if not all(step.is_done for step in steps):
+        if not all(step.is_done for step in steps[:-1]):
             self._unfinished.add(design.id)
-        self.steps.show_steps((*steps, _PLAY))
+        self.steps.show_steps(steps)
         self.summary.show_design(design)
         self.steps.setVisible(design.id in self._unfinished)
         self.summary.setVisible(design.id not in self._unfinished)
@@ -108,11 +106,12 @@ class GuidePanel(QStackedWidget):
 
     def _take(self, step_id: str) -> None:
         design = self._controller.project.design(self._controller.design_id)
-        step = next((step for step in next_steps(design, self._context.wording) if step.id == step_id), _PLAY)
+        step = next(step for step in next_steps(design, self._context.wording) if step.id == step_id)
+        self._controller.select(())
         if step.command is not None:
             self._controller.break_merging()
             self._controller.run(step.command)
-        elif step is _PLAY:
+        else:
             self._unfinished.discard(design.id)
             self._refresh.ask()
             self.migration_asked.emit(next((vm for vm in design.vms if vm.is_vm), design.vms[0]).id)

@@ -8,11 +8,13 @@ from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWi
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import UNIT, section_head
-from designer.base.texts import msg
+from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.next_steps import NextStep
 
 _HEIGHT = 30
+_PLAY = "migration"
+_VERBS = {_PLAY: msg_in("action", "Play"), "votes": msg_in("action", "Fix")}
 
 
 class StepList(QWidget):
@@ -70,9 +72,10 @@ class _StepRow(QWidget):
         self.title.setAccessibleName(text(msg("{step}: done", step=step.title) if step.is_done else step.title))
         self.title.setProperty("role", "dim" if step.is_done else None)
         self.button.setObjectName(step.id)
-        self.button.setText(text(step.button))
-        self.button.setAccessibleName(f"{text(step.button)}: {text(step.title)}")
+        self.button.setText(text(_VERBS.get(step.id, msg_in("action", "Add"))))
+        self.button.setAccessibleName(text(step.button))
+        self.button.setToolTip(text(step.button))
         self.button.setProperty("kind", "primary" if is_next else None)
-        self.button.setVisible(not step.is_done and (is_next or step.command is not None))
+        self.button.setVisible(step.command is not None or (is_next and step.id == _PLAY))
         for widget in (self.title, self.button):
             widget.style().polish(widget)
