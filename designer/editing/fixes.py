@@ -17,7 +17,8 @@ from designer.base.units import US_PER_MS
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import AddElement, RenameElement
 from designer.editing.commands.properties import MoveVms, SetProperty, SetVote
-from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, set_all, subjects_of_type, third_site
+from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, set_all, subjects_of_type, third_site
+from designer.editing.quick_fixes.half_drawn import add_lan, add_missing_nodes, complete_storage
 from designer.editing.quick_fixes.storage import STORAGE_FIXES, replicating_arrays
 from designer.editing.support.naming import free_computer_name, free_name
 from designer.editing.support.new_elements import ElementKind
@@ -422,7 +423,10 @@ def _unique_names(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
 
 _FIXES: dict[str, MakeFix] = {
     **STORAGE_FIXES,
-    "ST35": _make_storage_writable,
+    "ST05": complete_storage,
+    "ST35": first_of(_make_storage_writable, complete_storage),
+    "SD03": add_missing_nodes,
+    "SD08": _third_site_share,
     "CL07": _install_enabler,
     "CL08": _add_enabler_dependency,
     "CL10": _peer_owners,
@@ -443,6 +447,7 @@ _FIXES: dict[str, MakeFix] = {
     "CL21": _unique_names,
     "CL22": _unique_names,
     "CL24": _short_resiliency_period,
+    "CL34": complete_storage,
     "QU01": _third_site_share,
     "QU02": _mirror_or_share,
     "QU03": _surplus_votes,
@@ -457,13 +462,14 @@ _FIXES: dict[str, MakeFix] = {
     "QU16": _default_thresholds,
     "QU18": _prefer_primary,
     "QU20": _witness_path_per_site,
-    "QU21": _link_sites,
+    "QU21": first_of(add_lan, _link_sites, add_missing_nodes),
     "ME05": _static_memory,
     "ME06": _memory_ranges,
     "MG02": _compatible_processors,
+    "MG03": add_lan,
     "MG08": _set_host_record_ttl,
     "MG09": _registered_addresses,
     "MG11": _one_switch_name,
     "NE01": _open_ports,
-    "SF01": _witness_for_two_nodes,
+    "SF01": first_of(_witness_for_two_nodes, complete_storage, add_missing_nodes),
 }

@@ -3,7 +3,7 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.auto_storage import with_wired_storage
-from designer.editing.support.auto_wiring import prepared, with_lan, with_witness_paths
+from designer.editing.support.auto_wiring import prepared, with_lan
 from designer.editing.support.lookups import in_design
 from designer.editing.support.platform_change import with_platform
 from designer.editing.support.stale_scenarios import without_stale_scenarios
@@ -82,5 +82,4 @@ class WireStorage:
         return without_stale_scenarios(project, in_design(project, self.design_id, self._wired))
 
     def _wired(self, design: Design) -> Design:
-        after = with_wired_storage(design, self.wording)
-        return after if after.mediator == design.mediator else with_witness_paths(after)
+        return with_wired_storage(design, self.wording)

@@ -84,6 +84,19 @@ def third_site(steps: FixBuilder) -> Site:
     return third
 
 
+def first_of(*fixes: MakeFix) -> MakeFix:
+    """Return a fix that tries these in turn until one changes the design."""
+
+    def make(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
+        for fix in fixes:
+            name = fix(steps, subjects)
+            if steps.project is not steps.before:
+                return name
+        return None
+
+    return make
+
+
 def set_all(kind: type[LunPair | ResourceGroup | ReplicationLink], path: str, value: Value, name: _Name) -> MakeFix:
     """Return a fix that sets one field on all subjects of a type."""
 

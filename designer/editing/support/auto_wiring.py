@@ -103,11 +103,8 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
         node = usual.nodes[0].evolve(id=node.id, name=node.name, site=node.site, nics=nics)
         slow = tuple(path.id for path in design.san_links_of(node.id))
         design = cabled(with_element(without(design, slow), node), (node.id,))
-    if (
-        design.platform is not None
-        and design.site(node.site).role is SiteRole.PRIMARY
-        and not before.nodes_in(node.site)
-    ):
+    opens_primary = design.site(node.site).role is SiteRole.PRIMARY and not before.nodes_in(node.site)
+    if opens_primary and design.platform is not None:
         preferred = usual.cluster.quorum.preferred_site and node.site
         quorum = design.cluster.quorum.evolve(preferred_site=preferred, core_group_site=node.site)
         design = design.evolve(cluster=design.cluster.evolve(quorum=quorum))
@@ -122,9 +119,7 @@ def _with_array(before: Design, design: Design, array: Array, words: DefaultName
         return design
     if not before.arrays:
         design = with_element(design, usual[0].evolve(id=array.id, name=array.name, site=array.site))
-    witness = design.witness
-    design = auto_storage.with_wired_storage(design, words)
-    return design if (witness, before.mediator) == (None, design.mediator) else with_witness_paths(design)
+    return auto_storage.with_wired_storage(design, words)
 
 
 def _with_vm(before: Design, design: Design, vm: VirtualMachine) -> Design:

@@ -1,15 +1,22 @@
 """The form rows for a storage product and its options. Only the options that the product has are shown."""
 
 from dataclasses import replace
+from typing import cast
+
+from PySide6.QtCore import QSignalBlocker
+from PySide6.QtGui import QStandardItemModel
 
 from designer.app.dialogs.variants.form import Form, choose
 from designer.base.texts import Message, msg, msg_in
 from designer.model.era import Era
 from designer.model.help.choice_labels import name_of_choice
 from designer.model.planning.advice import products_for, usual_choice
+from designer.model.planning.platforms import product_label
 from designer.model.products import product_named
+from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct, Switching
 from designer.model.storage_change import MediatorPlace, StorageChoice
+from designer.model.storage_choice import runs_on
 
 MEDIATOR_PLACES = {
     MediatorPlace.THIRD: msg_in("mediator", "At a third site"),
@@ -41,10 +48,16 @@ class StorageFields:
         return product_named(key) if key else None
 
     def follow(self, era: Era) -> None:
-        """Offer the products of this Windows version, and the options of the chosen product."""
+        """Offer the options of the chosen product. Products that need a later Windows version say so and are grey."""
         form = self._form
-        offered = ((product.id, product.label) for product in products_for(era))
+        offered = ((product.id, product_label(product, era)) for product in OFFERED)
         form.fill(self.product, (*offered, *self._unset), fallback=_UNSET)
+        entries = cast(QStandardItemModel, self.product.model())
+        for row, listed in enumerate(OFFERED):
+            entries.item(row).setEnabled(runs_on(listed, era))
+        if self.chosen is not None and not runs_on(self.chosen, era):
+            with QSignalBlocker(self.product):
+                choose(self.product, _UNSET if self._unset else products_for(era)[0].id)
         product = self.chosen
         arbitration = None if product is None else product.arbitration
         if arbitration is not None:

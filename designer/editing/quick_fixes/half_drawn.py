@@ -1,0 +1,57 @@
+"""Quick fixes for errors that only mean that a part of the design is not drawn yet."""
+
+from designer.base.texts import Message, msg
+from designer.editing.commands.drawing import LinkSites, WireStorage
+from designer.editing.quick_fixes import missing_parts
+from designer.editing.quick_fixes.builder import FixBuilder
+from designer.editing.support.auto_storage import is_replicated
+
+
+def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
+    """Add what the VMs need to have their data at both sites."""
+    before = steps.design
+    if is_replicated(before) and all(vm.luns for vm in before.vms):
+        return None
+    add_missing_nodes(steps, subjects)
+    for adding in missing_parts.arrays(steps.design):
+        steps.do(adding)
+    steps.do(WireStorage(steps.design_id))
+    if len(steps.design.nodes) > len(before.nodes):
+        return msg("Complete both sites with nodes and storage")
+    if len(steps.design.arrays) > len(before.arrays):
+        return msg("Add the second array") if before.arrays else msg("Add arrays")
+    return msg("Set up the volumes and their replication")
+
+
+def add_missing_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature
+    for missing in (missing_parts.sites, missing_parts.nodes):
+        for adding in missing(steps.design):
+            steps.do(adding)
+    return msg("Add the missing nodes")
+
+
+def add_lan(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature
+    steps.do(LinkSites(steps.design_id))
+    return msg("Add a LAN link between the sites")
+
+
+def add_local_paths(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
+    """Cable the nodes of these VMs to their site's array, if they have no local path."""
+    design = steps.design
+    node_ids = tuple(dict.fromkeys(vm.node for vm in subjects_of_type(steps, subjects, VirtualMachine)))
+    for node in map(design.node, node_ids):
+        if all(path.carried_by for path in design.san_links_of(node.id)):
+            _connect(steps, node, design.arrays_in(node.site)[:1])
+    return msg("Add the missing host paths of {what}", what=steps.named(node_ids))
+
+
+def add_uniform_paths(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
+    for node in subjects_of_type(steps, subjects, Node):
+        _connect(steps, node, replicating_arrays(steps.design))
+    return msg("Add the missing host paths of {what}", what=steps.named(subjects))
+
+
+def _connect(steps: FixBuilder, node: Node, arrays: Iterable[Array]) -> None:
+    for array in arrays:
+        if not are_connected(steps.design, node.id, array.id):
+            steps.do(Connect(steps.design_id, node.id, array.id))

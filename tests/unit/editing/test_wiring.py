@@ -1,0 +1,113 @@
+"""What a dropped element brings with it, the platform, and the next steps."""
+
+import pytest
+
+from designer.base.errors import EditRefused
+from designer.editing.commands.connections import Connect, Disconnect
+from designer.editing.commands.drawing import SetPlatform
+from designer.editing.commands.elements import AddElement
+from designer.editing.commands.properties import SetClusterSetting
+from designer.editing.commands.variants import AddEmptyDesign
+from designer.editing.fixes import fix_for
+from designer.editing.layout.bounds import boxes
+from designer.editing.next_steps import next_steps
+from designer.editing.support.new_elements import ElementKind
+from designer.model.design_platform import Platform
+from designer.model.era import Era
+from designer.model.planning.platforms import platform_of
+from designer.model.project import Project
+
+DESIGN = "design-1"
+TWO_PLUS_ONE = "site site node@site-p node@site-p node@site-s"
+
+
+def drawn(drops: str, project: Project | None = None, *, wired: bool = True) -> Project:
+    """Drop elements, given as ``kind`` or ``kind@host``."""
+    project = project or AddEmptyDesign().apply(Project())
+    for drop in drops.split():
+        kind, _, host = drop.partition("@")
+        project = AddElement(DESIGN, ElementKind(kind), inside=host or None, wired=wired).apply(project)
+    return project
+
+
+def test_an_empty_design_starts_on_the_wizards_defaults() -> None:
+    design = drawn("site node array vm").design(DESIGN)
+    assert design.nodes[0].os is Era.W2025
+    assert design.arrays[0].model.startswith("FlashArray")
+    assert design.cluster.resiliency.period_s == 10
+    assert [(lun.name, lun.csv, lun.r2) for lun in design.luns] == [("CSV-01", True, None)]
+
+
+def test_scripts_get_only_the_element_that_they_add() -> None:
+    design = drawn("site site node witness", wired=False).design(DESIGN)
+    assert (design.links(), len(design.sites), design.platform) == ((), 2, None)
+    assert design.nodes[0].os is Era.W2008R2SP1
+
+
+@pytest.mark.parametrize("storage", ["activecluster", "srdf-ce"])
+def test_vms_are_numbered_without_gaps(storage: str) -> None:
+    project = AddEmptyDesign(platform=Platform(storage=storage)).apply(Project())
+    design = drawn(f"{TWO_PLUS_ONE} array@site-p vm array@site-s vm vm", project).design(DESIGN)
+    assert [vm.name for vm in design.vms] == ["VM-01", "VM-02", "VM-03"]
+
+
+def test_a_witness_dropped_first_gets_a_third_site_and_later_its_paths() -> None:
+    design = drawn("witness site site").design(DESIGN)
+    assert design.witness is not None
+    assert design.witness.site == "site-w"
+    assert [path.site for path in design.witness_paths] == ["site-p", "site-s"]
+
+
+def test_the_new_id_is_that_of_the_element_not_of_what_it_brings() -> None:
+    project = drawn("site site array@site-p")
+    assert AddElement(DESIGN, ElementKind.ARRAY, inside="site-s", wired=True).new_id(project) == "array-s"
+    assert AddElement(DESIGN, ElementKind.WITNESS, wired=True).new_id(project) == "witness"
+
+
+def test_a_removed_link_stays_removed_until_two_nodes_are_connected() -> None:
+    project = drawn("node@site-s vm", Disconnect(DESIGN, ("link-lan",)).apply(drawn(TWO_PLUS_ONE)))
+    assert project.design(DESIGN).network_links == ()
+
+    project = Connect(DESIGN, "p1", "s1").apply(project)
+
+    assert [(link.a, link.b, link.rate_mbit) for link in project.design(DESIGN).network_links] == [
+        ("site-p", "site-s", 25_000)
+    ]
+    for other in ("s2", "p2"):
+        with pytest.raises(EditRefused):
+            Connect(DESIGN, "p1", other).apply(project)
+
+
+@pytest.mark.parametrize(("rule", "subject"), [("ST35", "vm-01"), ("ST45", "p1")])
+def test_removed_host_paths_have_a_fix(rule: str, subject: str) -> None:
+    project = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm")
+    paths = tuple(path.id for path in project.design(DESIGN).san_links_of("p1"))
+    project = Disconnect(DESIGN, paths).apply(project)
+    fix = fix_for(project, DESIGN, rule, (subject,))
+    assert fix is not None
+    assert fix.apply(project).design(DESIGN).san_links_of("p1")[0].array == "array-p"
+
+
+def test_another_platform_refits_the_hardware_and_keeps_entered_settings() -> None:
+    project = SetClusterSetting(DESIGN, "targets.recovery_s", 600).apply(drawn("site node array vm"))
+    wanted = Platform(era=Era.W2012R2, storage="mirrorview-ce")
+    design = SetPlatform(DESIGN, wanted).apply(project).design(DESIGN)
+    assert platform_of(design) == wanted
+    assert (design.nodes[0].cpu_family, design.arrays[0].model) == ("Xeon E5-2600 v3", "CX4-240")
+    assert [lun.csv for lun in design.luns] == [False]
+    assert design.cluster.targets.recovery_s == 600
+
+
+def test_a_product_that_needs_a_later_version_is_refused() -> None:
+    with pytest.raises(EditRefused) as refused:
+        SetPlatform(DESIGN, Platform(era=Era.W2022, storage="s2d-campus")).apply(drawn(""))
+    assert refused.value.code == "storage-misfit"
+
+
+def test_an_outline_is_where_the_part_will_be() -> None:
+    project = drawn(f"{TWO_PLUS_ONE} vm array@site-p")
+    steps = {step.id: step for step in next_steps(project.design(DESIGN))}
+    assert [key for key, step in steps.items() if not step.is_done] == ["storage", "replication", "witness", "migration"]
+    for step, element in ((steps["storage"], "array-s"), (steps["witness"], "witness")):
+        assert step.command is not None
+        assert boxes(step.command.apply(project).design(DESIGN))[element] == step.outline
