@@ -18,7 +18,15 @@ from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import AddElement, RenameElement
 from designer.editing.commands.properties import MoveVms, SetProperty, SetVote
 from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, set_all, subjects_of_type, third_site
-from designer.editing.quick_fixes.half_drawn import add_lan, add_missing_nodes, complete_storage
+from designer.editing.quick_fixes.half_drawn import (
+    add_lan,
+    add_local_paths,
+    add_missing_nodes,
+    add_uniform_paths,
+    complete_storage,
+    equalise_racks,
+    mirror_volumes,
+)
 from designer.editing.quick_fixes.storage import STORAGE_FIXES, replicating_arrays
 from designer.editing.support.naming import free_computer_name, free_name
 from designer.editing.support.new_elements import ElementKind
@@ -423,9 +431,10 @@ def _unique_names(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
 
 _FIXES: dict[str, MakeFix] = {
     **STORAGE_FIXES,
-    "ST05": complete_storage,
-    "ST35": first_of(_make_storage_writable, complete_storage),
-    "SD03": add_missing_nodes,
+    "ST05": first_of(complete_storage, mirror_volumes),
+    "ST35": first_of(_make_storage_writable, add_local_paths, complete_storage),
+    "ST45": add_uniform_paths,
+    "SD03": equalise_racks,
     "SD08": _third_site_share,
     "CL07": _install_enabler,
     "CL08": _add_enabler_dependency,

@@ -268,3 +268,13 @@ def test_the_fix_of_a_race_gives_the_pod_its_preference_back(controller, inspect
 
     assert volume in finding.subjects
     assert not controller.design.lun(volume).no_preference
+
+
+def test_a_product_that_needs_a_later_version_says_so_and_cannot_be_chosen(wizard):
+    choose(wizard.storage.product, S2D_CAMPUS.id)
+    choose(wizard.era, Era.W2022.value)
+    box = wizard.storage.product
+    row = box.findData(S2D_CAMPUS.id)
+    assert box.itemText(row) == "Storage Spaces Direct campus (needs Windows Server 2025 or later)"
+    assert not box.model().item(row).isEnabled()
+    assert wizard.storage.chosen is not S2D_CAMPUS

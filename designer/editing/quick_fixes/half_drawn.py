@@ -1,10 +1,22 @@
 """Quick fixes for errors that only mean that a part of the design is not drawn yet."""
 
+from collections.abc import Iterable
+from itertools import permutations
+
 from designer.base.texts import Message, msg
+from designer.editing.commands.connections import Connect
 from designer.editing.commands.drawing import LinkSites, WireStorage
 from designer.editing.quick_fixes import missing_parts
-from designer.editing.quick_fixes.builder import FixBuilder
+from designer.editing.quick_fixes.builder import FixBuilder, subjects_of_type
+from designer.editing.quick_fixes.storage import replicating_arrays
+from designer.editing.support.allowed_connections import are_connected
 from designer.editing.support.auto_storage import is_replicated
+from designer.model.array import Array, LunCopy, LunPair
+from designer.model.node import Node
+from designer.model.planning.platforms import platform_of
+from designer.model.pool import PoolPlatform
+from designer.model.storage_choice import MOST_RACK_NODES
+from designer.model.workload import VirtualMachine
 
 
 def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
@@ -28,6 +40,26 @@ def add_missing_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message: 
         for adding in missing(steps.design):
             steps.do(adding)
     return msg("Add the missing nodes")
+
+
+def equalise_racks(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
+    """Fill up the smaller rack, unless the larger one may be too large. Azure Local has a lower limit of its own."""
+    design = steps.design
+    is_campus = design.pool is not None and design.pool.platform is PoolPlatform.WINDOWS_SERVER
+    if not is_campus or any(len(design.nodes_in(site.id)) > MOST_RACK_NODES for site in design.sites):
+        return None
+    return add_missing_nodes(steps, subjects)
+
+
+def mirror_volumes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
+    """Give these LUNs a copy on the array with which theirs replicates."""
+    partners = {end: other for link in steps.design.replication_links for end, other in permutations((link.a, link.b))}
+    luns = [lun for lun in subjects_of_type(steps, subjects, LunPair) if lun.r2 is None and lun.r1.array in partners]
+    technology = platform_of(steps.design).product.technology
+    for lun in luns:
+        steps.set(lun.id, "technology", technology)
+        steps.set(lun.id, "r2", LunCopy(array=partners[lun.r1.array], size_gib=lun.r1.size_gib))
+    return msg("Replicate {what} to the other site", what=steps.named(lun.id for lun in luns))
 
 
 def add_lan(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature

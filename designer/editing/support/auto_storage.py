@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from designer.base.ids import next_id
 from designer.editing.layout.spacing import with_free_positions
 from designer.editing.support.lookups import with_element, with_new
 from designer.editing.support.naming import free_id, free_name, names_in
@@ -113,7 +114,7 @@ def _is_written_elsewhere(design: Design, volume: LunPair, site_id: str) -> bool
 
 def _new_volume(design: Design, vm: VirtualMachine, product: StorageProduct, *, shared: bool) -> LunPair:
     store = design.pool or (*design.arrays_in(design.node(vm.node).site), *design.arrays)[0]
-    lun = new_lun(design, store)
+    lun = new_lun(design, store).evolve(id=next_id("lun-", design.by_id, digits=2))
     name = free_name("CSV-01" if shared else "LUN-01", names_in(design))
     size_gib = volume_size_gib(vm.disk_gib or USUAL_DISK_GIB, shared=shared)
     second = lun.r2 if is_replicated(design) else None

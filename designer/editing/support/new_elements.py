@@ -153,9 +153,11 @@ def new_workloads(design: Design, wanted: Iterable[tuple[Node, str]], *, shares:
         names.add(free.casefold())
         return free
 
+    # The volumes of a drawn design come before its VMs, and would leave gaps in their numbers.
+    numbered = design.by_id.keys() - ({lun.id for lun in design.luns} if design.platform else set())
     number = "0"
     for node, name in wanted:
-        number = workload_number(design.by_id, least=int(number) + 1)
+        number = workload_number(numbered, least=int(number) + 1)
         vm = VirtualMachine(id=f"vm-{number}", name=named(name.strip() or f"VM-{number}"), node=node.id)
         volume = shared_volume(design, node.site, loads) if shares else None
         if volume is not None:
@@ -165,7 +167,7 @@ def new_workloads(design: Design, wanted: Iterable[tuple[Node, str]], *, shares:
                 vm = vm.evolve(guest_os=guest_os, disk_gib=disk_gib)
         stores: tuple[Array | StoragePool, ...] = (*design.arrays_in(node.site), *design.pools)
         for array in stores[:1] if volume is None else ():
-            lun = _lun(design, array, f"lun-{number}", named(f"LUN-{number}"))
+            lun = _lun(design, array, free_id(f"lun-{number}", design.by_id), named(f"LUN-{number}"))
             added.append(lun)
             vm = vm.evolve(luns=(lun.id,))
         added += [vm, new_group(design, vm, f"group-{number}", added)]

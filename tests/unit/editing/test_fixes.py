@@ -5,6 +5,7 @@ from collections.abc import Callable
 import pytest
 
 from designer.analysis.run import analyse
+from designer.editing.commands.elements import RemoveElements
 from designer.editing.fixes import fix_for, fixable_rules, preview
 from designer.editing.undo.session import Session
 from designer.model.array import ArrayFamily, ReplicationMode
@@ -14,6 +15,7 @@ from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from tests.support.designs import changed, changed_all, sound, with_settings
+from tests.support.pool_designs import campus
 from tests.unit.analysis.test_rules import CASES, hosts
 
 
@@ -44,6 +46,8 @@ def no_enabler() -> Design:
 
 BROKEN: dict[str, Callable[[], Design]] = {rule: CASES[rule][0] for rule in sorted(fixable_rules())} | {
     "QU09": lambda: sound().evolve(witness_paths=sound().witness_paths[:1]),  # a slow path is for a person to shorten
+    "MG03": lambda: sound().evolve(network_links=()),  # a slow link is for the architect to replace
+    "SD03": lambda: RemoveElements(campus().id, ("s2",)).apply(project(campus())).designs[0],
     "ST17": lambda: sound().evolve(replication_links=()),
 }
 FURTHER: list[tuple[str, Callable[[], Design]]] = [

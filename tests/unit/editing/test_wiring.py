@@ -107,7 +107,13 @@ def test_a_product_that_needs_a_later_version_is_refused() -> None:
 def test_an_outline_is_where_the_part_will_be() -> None:
     project = drawn(f"{TWO_PLUS_ONE} vm array@site-p")
     steps = {step.id: step for step in next_steps(project.design(DESIGN))}
-    assert [key for key, step in steps.items() if not step.is_done] == ["storage", "replication", "witness", "migration"]
+    lacking = [key for key, step in steps.items() if not step.is_done]
+    assert lacking == [
+        "storage",
+        "replication",
+        "witness",
+        "migration",
+    ]
     for step, element in ((steps["storage"], "array-s"), (steps["witness"], "witness")):
         assert step.command is not None
         assert boxes(step.command.apply(project).design(DESIGN))[element] == step.outline

@@ -180,7 +180,7 @@ class CellModel(QAbstractTableModel):
     def _command(self, row: int, column: int, text: str) -> Command:
         assert self._design is not None
         if row >= len(self.elements):
-            return AddElement(self._design.id, self.rows.value, name=text.strip())
+            return AddElement(self._design.id, self.rows.value, name=text.strip(), wired=True)
         language = self._context.translator.language
         return edit(self._design, self.elements[row], self.columns[column], text, language=language)
 

@@ -410,7 +410,8 @@ class _Paste:
             except ValueError as error:
                 self._errors.append(_with_reason(host, error.args[0]))
         cell = by_path.get("name", filled[0][0])
-        add = AddElement(self._design_id, self._rows.value, inside=inside, name=cell.text if "name" in by_path else "")
+        name = cell.text if "name" in by_path else ""
+        add = AddElement(self._design_id, self._rows.value, inside=inside, name=name, wired=True)
         before = self._design.by_id
         if not self._edits.make(add, cell):
             return None

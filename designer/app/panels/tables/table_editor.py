@@ -272,7 +272,7 @@ class TableEditor(QWidget):
     def add_row(self) -> None:
         """Add an element and focus its name cell."""
         if self._controller.design_id and self._controller.run(
-            AddElement(self._controller.design_id, self.model.rows.value)
+            AddElement(self._controller.design_id, self.model.rows.value, wired=True)
         ):
             self._controller.select((self.model.elements[-1].id,))
             self.table.choose(len(self.model.elements) - 1)
