@@ -44,7 +44,7 @@ class Quantity:
         for unit, factor in sorted(self.units, key=lambda entry: -entry[1]):
             amount = value / factor
             is_exact = abs(amount * 10**self.digits - round(amount * 10**self.digits)) < 1e-6
-            is_usual = abs(amount) >= 1 or value == 0 or unit == self.units[0][0]
+            is_usual = abs(amount) >= 1 or unit == self.units[0][0]
             if unit and is_usual and is_exact:
                 return f"{translator.number(amount, self.digits, keep_zeros=False)}\u00a0{unit}"
         unit, factor = min(self.units, key=lambda entry: entry[1])

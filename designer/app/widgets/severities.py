@@ -1,28 +1,20 @@
-"""Presentation of a finding's severity: letter, colour, badge and name."""
+"""Presentation of a finding's severity: colour, icon and name."""
 
 from PySide6.QtGui import QPixmap
 
 from designer.analysis.finding import Severity
-from designer.app.canvas.rendering.qt_marks import marks_image
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg_in
-from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
-from designer.drawing.symbols.badge import badge
 
 SEVERITY_ROLE = {Severity.ERROR: Role.FAILED, Severity.WARNING: Role.PENDING, Severity.INFO: Role.PRIMARY}
-SEVERITY_TONE = {Severity.ERROR: "failed", Severity.WARNING: "pending", Severity.INFO: "info"}
-SEVERITY_LETTER = {Severity.ERROR: "E", Severity.WARNING: "W", Severity.INFO: "i"}
+_ICONS = {Severity.ERROR: "alert-octagon", Severity.WARNING: "alert-triangle", Severity.INFO: "info-circle"}
 _ICON = 18
 
 
 def severity_pixmap(context: AppContext, severity: Severity, size: int = _ICON) -> QPixmap:
-    """Render the severity's badge as it appears on the canvas."""
-    marks = badge(severity.value, context.lettering)
-    image = marks_image(marks, context.ink, Rect(-12, -12, 24, 24), scale=size / 12, ground=None)
-    pixmap = QPixmap.fromImage(image)
-    pixmap.setDevicePixelRatio(2.0)
-    return pixmap
+    """Return the severity's icon, in the shape and colour of its badge on the canvas."""
+    return context.icons.pixmap(_ICONS[severity], SEVERITY_ROLE[severity], size)
 
 
 def severity_name(severity: Severity) -> Message:

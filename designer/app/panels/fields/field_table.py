@@ -1,6 +1,6 @@
 """The inspector's sections, fields and editor types for each element type."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from enum import Enum
 
@@ -296,49 +296,21 @@ def default_at(owner: object, path: str) -> object:
     return fields[last].default if last in fields and not fields[last].is_required() else ...
 
 
-def _sites(design: Design) -> tuple[tuple[str, str], ...]:
-    return tuple((site.id, site.name) for site in design.sites)
+def _named(elements: Callable[[Design], Iterable[Element]]) -> Options:
+    return lambda design: tuple((element.id, design.name_of(element.id)) for element in elements(design))
 
 
-def _nodes(design: Design) -> tuple[tuple[str, str], ...]:
-    return tuple((node.id, node.name) for node in design.nodes)
-
-
-def _arrays(design: Design) -> tuple[tuple[str, str], ...]:
-    return tuple((array.id, array.name) for array in design.arrays)
-
-
-def _luns(design: Design) -> tuple[tuple[str, str], ...]:
-    return tuple((lun.id, lun.name) for lun in design.luns)
-
-
-def _networks(design: Design) -> tuple[tuple[str, str], ...]:
-    return tuple((network.id, network.name) for network in design.networks)
-
-
-def _migration_networks(design: Design) -> tuple[tuple[str, str], ...]:
-    chosen = (network for network in design.networks if NetworkRole.LIVE_MIGRATION in network.roles)
-    return tuple((network.id, network.name) for network in chosen)
-
-
-def _network_links(design: Design) -> tuple[tuple[str, str], ...]:
-    return tuple((link.id, link.name) for link in design.network_links)
-
-
-def _vms(design: Design) -> tuple[tuple[str, str], ...]:
-    return tuple((vm.id, vm.name) for vm in design.vms if vm.is_vm)
-
-
-def _replication_links(design: Design) -> tuple[tuple[str, str], ...]:
-    return tuple((link.id, link.name) for link in design.replication_links)
-
-
-def _consistency_groups(design: Design) -> tuple[tuple[str, str], ...]:
-    return tuple((group.id, group.name) for group in design.consistency_groups)
-
-
-def _hosts(design: Design) -> tuple[tuple[str, str], ...]:
-    return (*_nodes(design), *((vm.id, vm.name) for vm in design.vms))
+_sites = _named(lambda design: design.sites)
+_nodes = _named(lambda design: design.nodes)
+_arrays = _named(lambda design: design.arrays)
+_luns = _named(lambda design: design.luns)
+_networks = _named(lambda design: design.networks)
+_migration_networks = _named(lambda design: (net for net in design.networks if NetworkRole.LIVE_MIGRATION in net.roles))
+_network_links = _named(lambda design: design.network_links)
+_vms = _named(lambda design: (vm for vm in design.vms if vm.is_vm))
+_replication_links = _named(lambda design: design.replication_links)
+_consistency_groups = _named(lambda design: design.consistency_groups)
+_hosts = _named(lambda design: (*design.nodes, *design.vms))
 
 
 def _text(path: str) -> FieldSpec:
@@ -765,7 +737,7 @@ _CLUSTER: tuple[SectionSpec, ...] = (
     SectionSpec(
         msg("Quorum"),
         (
-            _choice("quorum.mode", QuorumMode),
+            replace(_choice("quorum.mode", QuorumMode), label=msg("Quorum mode")),
             _flag("quorum.dynamic"),
             _flag("quorum.automatic_failover_wanted"),
             _reference("quorum.preferred_site", _sites, optional=True),

@@ -45,7 +45,7 @@ class ProblemBar(QWidget):
         self._kinds = QMenu(self)
         self.severities = {severity: self._switch(_NAMES[severity]) for severity in Severity}
         self.accepted = self._switch(msg("Accepted findings"))
-        kinds = QPushButton(context.text(msg("Severity")))
+        kinds = QPushButton(context.text(msg("Show")))
         kinds.setMenu(self._kinds)
         row.addWidget(kinds)
         row.addWidget(self._build_grouping())

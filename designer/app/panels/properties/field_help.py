@@ -92,7 +92,7 @@ class FieldCard(QFrame):
         grid.setColumnStretch(1, 1)
         for line, (name, fact) in enumerate(field_help.facts):
             grid.addWidget(_label(name, "field"), line, 0, Qt.AlignmentFlag.AlignTop)
-            grid.addWidget(_label(fact, "field"), line, 1)
+            grid.addWidget(_label(fact), line, 1)
         column.addLayout(grid)
         self.setFixedSize(width, column.totalHeightForWidth(width))
 
