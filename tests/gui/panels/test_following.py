@@ -14,6 +14,7 @@ from designer.app.document.document_controller import CheckResult, DocumentContr
 from designer.app.panels.findings.problems import ProblemsPanel
 from designer.app.panels.model_tree import ModelTree
 from designer.app.panels.properties.after_loss import AfterLoss
+from designer.app.panels.properties.fold import Fold
 from designer.app.services.context import AppContext
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
@@ -171,6 +172,7 @@ def test_the_inspector_does_not_jump_while_a_new_node_is_judged(
 ) -> None:
     workspace.controller.select(("s1",))
     workspace.checks.check_now()
+    window.each.inspector.form.findChild(Fold).head.click()  # More settings
     qtbot.wait(20)
     bar = window.each.inspector.form.verticalScrollBar()
     bar.setValue(end := bar.maximum())
