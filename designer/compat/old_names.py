@@ -476,6 +476,9 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "drawing.overlays.badges": {
         "Judged": "drawing.overlays.badges:FindingLike",
     },
+    "drawing.overlays.differences": {
+        "shift_between": "compat.retired:shift_between",
+    },
     "editing.commands.reshape": {
         "AddMade": "editing.commands.reshape:AddDerivedDesign",
     },

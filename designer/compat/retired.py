@@ -1,11 +1,13 @@
 """Released names that the program no longer uses. They are reached only through the table of old names."""
 
 import dataclasses
+from statistics import median
 from typing import Any
 
 from pydantic import BaseModel, ConfigDict
 
 from designer.base.texts import msg
+from designer.drawing.graphics.scene import SYMBOL_Z, Scene
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.memory_copy import migration_way
 from designer.model.array import LunPair, ReplicationMode
@@ -78,3 +80,15 @@ def outcome_codes(*failures: tuple[Row, ...]) -> Table:
         if outcome in used
     )
     return Table(msg("Outcome codes"), (Column(msg("Code"), Align.CENTRE), Column(msg("Meaning"), share=9)), rows)
+
+
+def shift_between(before: Scene, after: Scene) -> tuple[float, float]:
+    """Return the median displacement of the symbols common to both scenes; zero if there are none."""
+    common = [
+        (old.bounds, new.bounds)
+        for old in before.items
+        if old.z == SYMBOL_Z and (new := after.by_key.get(old.key)) is not None
+    ]
+    if not common:
+        return 0.0, 0.0
+    return median(new.x - old.x for old, new in common), median(new.y - old.y for old, new in common)

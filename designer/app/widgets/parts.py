@@ -7,6 +7,7 @@ from PySide6.QtWidgets import (
     QFrame,
     QHBoxLayout,
     QLabel,
+    QLayout,
     QPushButton,
     QSizePolicy,
     QToolButton,
@@ -183,7 +184,7 @@ def plain_area(*, vertical: bool = True) -> tuple[QWidget, QVBoxLayout | QHBoxLa
     return area, layout
 
 
-def clear(layout: QVBoxLayout | QHBoxLayout) -> None:
+def clear(layout: QLayout) -> None:
     """Remove and delete everything in a layout, recursively."""
     while (item := layout.takeAt(0)) is not None:
         widget = item.widget()
@@ -192,5 +193,5 @@ def clear(layout: QVBoxLayout | QHBoxLayout) -> None:
             widget.hide()
             widget.setParent(None)
             widget.deleteLater()
-        elif isinstance(inner, QVBoxLayout | QHBoxLayout):
+        elif inner is not None:
             clear(inner)

@@ -5,7 +5,6 @@ A missing element is drawn as an empty named frame at its old position, or below
 
 from collections.abc import Mapping, Sequence
 from enum import StrEnum
-from statistics import median
 
 from designer.base.record import record
 from designer.base.texts import msg
@@ -96,18 +95,6 @@ def missing_from(before: Scene, names: Mapping[str, str]) -> tuple[Missing, ...]
         if symbol is not None and not symbol.is_line:
             found.append(Missing(element, name, symbol.bounds))
     return tuple(found)
-
-
-def shift_between(before: Scene, after: Scene) -> tuple[float, float]:
-    """Return the median displacement of the symbols common to both scenes; zero if there are none."""
-    common = [
-        (old.bounds, new.bounds)
-        for old in before.items
-        if old.z == SYMBOL_Z and (new := after.by_key.get(old.key)) is not None
-    ]
-    if not common:
-        return 0.0, 0.0
-    return median(new.x - old.x for old, new in common), median(new.y - old.y for old, new in common)
 
 
 def _empty_frames(lettering: Lettering, scene: Scene, missing: Sequence[Missing], chosen: str) -> list[SceneItem]:

@@ -6,19 +6,20 @@ from functools import partial
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from designer.app.modes.compare.joint_ruler import JointRuler, joint_track
 from designer.app.modes.compare.variant_pictures import RunCaption, VariantPictures
-from designer.app.modes.simulate.playback import Cursor, Playback
+from designer.app.modes.simulate.playback import Cursor, Playback, Track
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
 from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
 from designer.app.modes.simulate.transport import PaceBar, TransportBar
+from designer.app.modes.simulate.views.phase_ruler import PhaseRuler
 from designer.app.modes.simulate.views.run_facts import outcome_role
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import PADDING, Panel, push_button
+from designer.app.widgets.parts import PADDING, Panel, plain_label, push_button
 from designer.base.texts import msg
+from designer.base.units import duration_text
 from designer.comparison.joint_run import JointRun, run_jointly
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.ink import Role
@@ -59,13 +60,17 @@ class JointPlayer(Panel):
         self.title = ElidedLabel()
         self.close_runs = push_button(context, msg("Back to the designs"), icon="x")
         self.close_runs.clicked.connect(self.stop)
+        self._elapsed = plain_label(context, "", points=9.75, role=Role.DIM)
         row = QHBoxLayout()
         row.setContentsMargins(0, 0, PADDING, 0)
         row.addWidget(self.transport)
         row.addWidget(self.title, 1)
+        row.addWidget(self._elapsed)
+        row.addSpacing(PADDING)
         row.addWidget(PaceBar(context, self.playback))
         row.addWidget(self.close_runs)
-        self.ruler = JointRuler(context, self.playback)
+        self.ruler = PhaseRuler(context, self.playback)
+        self.ruler.setAccessibleName(context.text(msg("Timeline of all variants")))
         self.ruler.sought.connect(self.playback.seek)
         self.column.addLayout(row)
         self.column.addSpacing(4)
@@ -146,14 +151,14 @@ class JointPlayer(Panel):
         self._drawn = {}
         fullest = max(self._designs, key=lambda design: len(design.by_id))
         self.title.setText(self._context.text(scenario_title(fullest, self._scenario)))
-        self.ruler.show_runs(self._runs)
         self.show()
         if not was_shown:
             self.playing_changed.emit(True)
-        self.playback.set_track(joint_track(self._runs))
+        self.playback.set_track(_joint_track(self._runs))
         self._show_cursor(self.playback.cursor)
 
     def _show_cursor(self, cursor: Cursor) -> None:
+        self._elapsed.setText(self._context.text(duration_text(cursor.time_us)))
         for run in self._runs:
             if run.timeline is None or not run.timeline.steps:
                 self._pictures.set_caption(run.design.id, RunCaption(self._context.text(run.ending), Role.DIM))
@@ -212,3 +217,13 @@ class JointScenarioDialog(Dialog):
         if self.scenarios.current is not None:
             self.scenario = self.scenarios.current.scenario
             self.accept()
+
+
+def _joint_track(runs: Sequence[JointRun]) -> Track:
+    """Merge the runs into one track, with a step wherever any run has one, and the phases of the longest run."""
+    timelines = [run.timeline for run in runs if run.timeline is not None and run.timeline.steps]
+    if not timelines:
+        return Track()
+    longest = max(timelines, key=lambda timeline: timeline.total_us)
+    starts = tuple(sorted({time for timeline in timelines for time in timeline.times_us}))
+    return Track(starts, tuple(longest.at(time).step.phase.value for time in starts), longest.total_us)

@@ -1,10 +1,9 @@
 """Differences of two variants: values with their units, and signs on both pictures while they are looked at."""
 
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import Qt
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.modes.compare.swipe_dialog import SwipeDialog
 from designer.app.modes.compare.tabs.difference_panel import DifferencePanel
 from designer.base.texts import msg
 from designer.drawing.overlays.differences import Sign
@@ -57,29 +56,6 @@ def test_what_one_variant_has_alone_is_told(panel):
     panel.show_designs([first, larger])
 
     assert shown(panel)["s2", "Nodes"] == ("absent", "present")
-
-
-def test_the_pictures_lie_over_each_other_and_the_edge_is_dragged_between_them(qtbot, panel):
-    """Left of the edge stands the first variant, right of it the second one, with what they share in one place."""
-    first, second, _ = designs()
-    panel.show_designs([first, second])
-    qtbot.mouseClick(panel.swipe, Qt.MouseButton.LeftButton)
-    dialog = panel.findChild(SwipeDialog)
-    qtbot.waitExposed(dialog)
-    picture = dialog.picture
-
-    def seen(share):
-        dialog.edge.setValue(round(share * dialog.edge.maximum()))
-        return picture.grab().toImage()
-
-    only_second, only_first = seen(0.0), seen(1.0)
-    assert only_first != only_second
-    at = QPoint(picture.width() // 4, picture.height() // 2)
-    qtbot.mouseClick(picture, Qt.MouseButton.LeftButton, pos=at)
-    assert dialog.edge.value() == pytest.approx(dialog.edge.maximum() / 4, abs=3)
-    qtbot.keyClick(dialog.edge, Qt.Key.Key_End)
-    assert dialog.edge.value() == dialog.edge.maximum()
-    dialog.reject()
 
 
 @pytest.mark.quick

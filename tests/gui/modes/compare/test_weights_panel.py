@@ -53,7 +53,7 @@ def test_typing_a_weight_changes_the_order_told(qtbot, panel, comparison):
 
 def test_bars_say_in_words_when_the_order_changes(panel, comparison):
     for criterion in weigh(comparison, {}).criteria:
-        told = panel.bars[criterion.criterion].toolTip()
+        told = panel.ranges[criterion.criterion].text()
         is_free = criterion.lowered is None and criterion.raised is None
         assert (told == "This weight does not affect the ranking.") is is_free
 

@@ -4,7 +4,7 @@ Each side is a current variant or one from a baseline, so the same table compare
 since a baseline.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from functools import partial
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, Signal
@@ -14,7 +14,6 @@ from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QToolButton, QVBoxLay
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.baseline_menu import BaselineMenu, Side
 from designer.app.modes.compare.parts.compare_parts import cell_table
-from designer.app.modes.compare.swipe_dialog import SwipeDialog
 from designer.app.modes.compare.tabs.difference_rows import consequence_rows, headings, rows_of
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
@@ -26,12 +25,10 @@ from designer.base.texts import Message, msg, msg_n
 from designer.comparison.diff.consequences import Consequences, consequences
 from designer.comparison.diff.difference import Difference, difference
 from designer.drawing.graphics.ink import Role
-from designer.drawing.overlays.differences import Missing, Sign, marked_differences, missing_from
+from designer.drawing.overlays.differences import Missing, Sign, missing_from
 from designer.model.design import Design
 
 CHANNEL = "consequences"
-Signs = Mapping[str, Mapping[str, Sign]]
-"""Difference markers by design id and element id."""
 
 
 class DifferencePanel(QWidget):
@@ -121,17 +118,11 @@ class DifferencePanel(QWidget):
         self.swap.setToolTip(self._context.text(msg("Swap variants")))
         self.swap.setAccessibleName(self.swap.toolTip())
         self.swap.clicked.connect(self._swap)
-        self.swipe = QToolButton()
-        self.swipe.setIcon(self._context.icon("layers-intersect"))
-        self.swipe.setToolTip(self._context.text(msg("Overlay the two diagrams")))
-        self.swipe.setAccessibleName(self.swipe.toolTip())
-        self.swipe.clicked.connect(self._open_overlay)
         self.baselines = BaselineMenu(self._controller, self._context, self)
         self.baselines.keep_asked.connect(self.keep_asked)
         head.addWidget(self.first, 1)
         head.addWidget(self.swap)
         head.addWidget(self.second, 1)
-        head.addWidget(self.swipe)
         head.addWidget(self.baselines)
         return head
 
@@ -189,21 +180,6 @@ class DifferencePanel(QWidget):
 
     def _swap(self) -> None:
         self._set(self.second.currentData(), self.first.currentData())
-
-    def _open_overlay(self) -> None:
-        """Open the swipe comparison with difference markers."""
-        pair, found = self._pair(), self._difference
-        if pair is None or found is None:
-            return
-        both = dict.fromkeys(found.changed, Sign.ALTERED)
-        alone = dict.fromkeys(found.removed, Sign.REMOVED), dict.fromkeys(found.added, Sign.ADDED)
-        before, after = (
-            marked_differences(self._context.lettering, scene_of(self._context, side.design), both | own)
-            for side, own in zip(pair, alone, strict=True)
-        )
-        dialog = SwipeDialog(self._context, (pair[0].label, pair[1].label), before, after, self)
-        dialog.finished.connect(lambda _result: dialog.deleteLater())
-        dialog.open()
 
     # Display
 

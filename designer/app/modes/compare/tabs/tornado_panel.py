@@ -17,7 +17,7 @@ from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import PADDING, plain_label, push_button, section_head
+from designer.app.widgets.parts import PADDING, clear, plain_label, push_button, section_head
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.sensitivity import Sensitivity, sensitivities
 from designer.drawing.charts.tornado import Tornado, tornado_bars
@@ -191,11 +191,7 @@ class TornadoPanel(QWidget):
 
     def _build_results(self) -> None:
         """Create a name and a downtime label for each variant, in two columns."""
-        while (item := self._results.takeAt(0)) is not None:
-            widget = item.widget()
-            if widget is not None:
-                widget.hide()
-                widget.deleteLater()
+        clear(self._results)
         self.results = []
         for place, sensitivity in enumerate(self._sensitivities):
             row, column = divmod(place, _ACROSS)

@@ -1,26 +1,18 @@
 """The Weights tab: variants ranked by the user's criterion weights, with pros and cons but no score."""
 
-from collections.abc import Mapping
 from functools import partial
 
-from PySide6.QtCore import QPointF, QRectF, QSize
-from PySide6.QtGui import QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QScrollArea, QSizePolicy, QSpinBox, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QLabel, QScrollArea, QSpinBox, QVBoxLayout, QWidget
 
-from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, ROW, pad_spin_box, plain_label, push_button, section_head
-from designer.base.texts import Decimal, Message, msg, sentences
+from designer.app.widgets.parts import PADDING, clear, pad_spin_box, plain_label, push_button, section_head
+from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import Comparison
-from designer.comparison.weights import Ranking, WeightedCriterion, order_text, range_text, weigh
+from designer.comparison.weights import Ranking, order_text, range_text, weigh
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.comparison import SetWeight, SetWeights
 from designer.model.priorities import DEFAULT_WEIGHT, MAX_WEIGHT
-
-_BAR_WIDTH = 168
-_SIDE = 8
-_MARK = 4.5
 
 
 class WeightsPanel(QScrollArea):
@@ -33,7 +25,7 @@ class WeightsPanel(QScrollArea):
         self._comparison: Comparison | None = None
         self._titles: dict[str, Message] = {}
         self.spins: dict[str, QSpinBox] = {}
-        self.bars: dict[str, SensitivityBar] = {}
+        self.ranges: dict[str, QLabel] = {}
         inside = QWidget()
         inside.setObjectName("scrolled")
         column = QVBoxLayout(inside)
@@ -55,12 +47,13 @@ class WeightsPanel(QScrollArea):
         self._grid.setHorizontalSpacing(10)
         self._grid.setVerticalSpacing(4)
         self._grid.setColumnStretch(0, 1)
+        self._grid.setColumnStretch(2, 1)
         column.addLayout(self._grid)
         self.silent = plain_label(context, "", points=9.0, role=Role.FAINT, wrap=True)
         column.addWidget(self.silent)
         rule = msg(
             "For each criterion the best variant gets the full weight, the worst gets none and the others a "
-            "proportional share. The bar shows how far a weight can change before the ranking does."
+            "proportional share."
         )
         column.addWidget(plain_label(context, rule, points=9.0, role=Role.FAINT, wrap=True))
         column.addStretch(1)
@@ -76,12 +69,8 @@ class WeightsPanel(QScrollArea):
         self._show(found)
 
     def _build_rows(self, names: list[str]) -> None:
-        while (item := self._grid.takeAt(0)) is not None:
-            widget = item.widget()
-            if widget is not None:
-                widget.hide()
-                widget.deleteLater()
-        self.spins, self.bars = {}, {}
+        clear(self._grid)
+        self.spins, self.ranges = {}, {}
         for row, name in enumerate(names):
             title = self._context.text(self._titles[name])
             label = plain_label(self._context, title, points=9.75, wrap=True)
@@ -93,11 +82,11 @@ class WeightsPanel(QScrollArea):
             spin.setToolTip(self._context.text(msg("0 ignores the criterion; 10 is the highest weight")))
             spin.valueChanged.connect(partial(self._set_weight, name))
             pad_spin_box(spin)
-            bar = SensitivityBar(self._context)
+            limits = plain_label(self._context, "", points=9.0, role=Role.DIM, wrap=True)
             self._grid.addWidget(label, row, 0)
             self._grid.addWidget(spin, row, 1)
-            self._grid.addWidget(bar, row, 2)
-            self.spins[name], self.bars[name] = spin, bar
+            self._grid.addWidget(limits, row, 2)
+            self.spins[name], self.ranges[name] = spin, limits
 
     def _set_weight(self, name: str, points: int) -> None:
         self._controller.run(SetWeight(name, points))
@@ -123,7 +112,7 @@ class WeightsPanel(QScrollArea):
         self.why.setVisible(why is not None)
         self.why.setText("" if why is None else text(why))
         for weighed in found.criteria:
-            self.bars[weighed.criterion].show_range(weighed, text(range_text(weighed, labels)), labels)
+            self.ranges[weighed.criterion].setText(text(range_text(weighed, labels)))
         silent = tuple(self._titles[name] for name in found.silent)
         self.silent.setVisible(bool(silent))
         self.silent.setText(text(msg("Equal in all variants or not available: {criteria}.", criteria=silent or ("–",))))
@@ -140,63 +129,3 @@ class WeightsPanel(QScrollArea):
     def _label(self, design_id: str) -> str:
         columns = () if self._comparison is None else self._comparison.columns
         return next((column.design.label for column in columns if column.design.id == design_id), design_id)
-
-
-class SensitivityBar(QWidget):
-    """Shows a weight on its scale, with the range in which the ranking does not change."""
-
-    def __init__(self, context: AppContext) -> None:
-        super().__init__()
-        self._context = context
-        self._shown: WeightedCriterion | None = None
-        self._labels: Mapping[str, str] = {}
-        self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
-
-    def show_range(self, weighed: WeightedCriterion, description: str, labels: Mapping[str, str]) -> None:
-        """Show a range; ``description`` is its tooltip and ``labels`` maps design ids to names."""
-        self._shown, self._labels = weighed, labels
-        self.setToolTip(description)
-        self.setAccessibleName(description)
-        self.update()
-
-    def sizeHint(self) -> QSize:
-        """Return a fixed size, so that bars are comparable."""
-        return QSize(_BAR_WIDTH, ROW + 6)
-
-    def paintEvent(self, event: QPaintEvent) -> None:
-        weighed = self._shown
-        if weighed is None:
-            return
-        middle = self.height() - 11.0
-        with QPainter(self) as painter:
-            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            painter.fillRect(QRectF(_SIDE, middle - 2, self.width() - 2 * _SIDE, 4), self._context.colour(Role.TRACK))
-            left, right = self._x(weighed.low), self._x(weighed.high)
-            painter.fillRect(QRectF(left, middle - 4, max(2.0, right - left), 8), self._context.colour(Role.PRIMARY))
-            painter.setPen(QPen(self._context.colour(Role.PRIMARY), 2))
-            for end, name in ((left, weighed.lowered), (right, weighed.raised)):
-                if name is not None:
-                    painter.drawLine(QPointF(end, middle - 8), QPointF(end, middle + 8))
-            painter.setPen(QPen(self._context.colour(Role.TEXT), 1.6))
-            painter.setBrush(self._context.colour(Role.PANEL))
-            painter.drawEllipse(QPointF(self._x(weighed.weight), middle), _MARK, _MARK)
-            self._paint_ends(painter, weighed)
-
-    def _paint_ends(self, painter: QPainter, weighed: WeightedCriterion) -> None:
-        """Label each end with its weight and the variant that moves up there; on overlap the lower end wins."""
-        painter.setFont(interface_font(8.0))
-        painter.setPen(self._context.colour(Role.DIM))
-        taken = 0.0
-        for weight, design in ((weighed.low, weighed.lowered), (weighed.high, weighed.raised)):
-            if design is None:
-                continue
-            shown = msg("{weight}: {label}", weight=Decimal(weight, 1, keep_zeros=False), label=self._labels[design])
-            text = self._context.text(shown)
-            wide = painter.fontMetrics().horizontalAdvance(text)
-            left = min(max(self._x(weight) - wide / 2, taken), self.width() - wide)
-            if left >= taken:
-                painter.drawText(QPointF(left, 10.0), text)
-                taken = left + wide + 8.0
-
-    def _x(self, weight: float) -> float:
-        return _SIDE + (self.width() - 2 * _SIDE) * weight / MAX_WEIGHT
