@@ -35,6 +35,8 @@ from designer.resilience.cluster.outcome import Outcome
 
 BARS_WIDTH, BARS_SCALE = 630.0, 0.75
 """At this scale the chart's text matches the size of table text."""
+_OUTCOME_WIDTH, _OUTCOMES_ROOM = 100.0, 340.0
+"""The points that keep a plain outcome on one line beside wordier variants, and the most that all variants claim."""
 _ASSUMED = frozenset({"blackout-s", "rto-node-s", "rto-site-s"})
 """Criteria that depend on assumed durations."""
 
@@ -209,7 +211,8 @@ def _weights(evidence: Evidence, comparison: Comparison) -> list[Block]:
 
 def _failures(comparison: Comparison) -> Table:
     designs = [column.design for column in comparison.columns]
-    columns = (Column(msg("Failure"), share=1.5), *(Column(design.label) for design in designs))
+    least = min(_OUTCOME_WIDTH, _OUTCOMES_ROOM / len(designs))
+    columns = (Column(msg("Failure"), share=1.5), *(Column(design.label, least=least) for design in designs))
     rows = tuple(
         (
             Cell(group.title, capital=True),
