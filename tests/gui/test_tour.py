@@ -4,26 +4,22 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QPoint, QRect, QSize, Qt
+from PySide6.QtCore import Qt
 from pytestqt.qtbot import QtBot
 
+from designer.analysis.finding import Severity
 from designer.app.document.document_controller import Mode
-from designer.app.modes.document import document_page
-from designer.app.modes.document.document_job import Generated
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.preferences import Preferences
 from designer.app.tour import tour
-from designer.app.tour.card import Side, TourCard, beside
+from designer.app.tour.card import Ring, TourCard
 from designer.app.tour.steps import STEPS
 from designer.app.window.shell import Shell
 from designer.app.window.workspace import Workspace
-from designer.drawing.graphics.ink import PRINT
-from designer.drawing.graphics.scene import Scene
-from designer.editing.commands.placement import MoveElements
 from designer.model.blueprint import Blueprint, build
+from designer.model.era import Era
 from designer.model.project import Project
 from designer.persistence.files import save
-from designer.report.picture import picture
 
 _WAIT_MS = 60_000
 
@@ -50,37 +46,38 @@ def _seen(shell: Shell) -> Workspace:
 
 
 @pytest.mark.slow
-def test_ctrl_enter_leads_through_the_whole_tour(shell: Shell, qtbot: QtBot, monkeypatch) -> None:
-    monkeypatch.setattr(document_page, "generate", lambda *_: Generated(picture(Scene(), PRINT, "pdf")))
+def test_ctrl_enter_draws_a_cluster_without_errors_and_plays_a_migration(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
     shell.offer_tour()
     window, controller = _seen(shell).window, _seen(shell).controller
     qtbot.waitUntil(window.isActiveWindow)
-    modes = []
 
-    # The sample opens on its first scenario, so the step that starts a run is already done.
-    for place in (place for place, step in enumerate(STEPS) if step.title.text != "Start a Live Migration"):
+    for place, step in enumerate(STEPS):
         qtbot.waitUntil(lambda place=place: window.tour.step == place, timeout=_WAIT_MS)
-        modes.append(controller.mode)
+        qtbot.waitUntil(window.findChild(Ring).isVisible)  # the step's target exists
+        assert not window.findChild(TourCard).geometry().intersects(window.findChild(Ring).geometry()), step.target
         qtbot.keyClick(window, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
 
     assert window.tour.step is None
-    assert list(dict.fromkeys(modes)) == [Mode.DESIGN, Mode.SIMULATE, Mode.COMPARE, Mode.DOCUMENT]
-    assert controller.moment_us > 0
-    assert controller.history_state().undo is not None
+    assert controller.mode is Mode.SIMULATE
+    qtbot.waitUntil(lambda: controller.moment_us > 0, timeout=_WAIT_MS)
+    assert {node.os for node in controller.design.nodes} == {Era.W2025}
+    _seen(shell).checks.check_now()
+    qtbot.waitUntil(lambda: not controller.judgement.is_stale, timeout=_WAIT_MS)
+    assert [finding.rule for finding in controller.judgement.findings if finding.severity is Severity.ERROR] == []
 
 
 @pytest.mark.slow
 def test_what_a_person_does_by_hand_takes_the_tour_on(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
-    window, controller = _seen(shell).window, _seen(shell).controller
+    window = _seen(shell).window
     window.welcome.tour.click()
     assert window.tour.step == 0
 
-    window.welcome.samples[0].click()
+    window.welcome.empty.click()
     qtbot.waitUntil(lambda: window.tour.step == 1, timeout=_WAIT_MS)
-    assert not window.strip.isVisible(), "the card would stand on what it says"
-    controller.run(MoveElements(controller.design_id, (controller.design.nodes[0].id,), 40, 0))
+    for _ in range(2):
+        window.canvas.insert(window.canvas.placer.find("site"), window.canvas.view.middle())
 
     qtbot.waitUntil(lambda: window.tour.step == 2, timeout=_WAIT_MS)
 
@@ -125,36 +122,7 @@ def test_the_tour_goes_on_in_another_language(shell: Shell, qtbot: QtBot, prefer
 
     card = _seen(shell).window.findChild(TourCard)
     assert card.isVisible()
-    assert "v pěti krocích" in card.accessibleName()
-
-
-@pytest.mark.parametrize(
-    ("target", "side"),
-    [
-        (QRect(10, 300, 200, 180), Side.RIGHT),
-        (QRect(1000, 300, 200, 180), Side.LEFT),
-        (QRect(500, 10, 120, 30), Side.BELOW),
-        (QRect(900, 760, 300, 30), Side.ABOVE),
-    ],
-)
-def test_a_card_stands_beside_its_object_and_never_on_it(target: QRect, side: Side) -> None:
-    ground, size = QRect(0, 0, 1280, 800), QSize(340, 180)
-
-    place, taken = beside(target, size, ground)
-
-    assert taken is side
-    assert not QRect(place, size).intersects(target)
-    assert ground.contains(QRect(place, size))
-
-
-def test_a_card_for_the_whole_window_goes_to_its_lower_corner() -> None:
-    ground = QRect(0, 0, 1280, 800)
-
-    place, side = beside(ground, QSize(340, 180), ground)
-
-    assert side is None
-    assert place.x() > 640
-    assert QRect(place, QSize(340, 180)).bottomRight() != QPoint()
+    assert "za dvě minuty" in card.accessibleName()
 
 
 def test_the_first_card_has_the_keyboard_at_the_start_and_after_the_tour(shell: Shell, qtbot: QtBot) -> None:

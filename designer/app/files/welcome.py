@@ -227,6 +227,7 @@ class WelcomePage(QWidget):
         self.generate = push_button(self._context, msg("New cluster wizard…"), icon="wand")
         self.generate.clicked.connect(self._generate)
         self.empty = push_button(self._context, msg("Empty project"), icon="file")
+        self.empty.setObjectName("start:empty")
         self.empty.clicked.connect(self._start_empty)
         for button in (self.inventory, self.open, self.generate, self.empty):
             row.addWidget(button)

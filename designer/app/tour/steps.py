@@ -3,151 +3,88 @@
 from collections.abc import Callable
 from functools import partial
 
-from PySide6.QtCore import QRect
-
-from designer.app.document.document_controller import Mode
 from designer.app.tour.stage import Stage
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.model.layout import Layout
-
-SAMPLE = "article"
-CHAPTERS = 5
 
 
 @record
 class Step:
-    """One card of the tour. Without ``is_done``, the step ends only when the user clicks the button.
+    """One card of the tour. ``target`` is the object name of the widget to highlight.
 
-    ``is_done`` also receives the layout at the start of the step. ``help`` performs the step for the user; if it is
-    None, the button only advances.
+    ``help`` performs the step for the user. Without it and ``is_done``, the button only advances.
     """
 
-    chapter: int
     title: Message
-    text: Callable[[Stage], Message]
+    text: Message
     button: Message
-    area: Callable[[Stage], QRect | None]
-    is_done: Callable[[Stage, Layout | None], bool] | None = None
+    target: str
+    is_done: Callable[[Stage], bool] | None = None
     help: Callable[[Stage], None] | None = None
 
 
-def _fixed_text(text: Message) -> Callable[[Stage], Message]:
-    return lambda _stage: text
-
-
-def _drag_text(stage: Stage) -> Message:
-    return msg(
-        "Drag {node} to a new position. Its links follow, no result changes, and Ctrl+Z undoes any step.",
-        node=stage.node_name,
-    )
-
-
-def _part(name: str) -> Callable[[Stage], QRect | None]:
-    return lambda stage: stage.area_of(name)
-
-
-def _mode_step(chapter: int, mode: Mode, title: Message, text: Message, *, button: Message) -> Step:
-    """Build a step that switches to another mode."""
-    return Step(
-        chapter,
-        title,
-        _fixed_text(text),
-        button,
-        _part(f"mode:{mode.value}"),
-        is_done=lambda stage, _: stage.mode is mode,
-        help=lambda stage: stage.go_to(mode),
-    )
+def _drawing(title: Message, text: Message, entry: str, *parts: str) -> Step:
+    """Build a step that asks for a palette entry, and is done with the next steps that have the ids ``parts``."""
+    is_done, draw = partial(Stage.has_drawn, parts=parts), partial(Stage.draw, parts=parts)
+    return Step(title, text, msg("Do it for me"), f"palette:{entry}", is_done, draw)
 
 
 STEPS: tuple[Step, ...] = (
     Step(
-        1,
-        msg("From diagram to document in five steps"),
-        _fixed_text(
-            msg(
-                "The tour uses the design of a real cluster. Open this sample; it is a copy, so you can change it "
-                "freely."
-            )
-        ),
-        msg("Open it"),
-        _part(f"sample:{SAMPLE}"),
-        is_done=lambda stage, _: stage.is_open,
-        help=partial(Stage.press, name=f"sample:{SAMPLE}"),
+        msg("Draw a cluster in two minutes"),
+        msg("The tour draws a small two-site cluster with you, and then moves a VM between the sites."),
+        msg("Start"),
+        "start:empty",
+        Stage.is_open,
+        Stage.open_empty,
+    ),
+    _drawing(
+        msg("Draw two sites"),
+        msg("Drag Site from the palette onto the canvas, twice. The second site brings the LAN between them."),
+        "site",
+        "sites",
+    ),
+    _drawing(
+        msg("Add the nodes"),
+        msg("Drag a Node into each site. Ctrl+Z undoes any step."),
+        "node",
+        "nodes",
+    ),
+    _drawing(
+        msg("Add a VM"),
+        msg("Drag VM onto a node. It gets its volume as soon as there is storage."),
+        "vm",
+        "vms",
+    ),
+    _drawing(
+        msg("Add the storage"),
+        msg("Drag an Array into each site. The second array brings the replication."),
+        "array",
+        "storage",
+        "replication",
+    ),
+    _drawing(
+        msg("Add a witness"),
+        msg("Drag Witness above the sites. On the right, see how it changes what the loss of a site does."),
+        "witness",
+        "witness",
+        "votes",
     ),
     Step(
-        2,
-        msg("Move a node"),
-        _drag_text,
-        msg("Move it for me"),
-        Stage.area_of_node,
-        is_done=lambda stage, before: stage.layout != before,
-        help=Stage.move_node,
-    ),
-    _mode_step(
-        3,
-        Mode.SIMULATE,
-        msg("Run a simulation"),
-        msg("What does a Live Migration to the other site do to memory, disks and arrays? Simulate computes it."),
-        button=msg("Go to Simulate"),
-    ),
-    Step(
-        3,
+        msg("Play a live migration"),
+        msg("The design is complete. See what moving the VM to the other site does to its memory and disks."),
         msg("Play it"),
-        _fixed_text(msg("Memory is copied first; then the VM, disk and array switch over in sequence. Press Play.")),
-        msg("Play it"),
-        _part("playButton"),
-        is_done=lambda stage, _: stage.has_played,
-        help=Stage.play,
+        "mode:simulate",
+        Stage.is_simulating,
+        Stage.migrate,
     ),
     Step(
-        3,
-        msg("Every step is explained"),
-        _fixed_text(
-            msg(
-                "See why it happens, what would happen without it, and the source. F8 steps forward, Shift+F8 steps "
-                "back, and a click on a coloured phase jumps to it."
-            )
-        ),
-        msg("Next"),
-        _part("runDetails"),
-    ),
-    _mode_step(
-        4,
-        Mode.COMPARE,
-        msg("Which variant is best?"),
-        msg("The project has three variants. Compare evaluates every failure in each of them."),
-        button=msg("Go to Compare"),
-    ),
-    Step(
-        4,
-        msg("See the impact of each failure"),
-        _fixed_text(
-            msg(
-                "Each column is a variant, with the recommendation on the right. Click a row for its details, or play "
-                "a failure in all variants at once."
-            )
-        ),
-        msg("Next"),
-        _part("overviewTable"),
-    ),
-    _mode_step(
-        5,
-        Mode.DOCUMENT,
-        msg("Generate the document"),
-        msg("Diagrams, comparison, failures and findings are already in one document, in English or Czech."),
-        button=msg("Go to Document"),
-    ),
-    Step(
-        5,
-        msg("Export it for the customer"),
-        _fixed_text(
-            msg(
-                "This button exports the PDF; Ctrl+P prints it. That completes the tour. You can restart it from the "
-                "Help menu, which also lists keyboard shortcuts and a glossary."
-            )
+        msg("Hand it over"),
+        msg(
+            "Export writes the design document or this animation, and Compare weighs variants against each other. "
+            "Ctrl+K finds every command."
         ),
         msg("Finish"),
-        _part("exportDocument"),
+        "export",
     ),
 )

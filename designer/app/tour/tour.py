@@ -8,9 +8,8 @@ from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.tour.card import Ring, TourCard
 from designer.app.tour.stage import Stage
-from designer.app.tour.steps import CHAPTERS, STEPS
+from designer.app.tour.steps import STEPS
 from designer.base.texts import msg
-from designer.model.layout import Layout
 
 _POLL_MS = 100
 _TICK_MS = 700
@@ -31,7 +30,6 @@ class Tour(QObject):
         self._card: TourCard | None = None
         self._ring: Ring | None = None
         self._index = 0
-        self._before: Layout | None = None
         self._is_ticked = False
         self._timer = QTimer(self)
         self._timer.setInterval(_POLL_MS)
@@ -75,12 +73,11 @@ class Tour(QObject):
         if self._card is None or self._ring is None:
             return
         step = STEPS[self._index]
-        area = step.area(self._stage)
-        self._ring.surround(area, done=self._is_ticked)
-        self._card.reposition(area, self._window.rect())
+        self._ring.surround(self._stage.area_of(step.target), done=self._is_ticked)
+        self._card.reposition(self._window.centralWidget().geometry(), is_drawing=self._stage.is_drawing())
         if self._is_ticked or step.is_done is None or self._stage.is_held():
             return
-        if step.is_done(self._stage, self._before):
+        if step.is_done(self._stage):
             self._is_ticked = True
             self._card.show_done(done=True)
             self._next.start()
@@ -101,19 +98,15 @@ class Tour(QObject):
 
     def _show(self, at: int) -> None:
         """Show the first incomplete step from index ``at``."""
-        self._before = self._stage.layout
-        while at < len(STEPS) and (done := STEPS[at].is_done) is not None and done(self._stage, self._before):
+        while at < len(STEPS) and (done := STEPS[at].is_done) is not None and done(self._stage):
             at += 1
-        if self._card is None or at >= len(STEPS) or (at and not self._stage.is_fit):
+        if self._card is None or at >= len(STEPS) or (at and not self._stage.is_fit()):
             self.end()
             return
         self._index, self._is_ticked = at, False
-        self._stage.silence()
         step = STEPS[at]
-        text = step.text(self._stage)
-        self._card.set_text(msg("{step} of {n}", step=step.chapter, n=CHAPTERS), step.title, text, step.button)
-        announcement = f"{self._context.text(step.title)}. {self._context.text(text)}"
-        announce(self._window, announcement)
+        self._card.set_text(msg("{step} of {n}", step=at + 1, n=len(STEPS)), step.title, step.text, step.button)
+        announce(self._window, self._card.accessibleName())
         self.look()
 
     def _advance(self) -> None:

@@ -224,7 +224,7 @@ class MainWindow(QMainWindow):
         from designer.app.tour.stage import Stage  # noqa: PLC0415 - the tour is rarely run
         from designer.app.tour.tour import Tour  # noqa: PLC0415 - the tour is rarely run
 
-        tour = Tour(self._context, Stage(self._controller, self.actions_set, self.canvas, self), self)
+        tour = Tour(self._context, Stage(self._controller, self._context, self.actions_set, self), self)
         tour.ended.connect(self._focus_page)
         return tour
 

@@ -186,11 +186,9 @@ class Shell(QObject):
             self._shown.window.tour.begin()
 
     def start_tour(self) -> None:
-        """Start the tour, opening its sample in a new tab if a project is open."""
+        """Start the tour, on an empty canvas in a new tab if a project is open."""
         if self._shown is not None and self._shown.controller.is_open:
-            from designer.app.tour.steps import SAMPLE  # noqa: PLC0415 - the tour is rarely run
-
-            self.open_beside(Request(Wanted.SAMPLE, SAMPLE))
+            self.open_beside(Request(Wanted.BLANK))
         if self._shown is not None:
             self._shown.window.tour.begin()
 
