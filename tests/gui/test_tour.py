@@ -50,6 +50,7 @@ def test_ctrl_enter_draws_a_cluster_without_errors_and_plays_a_migration(shell: 
     shell.open_all(())
     shell.offer_tour()
     window, controller = _seen(shell).window, _seen(shell).controller
+    window.resize(1366, 768)
     qtbot.waitUntil(window.isActiveWindow)
 
     for place, step in enumerate(STEPS):
