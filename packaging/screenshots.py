@@ -1,6 +1,6 @@
 """Follow the tutorials in the real window, offscreen, and take their screenshots and the README's.
 
-python packaging/screenshots.py [article|inventory|readme ...]
+python packaging/screenshots.py [drawing|article|inventory|readme ...]
 
 Controls are found by the labels that the tutorials name, so a step that no longer works stops the script.
 """
@@ -20,7 +20,7 @@ sys.path.insert(0, str(ROOT))
 
 # ruff: noqa: E402 - the imports need the path above
 from PIL import Image
-from PySide6.QtCore import QBuffer, QSettings, Qt, QTimer
+from PySide6.QtCore import QBuffer, QPoint, QSettings, Qt, QTimer
 from PySide6.QtGui import QAction, QColor, QPainter
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import (
@@ -78,6 +78,14 @@ class User:
         """Click the push button with this label, where the mode switch has the same."""
         buttons = (button for button in self._visible(QPushButton) if button.isEnabled() and not button.isCheckable())
         _first((button for button in buttons if label in _names(button)), label).click()
+        self._settle()
+
+    def place(self, label: str, across: float, down: float) -> None:
+        """Click the palette entry, then the canvas at these fractions of its width and height."""
+        self.click(label)
+        canvas = self.window.canvas.view.viewport()
+        at = QPoint(round(across * canvas.width()), round(down * canvas.height()))
+        QTest.mouseClick(canvas, Qt.MouseButton.LeftButton, pos=at)
         self._settle()
 
     def menu(self, label: str) -> None:
@@ -194,6 +202,21 @@ def _names(button: QAbstractButton) -> tuple[str, ...]:
     return _plain(button.text()), button.accessibleName(), button.objectName()
 
 
+def drawing(user: User) -> None:
+    user.click("Empty project")
+    for label, across in (("Site", 0.2), ("Site", 0.8), ("Node", 0.1), ("Node", 0.3), ("Node", 0.7), ("VM", 0.1)):
+        user.place(label, across, 0.4)
+    user.shoot("drawing-steps")
+    user.place("Array", 0.2, 0.6)
+    user.place("Array", 0.8, 0.6)
+    user.place("Witness", 0.4, 0.15)
+    user.click("Tidy")
+    user.shoot("drawing-design")
+    user.click("Play")
+    user.click("Design")
+    user.with_file("drawn.geocluster", user.menu, "Save")
+
+
 def article(user: User) -> None:
     user.click("New cluster wizard…")
     user.click("Classic 2008 R2 cluster")
@@ -261,7 +284,7 @@ def _application() -> QApplication:
 
 
 def main(names: list[str]) -> None:
-    walks = {walk.__name__: walk for walk in (article, inventory, readme)}
+    walks = {walk.__name__: walk for walk in (drawing, article, inventory, readme)}
     application = _application()
     collector = Collector(application)
     for name in names or walks:

@@ -29,7 +29,7 @@ def test_the_commands_give_what_the_tutorial_shows(tmp_path: Path, name: str) ->
         assert (tmp_path / file).read_bytes().lower().startswith(start)
 
 
-@pytest.mark.parametrize("name", _WRITTEN)
+@pytest.mark.parametrize("name", ["drawing", *_WRITTEN])
 def test_every_label_is_a_text_of_the_program(name: str) -> None:
     catalogue = (ROOT / "resources" / "locale" / "cs" / "geocluster.po").read_text(encoding="utf-8")
     texts = set(re.findall(r'^msgid "(.+)"$', catalogue.replace('"\n"', "").replace("&", ""), re.MULTILINE))
