@@ -74,7 +74,7 @@ STEPS: tuple[Step, ...] = (
         msg("Play a live migration"),
         msg("The design is complete. See what moving the VM to the other site does to its memory and disks."),
         msg("Play it"),
-        "mode:simulate",
+        "migration",
         Stage.is_simulating,
         Stage.migrate,
     ),

@@ -36,8 +36,9 @@ _FIRST_SITE = Box(
     SITE_HEAD + NODE_HEIGHT + STORAGE_GAP + ARRAY_HEIGHT + 2 * SITE_PADDING,
 )
 """A new site has room for two nodes and an array, so it need not grow while they are added."""
-SHEET = Box(0, 0, 2 * _FIRST_SITE.width + SITE_GAP, _FIRST_SITE.bottom + _ROW)
-"""The area in which a drawing starts: two sites with up to four nodes each, and a witness above them."""
+_ARBITER_ROW, _LEGEND = WITNESS_HEIGHT + SITE_PADDING, 80
+SHEET = Box(0, -_ARBITER_ROW, 2 * _FIRST_SITE.width + SITE_GAP, _ARBITER_ROW + _FIRST_SITE.bottom + _LEGEND)
+"""The area in which a drawing starts: two sites, a witness and a mediator above them, and the legend."""
 
 
 def is_on_sheet(design: Design) -> bool:
@@ -63,6 +64,8 @@ def slot_of(design: Design, element_id: str) -> Box | None:
         case Mediator(site=None):
             row = _row(design)
             return Box(_centred(row, WITNESS_WIDTH), row.bottom + MARGIN, WITNESS_WIDTH, WITNESS_HEIGHT)
+        case Witness(site=str(site_id)) | Mediator(site=str(site_id)) if design.site(site_id).role is SiteRole.THIRD:
+            return _arbiter_slot(design, site_id, element_id)
         case _:
             return None
 
@@ -81,7 +84,7 @@ def card_slot(
     if kind is Node:
         alike = nodes or [Box(frame.x + SITE_PADDING, frame.y + SITE_HEAD, NODE_WIDTH, NODE_HEIGHT)]
     else:
-        alike = arrays or [Box(_centred(frame, NODE_WIDTH), _array_row(design, frame, nodes), NODE_WIDTH, ARRAY_HEIGHT)]
+        alike = arrays or [Box(_centred(frame, NODE_WIDTH), _array_row(design, frame), NODE_WIDTH, ARRAY_HEIGHT)]
     first, rows = alike[0], sorted({box.y for box in alike})
 
     def free(columns: range, tops: list[int]) -> Iterator[Box]:
@@ -129,6 +132,13 @@ def _lane_slot(design: Design, site: Site) -> Box:
     return Box(other.x - SITE_GAP - width if is_left else other.right + SITE_GAP, other.y, width, other.height)
 
 
+def _arbiter_slot(design: Design, site_id: str, element_id: str) -> Box:
+    """Stack the mediator above the witness, as the automatic layout does, so that their paths do not cross."""
+    frame = bounds.frame_without(design, site_id, (element_id,))
+    rise = _ARBITER_ROW if isinstance(design.by_id[element_id], Mediator) else 0
+    return Box(frame.x + SITE_PADDING, frame.bottom - _ARBITER_ROW - rise, WITNESS_WIDTH, WITNESS_HEIGHT)
+
+
 def _row(design: Design) -> Box:
     """Return the gap between the two sites, or where it will be."""
     found = bounds.boxes(design)
@@ -137,13 +147,13 @@ def _row(design: Design) -> Box:
     return Box(lanes[0].right, whole.y, lanes[1].x - lanes[0].right if lanes[1:] else SITE_GAP, whole.height)
 
 
-def _array_row(design: Design, frame: Box, nodes: list[Box]) -> int:
-    """Return the top of a site's first array: below its nodes, and level with the other site's if that is inside."""
-    top = max((node.bottom for node in nodes), default=frame.y + SITE_HEAD + NODE_HEIGHT) + STORAGE_GAP
-    placed = (design.layout.place_of(element.id) for element in design.arrays)
-    lowest_node = max((place.y for node in design.nodes if (place := design.layout.place_of(node.id))), default=frame.y)
-    rows = [top, lowest_node + NODE_HEIGHT + STORAGE_GAP] if lowest_node < frame.bottom else [top]
-    return max([*rows, *(place.y for place in placed if place is not None and place.y < frame.bottom)])
+def _array_row(design: Design, frame: Box) -> int:
+    """Return the top of a site's first array: below the nodes, and level with the arrays of a site beside it."""
+    nodes = (design.layout.place_of(node.id) for node in design.nodes)
+    arrays = (design.layout.place_of(array.id) for array in design.arrays)
+    rows = [place.y + NODE_HEIGHT + STORAGE_GAP for place in nodes if place and place.y < frame.bottom]
+    rows += [place.y for place in arrays if place and place.y < frame.bottom]
+    return max([frame.y + SITE_HEAD + NODE_HEIGHT + STORAGE_GAP, *rows])
 
 
 def _above(row: Box, width: int, height: int) -> Box:

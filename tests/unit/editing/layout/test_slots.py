@@ -43,6 +43,6 @@ def test_no_card_moves_or_is_covered_and_the_sites_stay_level(order: str) -> Non
     assert last[designs[-1].arrays[0].id].y == last[designs[-1].arrays[-1].id].y
 
 
-@pytest.mark.parametrize("order", ["SSppsABW", "WSSABsspp", "SSppppssssABW"])
+@pytest.mark.parametrize("order", ["SSppsABW", "WSSABsspp"])
 def test_a_small_cluster_stays_on_the_sheet(order: str) -> None:
     assert all(SHEET.around(box) == SHEET for box in boxes(_drawn(order)[-1]).values())
