@@ -9,7 +9,7 @@ from designer.app.widgets.parts import plain_label, push_button
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 
-_WIDTH, _RADIUS, _EDGE, _RING = 360, 10, 12, 6
+_WIDTH, _RADIUS, _EDGE, _TOP, _RING = 360, 10, 12, 44, 6
 _NEXT_KEYS = "Ctrl+Return"
 
 
@@ -106,11 +106,9 @@ class TourCard(QWidget):
         self.button.setEnabled(not done)
 
     def reposition(self, ground: QRect, *, is_drawing: bool) -> None:
-        """Go to the corner of ``ground`` that hides least: below the diagram while drawing, else the upper right."""
-        if is_drawing:
-            self.move(ground.left() + _EDGE, ground.bottom() - self.height() - _EDGE)
-        else:
-            self.move(ground.right() - self.width() - _EDGE, ground.top() + _EDGE)
+        """Go to the upper corner of ``ground`` that hides least: the left one while drawing, else the right one."""
+        x = ground.left() + _EDGE if is_drawing else ground.right() - self.width() - _EDGE
+        self.move(x, ground.top() + _TOP)
         self.show()
         self.raise_()
 
