@@ -41,7 +41,7 @@ class AnimationExport(QObject):
             self.progress.raise_()
             self.progress.activateWindow()
             return
-        stem = stem_of_variant(self._controller, self._view.transport.title)
+        stem = stem_of_variant(self._controller, self._view.title)
         suggested = Path(self._context.preferences.last_folder) / f"{stem}.html"
         dialog = QFileDialog(self._parent, self._context.text(msg("Export animation…")), str(suggested))
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)

@@ -19,7 +19,7 @@ from designer.app.modes.simulate.views.step_card import StepCard
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, plain_area, push_button, separator
-from designer.base.texts import msg
+from designer.base.texts import msg, msg_in
 from designer.engine.kernel.timeline import Moment
 from designer.film.film import Film
 from designer.film.next_action import NextAction, next_action
@@ -108,7 +108,7 @@ class RunView(QSplitter):
         self.film_screen = FilmScreen(self._context, self._playback)
         self.transport = TransportBar(self._context, self._playback)
         self.ruler = PhaseRuler(self._context, self._playback)
-        self.details_button = push_button(self._context, msg("Details"))
+        self.details_button = push_button(self._context, msg_in("run", "Details"))
         self.details_button.setObjectName("runDetails")
         self.details_button.setCheckable(True)
         self.details_button.setProperty("kind", "chip")

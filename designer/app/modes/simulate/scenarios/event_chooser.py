@@ -1,6 +1,7 @@
 """A searchable list for selecting a failure, repair or cancellation, with packet loss and latency fields."""
 
 from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import (
     QComboBox,
     QDoubleSpinBox,
@@ -94,6 +95,11 @@ class EventChooser(QWidget):
         """
         self._design, self._failed, self._known = design, failed, {}
         self._refresh_categories()
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Measure the rows again, now that the style sheet applies."""
+        super().showEvent(event)
+        self.events.doItemsLayout()
 
     def happening(self) -> InjectableEvent | None:
         """Return the selected event, or None."""

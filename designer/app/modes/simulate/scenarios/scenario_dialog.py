@@ -19,6 +19,7 @@ from designer.app.modes.simulate.scenarios.script_editor import ScriptEditor
 from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, LONGEST_NAME, scenario_title
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.parts import pad_spin_box
 from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Design
 from designer.model.scenario import Action, Movement, Scenario
@@ -45,6 +46,7 @@ class ScenarioDialog(Dialog):
         self.note.setTabChangesFocus(True)
         self.note.setFixedHeight(64)
         self.begins = QTimeEdit(QTime(scenario.begins_at_min // _MINUTES, scenario.begins_at_min % _MINUTES))
+        pad_spin_box(self.begins)
         self.begins.setDisplayFormat("HH:mm")
         self.everywhere = QComboBox()
         self.everywhere.addItem(context.text(msg("this variant, {label}", label=design.label)), design.id)

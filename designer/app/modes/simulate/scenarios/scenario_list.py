@@ -173,6 +173,8 @@ class ScenarioList(QWidget):
         elif self._design is not None:
             dialog = ScenarioDialog(self._context, self._design, self._combined, self.moves, parent=self)
             dialog.accepted.connect(partial(self._choose_combined, dialog))
+            if self._selected is not None:
+                dialog.rejected.connect(partial(self.select, self._selected))
             dialog.finished.connect(dialog.deleteLater)
             dialog.open()
 

@@ -122,7 +122,7 @@ class EventTable(QWidget):
         headings = [*first, Cell(self._context.text(msg_in("column", "Cause")))]
         self.table.painter.marked_row = -1
         self.table.facts.show(headings, [self._rows[place] for place in self._shown])
-        self.table.set_widths((46, 96, 124, 120, 300, 64), stretch=4)
+        self.table.set_widths((60, 96, 124, 120, 300, 64), stretch=4)
         self._show_mark()
 
     def _show_mark(self) -> None:

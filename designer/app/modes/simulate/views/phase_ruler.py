@@ -5,8 +5,8 @@ shared by playing time.
 """
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Sequence
-from itertools import accumulate
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, groupby
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import (
@@ -42,6 +42,8 @@ _REACH = 4
 _NAME_MARGIN = 6
 _MAX_NAMES_SHARE = 0.9
 _UNPLAYED_TINT = 0.32
+_MOST_BANDS_OF_ONE_MOVE = 12
+_NOT_OF_A_MOVE = frozenset({Phase.DETECT, Phase.REGROUP, Phase.ARBITRATE, Phase.RESTART, Phase.RESYNC, Phase.MANUAL})
 
 
 @record
@@ -51,10 +53,11 @@ class Band:
     first: int
     last: int
     phase: Phase
+    title: Message | None = None
 
     @property
     def name(self) -> Message:
-        return PHASE_NAMES[self.phase]
+        return self.title or PHASE_NAMES[self.phase]
 
 
 def phase_bands(phases: Sequence[str]) -> tuple[Band, ...]:
@@ -70,6 +73,16 @@ def phase_bands(phases: Sequence[str]) -> tuple[Band, ...]:
         else:
             bands.append(Band(place, place, phase))
     return tuple(bands)
+
+
+def _with_moves_joined(bands: Sequence[Band]) -> Iterator[Band]:
+    """Join the interleaved phases of several moves, as in a drain, into one band."""
+    for is_move, grouped in groupby(bands, key=lambda band: band.phase not in _NOT_OF_A_MOVE):
+        group = tuple(grouped)
+        if is_move and len(group) > _MOST_BANDS_OF_ONE_MOVE and any(band.phase is Phase.PRE_CHECK for band in group):
+            yield Band(group[0].first, group[-1].last, Phase.MEMORY, msg("Migrations"))
+        else:
+            yield from group
 
 
 def handle_playback_key(playback: Playback, event: QKeyEvent) -> bool:
@@ -200,7 +213,7 @@ class PhaseRuler(QWidget):
 
     def _on_pace_changed(self) -> None:
         self._pace = self._playback.pace
-        self._bands = phase_bands(self._pace.track.phases)
+        self._bands = tuple(_with_moves_joined(phase_bands(self._pace.track.phases)))
         self._shown = self._playback.cursor
         self._lay_out()
         self.update()
