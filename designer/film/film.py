@@ -1,11 +1,14 @@
 """The film of a run: the one description that the canvas, the exports and the storyboard draw."""
 
 from bisect import bisect_right
-from functools import cached_property
+from copy import copy
+from dataclasses import replace
+from functools import cache, cached_property
 from math import nextafter
 
 from designer.base.texts import Translator
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
+from designer.drawing.diagram.legibility import SCREEN_TEXT, least_text_in
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
@@ -44,7 +47,23 @@ class Film:
         self._frames = (CloseUp if has_closeup(timeline) else Overview)(
             design, timeline, ruler, translator, options=options
         )
+        self._options = options
         self._bars: dict[int, SceneItem] = {}
+
+    def fitted(self, width: float, height: float, readable: float = SCREEN_TEXT) -> "Film":
+        """Return the film with its overview composed to be readable in this room; a close-up stays as it is."""
+        if isinstance(self._frames, CloseUp):
+            return self
+
+        @cache
+        def overview(least: float) -> Overview:
+            options = replace(self._options, least_text=least)
+            return Overview(self.design, self.timeline, self.ruler, self.translator, options=options)
+
+        film = copy(self)
+        film._frames = overview(least_text_in(lambda least: overview(least).bounds, width, height, readable))
+        film._bars = {}
+        return film
 
     @property
     def bounds(self) -> Rect:

@@ -21,7 +21,6 @@ from designer.film.overview_partitions import partition_items
 from designer.film.overview_vms import VmLayer
 from designer.model.design import Design
 
-_DIAGRAM_ONLY = PictureOptions(legend=False, vms=False)
 _SHOWING_PROGRESS = frozenset({*MOVEMENTS, ProcedureKind.RESYNC, ProcedureKind.POOL_REPAIR})
 _MOST_FLOWS = 3
 """More lines would hide the diagram; the other migrations show at their VMs."""
@@ -36,11 +35,17 @@ class Overview:
     def __init__(
         self, design: Design, timeline: Timeline, ruler: TextRuler, translator: Translator, *, options: PictureOptions
     ) -> None:
-        self._design, self._timeline, self._lettering = design, timeline, Lettering(ruler, translator)
+        self._design, self._timeline, self._lettering = (
+            design,
+            timeline,
+            Lettering(ruler, translator, options.least_text),
+        )
         self._cards = places_of(design).cards
         self._vms = VmLayer(design, timeline, self._cards, self._lettering)
         self._glides = Glides(design, timeline)
-        healthy = compose(design, ruler, translator, options=replace(options, vms=False))
+        self._options = replace(options, legend=False, vms=False)
+        explains_links = options.legend and not self._lettering.is_brief
+        healthy = compose(design, ruler, translator, options=replace(self._options, legend=explains_links))
         self._strip = CountStrip(healthy.bounds, self._lettering)
         whole = healthy.bounds.united(self._strip.bounds)
         self._legend = [item for item in healthy.items if item.key == LEGEND]
@@ -72,7 +77,7 @@ class Overview:
         condition = condition_in(self._design, state, intervals)
         condition = replace(condition, flows=condition.flows[:_MOST_FLOWS])
         diagram = compose(
-            self._design, lettering.ruler, lettering.translator, options=_DIAGRAM_ONLY, condition=condition
+            self._design, lettering.ruler, lettering.translator, options=self._options, condition=condition
         )
         return (
             *diagram.items,

@@ -44,9 +44,9 @@ class CountStrip:
     """A row of tiles above a diagram, the last of which is the clock. It grows with the diagram, to stay legible."""
 
     def __init__(self, diagram: Rect, lettering: Lettering) -> None:
-        self._lettering = lettering
-        width = max(diagram.width, _WIDTH)
-        self._scale = min(width / _WIDTH, _MOST_SCALE)
+        self._lettering = lettering.unweighted()
+        width = max(diagram.width, _WIDTH * lettering.weight)
+        self._scale = lettering.weight if lettering.least else min(width / _WIDTH, _MOST_SCALE)
         height, gap = _HEIGHT * self._scale, _GAP * self._scale
         self.bounds = Rect(diagram.centre.x - width / 2, diagram.y - height - 2 * gap, width, height)
         pitch = (width + gap) / (len(_COUNTED) + 1)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
-from designer.drawing.graphics.geometry import Point, Rect, polyline, rectangle, translation
+from designer.drawing.graphics.geometry import Point, Rect, Transform, polyline, rectangle, translation
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, bounds_of
@@ -24,16 +24,18 @@ _MARK = 10.0
 def state_legend(vms: VmLayer, above: Rect, lettering: Lettering) -> SceneItem:
     """Return the legend in rows below ``above``, and no wider."""
     marks: list[Mark] = []
-    x, y = above.x + 2, above.bottom + ROW_HEIGHT * 0.75
+    weight, lettering = lettering.weight, lettering.unweighted()
+    x, y = 0.0, ROW_HEIGHT * 0.75
     for sample, name in _entries(vms, lettering):
         words = lettering.line(name, Point(bounds_of(sample).right + _GAP, baseline(0, _STYLE.size)), _STYLE)
         width = words.origin.x + words.width
-        if marks and x + width > above.right:
-            x, y = above.x + 2, y + ROW_HEIGHT
+        if marks and x + width > above.width / weight - 2:
+            x, y = 0.0, y + ROW_HEIGHT
         marks.append(Group((*sample, words), translation(x, y)))
         x += width + _BETWEEN
-    box = bounds_of(marks)
-    return SceneItem("overview:legend", "", LABEL_Z, tuple(marks), rectangle(box), box)
+    placed = (Group(tuple(marks), Transform(a=weight, d=weight, e=above.x + 2, f=above.bottom)),)
+    box = bounds_of(placed)
+    return SceneItem("overview:legend", "", LABEL_Z, placed, rectangle(box), box)
 
 
 def _entries(vms: VmLayer, lettering: Lettering) -> Iterator[tuple[tuple[Mark, ...], Message]]:

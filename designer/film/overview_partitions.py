@@ -40,7 +40,7 @@ def partition_items(
             marks = tuple(mark for box in boxes for mark in region_marks(box, _RADIUS, has_quorum=has_quorum))
             yield SceneItem(key, "", SITE_Z + 1, marks, rounded_rectangle(boxes[0], _RADIUS), bounds_of(marks))
             lowest = max(boxes, key=lambda box: box.bottom)
-            at = Point(lowest.centre.x, lowest.bottom + _LABEL_DROP)
+            at = Point(lowest.centre.x, lowest.bottom + _LABEL_DROP * lettering.weight**2)
             shown = label(lettering, text, at, role=Role.ONLINE if has_quorum else Role.FAILED)
             outline = rounded_rectangle(shown.rect, _RADIUS)
             yield SceneItem(f"{key}:label", "", LABEL_Z, shown.marks, outline, bounds_of(shown.marks))

@@ -9,7 +9,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group
 from designer.drawing.graphics.scene import BADGE_Z, SYMBOL_Z, SceneItem
 from designer.drawing.symbols.display_state import Condition, VmStatus
-from designer.drawing.symbols.node import chip_slots
+from designer.drawing.symbols.node import chip_slots, vm_area
 from designer.drawing.symbols.vm import ChipLook
 from designer.drawing.symbols.vm_mark import arrival_mark, mark_slots, vm_mark
 from designer.engine.kernel.state import MOVEMENTS
@@ -18,24 +18,26 @@ from designer.model.design import Design
 
 
 class VmLayer:
-    """Draws VMs as named chips, or as a grid of marks on a node that gets more VMs than it has room for."""
+    """Draws VMs as named chips, or all as grids of marks if a node gets more VMs than it has room for."""
 
     def __init__(self, design: Design, timeline: Timeline, cards: Mapping[str, Rect], lettering: Lettering) -> None:
         self._design, self._lettering = design, lettering
         self._slots: dict[tuple[str, str], Rect] = {}
-        self._crowded: set[str] = set()
         self._items: dict[tuple[str, str, VmStatus, bool, bool], SceneItem] = {}
         visitors = _visitors(timeline)
+        slots = {node_id: self._chip_slots(vm_ids) for node_id, vm_ids in visitors.items()}
+        self.has_marks = any(len(slots[node_id]) < len(vm_ids) for node_id, vm_ids in visitors.items())
+        self.has_chips = bool(visitors) and not self.has_marks
+        if self.has_marks:
+            slots = dict.fromkeys(visitors, mark_slots(max(map(len, visitors.values())), vm_area(lettering)))
         for node_id, vm_ids in visitors.items():
-            roles = tuple(vm.name for vm in map(design.vm, vm_ids) if not vm.is_vm)
-            slots = chip_slots(len(vm_ids), widest_chip(tuple(map(design.name_of, vm_ids)), lettering, roles))
-            if len(slots) < len(vm_ids):
-                slots = mark_slots(max(map(len, visitors.values())))[: len(vm_ids)]
-                self._crowded.add(node_id)
-            for vm_id, slot in zip(vm_ids, slots, strict=True):
+            for vm_id, slot in zip(vm_ids, slots[node_id], strict=False):
                 self._slots[vm_id, node_id] = slot.moved(cards[node_id].x, cards[node_id].y)
-        self.has_marks = bool(self._crowded)
-        self.has_chips = len(self._crowded) < len(visitors)
+
+    def _chip_slots(self, vm_ids: list[str]) -> tuple[Rect, ...]:
+        roles = tuple(vm.name for vm in map(self._design.vm, vm_ids) if not vm.is_vm)
+        widest = widest_chip(tuple(map(self._design.name_of, vm_ids)), self._lettering, roles)
+        return chip_slots(len(vm_ids), widest, self._lettering)
 
     def items(self, condition: Condition) -> Iterator[SceneItem]:
         """Yield every VM on its node, and a ghost at the target of each migration."""
@@ -61,7 +63,7 @@ class VmLayer:
         if look in self._items:
             return self._items[look]
         vm, slot = self._design.vm(vm_id), self._slots[vm_id, node_id]
-        if node_id in self._crowded:
+        if self.has_marks:
             mark = arrival_mark(slot.width) if ghost else vm_mark(status, slot.width)
             item = SceneItem(
                 f"{vm_id}@{node_id}" if ghost else vm_id,

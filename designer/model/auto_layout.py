@@ -22,6 +22,10 @@ SITE_PADDING, SITE_HEAD = 16, 48
 COLUMN_GAP, ROW_GAP = 16, 24
 STORAGE_GAP = 88
 SITE_GAP = 184
+LONGEST_ROW = 4
+"""Up to this many nodes of a site stand in one row."""
+_GAP_PER_COLUMN = 40
+"""A wider diagram is shown smaller, so the labels between its sites need more room."""
 MARGIN = 40
 EMPTY_WIDTH, EMPTY_HEIGHT = 264, 160
 """Size of an empty site."""
@@ -45,11 +49,13 @@ def arrange(design: Design) -> Layout:
     height = _lane_height(rows, has_arrays=has_arrays, has_pool=design.pool is not None, arbiters=arbiters)
     places: list[Place] = []
     x = MARGIN
+    columns = min(LONGEST_ROW, max((_columns(design, site) for site in lanes), default=0))
+    gap = SITE_GAP + _GAP_PER_COLUMN * max(columns - 2, 0)
     for site in lanes:
         width = _lane_width(design, site)
         places += _lane(design, site, x, top, width, height, rows)
-        x += width + SITE_GAP
-    centre = (MARGIN + max(x - SITE_GAP, MARGIN + EMPTY_WIDTH)) // 2
+        x += width + gap
+    centre = (MARGIN + max(x - gap, MARGIN + EMPTY_WIDTH)) // 2
     middle = (centre - WITNESS_WIDTH // 2) // 8 * 8
     places += _third_sites(design, above, centre, MARGIN)
     if _has_external_witness(design) and design.witness is not None:
@@ -67,7 +73,7 @@ def arrange(design: Design) -> Layout:
 
 def _columns(design: Design, site: Site) -> int:
     count = len(design.nodes_in(site.id))
-    return 1 if count <= 1 else 2 if count <= 4 else ceil(sqrt(count))
+    return max(count, 1) if count <= LONGEST_ROW else ceil(sqrt(count))
 
 
 def _lane_width(design: Design, site: Site) -> int:

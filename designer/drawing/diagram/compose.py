@@ -1,18 +1,20 @@
 """Compose the diagram of a design as a scene, shared by the canvas, the document, image export and thumbnails."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property, lru_cache
+from functools import cache, cached_property, lru_cache
 
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.diagram.flows import flow_items
+from designer.drawing.diagram.legibility import least_text_in
 from designer.drawing.diagram.link_cache import wired
 from designer.drawing.diagram.links import Wiring
+from designer.drawing.diagram.node_groups import NodeGroups, grouped, node_groups
 from designer.drawing.diagram.placement import Placing, home_of_witness, places_of
 from designer.drawing.diagram.storage_cards import StorageCards
-from designer.drawing.graphics.geometry import Rect, around, rectangle, translation
+from designer.drawing.graphics.geometry import Rect, Transform, around, rectangle
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Group, bounds_of
 from designer.drawing.graphics.ruler import TextRuler
@@ -22,6 +24,7 @@ from designer.drawing.symbols import site as sites
 from designer.drawing.symbols import vm as chips
 from designer.drawing.symbols.display_state import AS_DESIGNED, Condition, Health, VmCondition, VmStatus, status_name
 from designer.drawing.symbols.legend import ROW_HEIGHT, legend
+from designer.drawing.symbols.node_group import GroupLook, group_card
 from designer.drawing.symbols.note import leader, note_card
 from designer.drawing.symbols.witness import WitnessLook, kind_name, witness_card
 from designer.model.design import Design
@@ -49,10 +52,14 @@ _chip_look = lru_cache(maxsize=_CACHE_SIZE)(chips.ChipLook)
 
 @record
 class PictureOptions:
-    """What a diagram shows besides the symbols. Without ``vms``, the caller draws the VMs on the node cards."""
+    """What a diagram shows besides the symbols. Without ``vms``, the caller draws the VMs on the node cards.
+
+    No text is smaller than ``least_text``; what then does not fit is summarised. See ``legibility``.
+    """
 
     legend: bool = True
     vms: bool = True
+    least_text: float = 0.0
 
 
 DEFAULT_OPTIONS = PictureOptions()
@@ -70,8 +77,10 @@ def compose(
 
     Draws every element and never raises for a design with valid references, however incomplete.
     """
-    placing = places_of(design)
-    artist = _SceneBuilder(design, placing, condition, Lettering(ruler, translator), options)
+    placing, lettering = places_of(design), Lettering(ruler, translator, options.least_text)
+    groups = node_groups(design, placing, lettering) if options.vms and condition is AS_DESIGNED else {}
+    placing = grouped(placing, groups, lettering)
+    artist = _SceneBuilder(design, placing, condition, lettering, options, groups)
     wiring = wired(design, placing, condition, artist.lettering)
     items = [*artist.sites(), *wiring.items, *artist.cards()]
     items += flow_items(wiring, condition)
@@ -85,6 +94,19 @@ def compose(
     return ordered(items)
 
 
+def compose_to_fit(
+    design: Design, lettering: Lettering, room: tuple[float, float], readable: float, *, legend: bool = True
+) -> Scene:
+    """Build the scene whose text measures ``readable`` or more when it is fitted into a width and height."""
+
+    @cache
+    def scene_at(least: float) -> Scene:
+        options = PictureOptions(legend=legend, least_text=least)
+        return compose(design, lettering.ruler, lettering.translator, options=options)
+
+    return scene_at(least_text_in(lambda least: scene_at(least).bounds, *room, readable))
+
+
 @dataclass(frozen=True)
 class _SceneBuilder:
     """Builds the scene items of a design's elements."""
@@ -94,6 +116,7 @@ class _SceneBuilder:
     condition: Condition
     lettering: Lettering
     options: PictureOptions
+    groups: NodeGroups
 
     def sites(self) -> Iterator[SceneItem]:
         """Yield the site frames, the third site first so that it never hides the other two."""
@@ -120,7 +143,10 @@ class _SceneBuilder:
         """Yield nodes with their VMs, the storage, the witness and notes."""
         tenants = self._vms_by_node()
         for node in self.design.nodes:
-            yield from self._node(node, tenants.get(node.id, []))
+            if node.id in self.groups:
+                yield self._group(self.groups[node.id], tenants)
+            elif node.id in self.placing.cards:
+                yield from self._node(node, tenants.get(node.id, []))
         yield from self._storage.items()
         witness = self.design.witness
         if witness is not None:
@@ -156,16 +182,17 @@ class _SceneBuilder:
             return
         room = around(item.bounds for item in items)
         roles = tuple(sorted({vm.kind for vm in self.design.vms if self.options.vms}))
+        weight = self.lettering.weight
         marks = legend(
             kinds,
             tuple(sorted(statuses)),
-            max(room.width, 320.0),
-            self.lettering,
+            max(room.width / weight, 320.0),
+            self.lettering.unweighted(),
             roles=roles,
             signs=self._storage.signs(),
         )
         corner = Rect(room.x + 2, room.bottom + _LEGEND_GAP, room.width, ROW_HEIGHT)
-        group = Group(marks, translation(corner.x, corner.y))
+        group = Group(marks, Transform(a=weight, d=weight, e=corner.x, f=corner.y))
         box = bounds_of((group,))
         yield SceneItem(LEGEND, "", LABEL_Z, (group,), rectangle(box), box)
 
@@ -175,15 +202,35 @@ class _SceneBuilder:
         taken, health = self._memory_used(node, tenants), self.condition.health_of(node.id)
         votes = self.votes[node.id], self.configured[node.id]
         drives = node.drives if self.design.pools else 0, self.condition.failed_drives.get(node.id, 0)
-        yield _node_item(node, site, rect, taken, votes, drives, health, self.lettering)
+        count = None if self.options.vms else _count_text([vm for vm, look in tenants if not look.ghost])
+        yield _node_item(node, site, rect, taken, votes, drives, health, count, self.lettering)
         if tenants and self.options.vms:
             yield from self._chips(node, rect, tenants)
+
+    def _group(self, members: tuple[Node, ...], tenants: Mapping[str, list[_HostedVm]]) -> SceneItem:
+        """Build the card of equal nodes; a click on it selects their site."""
+        first, rect = members[0], self.placing.cards[members[0].id]
+        look = GroupLook(
+            name=f"{first.name}–{members[-1].name}",
+            facts=msg("{n}\u00a0× {facts}", n=len(members), facts=_hardware_text(first)),
+            vms=_count_text([vm for node in members for vm, _ in tenants.get(node.id, ())]),
+            used_mib=sum(self._memory_used(node, tenants.get(node.id, [])) for node in members),
+            available_mib=sum(node.available_mib for node in members),
+            width=rect.width,
+            height=rect.height,
+        )
+        marks, hint = group_card(look, self.lettering), msg("Zoom in to see each node")
+        item = placed(f"{first.id}:group", marks, rect, nodes.RADIUS, element_id=first.site, hint=hint, title=look.name)
+        return replace(item, members=tuple(node.id for node in members))
 
     def _chips(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
         widest = widest_chip(
             tuple(vm.name for vm, _ in tenants), self.lettering, tuple(vm.name for vm, _ in tenants if not vm.is_vm)
         )
-        slots = [slot.moved(card.x, card.y) for slot in nodes.chip_slots(len(tenants), widest)]
+        slots = [slot.moved(card.x, card.y) for slot in nodes.chip_slots(len(tenants), widest, self.lettering)]
+        if self.lettering.is_brief and len(slots) < len(tenants):
+            yield self._vm_count(node, card, tenants)
+            return
         shown, hidden = (tenants, []) if len(tenants) == len(slots) else _split_visible(tenants, len(slots) - 1)
         for (vm, look), slot in zip(shown, slots, strict=False):
             yield chip_item(vm, look, slot, node.id, lettering=self.lettering)
@@ -191,6 +238,18 @@ class _SceneBuilder:
             marks = chips.more_chip(len(hidden), slots[-1].width, self.lettering)
             hint = msg("{items}", items=tuple(vm.name for vm, _ in hidden))
             yield placed(f"{node.id}:more", marks, slots[-1], 5, part_of=node.id, element_id=node.id, hint=hint)
+
+    def _vm_count(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> SceneItem:
+        """Build ``20 VMs``, with the sign of the first VM that is not simply running."""
+        vms, area = [vm for vm, _ in tenants], nodes.vm_area(self.lettering)
+        status = next((look.status for _, look in tenants if look.status is not VmStatus.RUNNING), VmStatus.RUNNING)
+        marks, hint = (
+            chips.vm_count(_count_text(vms), status, area, self.lettering),
+            msg("{items}", items=tuple(vm.name for vm in vms)),
+        )
+        return placed(
+            f"{node.id}:more", marks, area.moved(card.x, card.y), 5, part_of=node.id, element_id=node.id, hint=hint
+        )
 
     @cached_property
     def _storage(self) -> StorageCards:
@@ -268,6 +327,7 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
     votes: tuple[int, int],
     drives: tuple[int, int],
     health: Health,
+    count: Message | None,
     lettering: Lettering,
 ) -> SceneItem:
     """Build a node's card without its VMs; cached, since an edit leaves most cards unchanged."""
@@ -289,10 +349,24 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
         health=health,
         drives=drives[0],
         failed_drives=drives[1],
+        brief_facts=(_hardware_text(node), memory_text(node.memory_mib)),
+        corner=count,
     )
     where = msg("{place} · {facts}", place=site.place or site.name, facts=sizes)
     hint = msg("{name} – {facts}", name=node.name, facts=where)
     return placed(node.id, nodes.node_card(look, lettering), rect, nodes.RADIUS, hint=hint, title=node.name)
+
+
+def _hardware_text(node: Node) -> Message:
+    """``32 cores · 512 GiB``."""
+    cores = msg_n("{n} core", "{n} cores", node.sockets * node.cores_per_socket)
+    return msg("{name} · {facts}", name=cores, facts=memory_text(node.memory_mib))
+
+
+def _count_text(vms: Sequence[VirtualMachine]) -> Message:
+    if all(vm.is_vm for vm in vms):
+        return msg_n("{n} VM", "{n} VMs", len(vms))
+    return msg_n("{n} role", "{n} roles", len(vms))
 
 
 @lru_cache(maxsize=_CACHE_SIZE)

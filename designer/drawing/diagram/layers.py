@@ -103,7 +103,7 @@ def _ending_at_sites(item: SceneItem) -> SceneItem:
 
 
 def _is_hidden(scene: Scene, item: SceneItem, gone: frozenset[str]) -> bool:
-    if item.element_id in gone or item.part_of in gone or not gone.isdisjoint(item.ends):
+    if item.element_id in gone or item.part_of in gone or not gone.isdisjoint((*item.ends, *item.members)):
         return True
     if item.key.startswith(_BADGE):
         bearer = scene.by_key.get(item.key.removeprefix(_BADGE))

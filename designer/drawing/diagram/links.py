@@ -22,7 +22,7 @@ from designer.drawing.graphics.geometry import (
     polyline,
     rounded_polyline,
 )
-from designer.drawing.graphics.ink import Face, Role
+from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Mark, bounds_of, dot
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
@@ -33,6 +33,7 @@ from designer.drawing.routes.routing import (
     Router,
     Side,
     facing_ports,
+    facing_side,
     port,
     port_towards,
     through,
@@ -40,7 +41,8 @@ from designer.drawing.routes.routing import (
 from designer.drawing.routes.san_routes import CROWD, Wanted, sagging_points, san_ways
 from designer.drawing.symbols.display_state import Condition, Health
 from designer.drawing.symbols.link import ARROW_ROOM, CORNER, LinkKind, cross, directed, line_marks, stroke_of
-from designer.drawing.symbols.pill import LABEL_HEIGHT, label, label_width
+from designer.drawing.symbols.pill import label, label_height, label_style, label_width
+from designer.model.auto_layout import NODE_WIDTH, SITE_HEAD
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, ReplicationLink, SanLink, WitnessPath
 
@@ -52,10 +54,13 @@ _ROW_TOLERANCE = 24.0
 _LINK_STEP = 34.0
 _HEARTBEAT_OFFSET = 5.0
 _LABEL_SHARES = (0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74)
-_TITLE_DROP = 15.0
+_TITLE_DROP, _TITLE_ROOM = 15.0, 168.0
+_LINE_GROWTH = 0.75
+"""Lines grow less than text, as an exponent."""
 _PORT_MARGIN = 0.22
 _NODE_PORT_STEP = 0.08
 _CACHE_SIZE = 4096
+_ARROWS: dict[Side, str] = {"left": "←", "right": "→", "top": "↑", "bottom": "↓"}
 _LAN_PORT_SHARES: dict[Side, float] = {"top": 0.5, "left": 0.25, "right": 0.25, "bottom": 0.25}
 """Position of the LAN port on each side of a node, clear of the SAN port at the bottom centre."""
 
@@ -114,9 +119,9 @@ class Wiring:
         """
         best: tuple[float, int, Point] | None = None
         for number, text in enumerate(texts):
-            width = label_width(self.lettering, text)
+            width, height = label_width(self.lettering, text), label_height(self.lettering)
             for at in _label_spots(points):
-                rect = Rect(at.x - width / 2, at.y - LABEL_HEIGHT / 2, width, LABEL_HEIGHT)
+                rect = Rect(at.x - width / 2, at.y - height / 2, width, height)
                 corners = sum(rect.grown(6).holds(corner) for corner in points[1:-1])
                 cost = self._label_cost(rect) + 3.0 * corners
                 if best is None or cost < best[0]:
@@ -136,8 +141,12 @@ class Wiring:
         role: Role,
         cut: bool = False,
         title: Message | str = "",
+        captions: Sequence[Sequence[str]] = (),
     ) -> None:
-        """Put a label on a path; ``cut`` adds a cross beside it, and ``title`` is written below it."""
+        """Put a label on a path; ``cut`` adds a cross beside it, and ``title`` is written below it.
+
+        ``captions`` are lines above it, each in the first of its forms that fits.
+        """
         text, at = self.place_label(texts, points)
         shown = label(self.lettering, text, at, role=role)
         self.labels.append(shown.rect)
@@ -145,19 +154,32 @@ class Wiring:
         box = shown.rect
         if cut:
             marks = (*cross(_beside(shown.rect, points)), *marks)
-        if title:
-            below = Point(at.x, shown.rect.bottom + _TITLE_DROP)
-            marks = (*marks, self.lettering.line(title, below, Style(11, Face.SEMIBOLD, role), anchor="middle"))
-            self.labels.append(bounds_of(marks[-1:]))
-            box = bounds_of((*shown.marks, marks[-1]))
+        style = Style(11, Face.SEMIBOLD, role)
+        leading, room = _TITLE_DROP * self.lettering.weight, max(distance(points[0], points[-1]) - 16, _TITLE_ROOM)
+        below = self.lettering.block(title, Point(0, box.bottom + leading), style, room=room, leading=leading)
+        lines = [replace(line, origin=Point(at.x - line.width / 2, line.origin.y)) for line in below]
+        for number, forms in enumerate(reversed(captions)):
+            words = self.lettering.fitting(
+                forms, label_style(Role.TEXT), min(room, _TITLE_ROOM * self.lettering.weight)
+            )
+            above = Point(at.x, box.y - (number + 0.45) * leading)
+            lines.append(self.lettering.line(words, above, label_style(Role.TEXT), anchor="middle"))
+        if lines:
+            marks, box = (*marks, *lines), bounds_of((*shown.marks, *lines))
+            self.labels.append(box)
         outline = polyline(_corners(box), closed=True)
         key = f"{element_id}:label"
         self.items.append(SceneItem(key, element_id, LABEL_Z, marks, outline, bounds_of(marks), hint=texts[0]))
 
+    def stroke(self, kind: LinkKind, health: Health, *, replicating: bool = True) -> Stroke:
+        return stroke_of(kind, health, replicating=replicating, weight=self.lettering.weight**_LINE_GROWTH)
+
     def _label_cost(self, rect: Rect) -> float:
         cost = 1000.0 * self.router.count_near(rect, 4)
         cost += sum(500.0 for other in self.labels if rect.overlaps(other, 4))
-        cost += sum(10.0 for site in self.placing.sites.values() if rect.overlaps(site, 16))
+        cost += sum(
+            10.0 for site in self.placing.sites.values() if rect.overlaps(site, 0 if self.lettering.is_brief else 16)
+        )
         return cost
 
     def _add_line(
@@ -197,7 +219,7 @@ class Wiring:
         kind = LinkKind.HEARTBEAT if roles == {NetworkRole.HEARTBEAT} else LinkKind.LAN
         self.kinds.add(kind)
         health = self._health(link.id)
-        stroke = stroke_of(kind, health)
+        stroke = self.stroke(kind, health)
         start, end = self._network_ports(link, lane)
         waypoints = self._waypoints(link.id)
         if waypoints:
@@ -210,13 +232,13 @@ class Wiring:
         marks: list[Mark] = list(line_marks(rounded_polyline(crossing, CORNER), stroke))
         for piece, _ in inner:
             self.router.take(piece)
-        to_nodes = tuple(mark for piece, at_site in inner for mark in _inner_marks(piece, kind, at_site))
+        to_nodes = tuple(mark for piece, at_site in inner for mark in _inner_marks(piece, self.stroke(kind, at_site)))
         marks.extend(to_nodes)
         marks.extend(dot(point, 3.0, stroke.role) for point in (crossing[0], crossing[-1]))
         if kind is LinkKind.LAN and NetworkRole.HEARTBEAT in roles:
             self.kinds.add(LinkKind.HEARTBEAT)
-            beside = parallel(crossing, _HEARTBEAT_OFFSET)
-            marks.extend(line_marks(polyline(beside), stroke_of(LinkKind.HEARTBEAT, health)))
+            beside = parallel(crossing, _HEARTBEAT_OFFSET * self.lettering.weight)
+            marks.extend(line_marks(polyline(beside), self.stroke(LinkKind.HEARTBEAT, health)))
         name, delay, rate = link.name, milliseconds_text(link.rtt_us), rate_text(link.rate_mbit)
         facts = _line_texts(name, rate, delay)[0]
         self._add_line(link.id, tuple(marks), rounded_polyline(crossing, CORNER), facts, to_nodes=to_nodes)
@@ -238,13 +260,17 @@ class Wiring:
 
     def _bus_level(self, site_id: str, site: Rect, lane: int) -> float:
         rows = self._rows(site_id)
-        level = rows[0][0] - BUS_RISE if rows else site.y + 40.0
-        return min(max(level, site.y + 12), site.bottom - 12) + lane * _LINK_STEP
+        level = rows[0][0] - self._rise(site, rows[0][1][0]) if rows else site.y + 40.0
+        return min(max(level, site.y + 12), site.bottom - 12) + lane * max(_LINK_STEP, label_height(self.lettering) + 6)
+
+    def _rise(self, site: Rect, card: Rect) -> float:
+        """Return how far above its first card the LAN runs; a group's card has room above it."""
+        return BUS_RISE if card.width == NODE_WIDTH else max(BUS_RISE, (card.y - site.y - SITE_HEAD) / 2)
 
     def _rows(self, site_id: str) -> list[tuple[float, list[Rect]]]:
         """Group the site's nodes into rows, top first: each row's upper edge and its cards from left to right."""
         rows: list[tuple[float, list[Rect]]] = []
-        cards = [self.placing.cards[node.id] for node in self.design.nodes_in(site_id)]
+        cards = [self.placing.cards[node.id] for node in self.design.nodes_in(site_id) if node.id in self.placing.cards]
         for rect in sorted(cards, key=lambda card: (card.y, card.x)):
             if rows and rect.y - rows[-1][0] <= _ROW_TOLERANCE:
                 rows[-1][1].append(rect)
@@ -312,7 +338,7 @@ class Wiring:
 
     def _wire_sans(self) -> None:
         bundled = {link.id for links in self.trunks().values() for link in links}
-        single = [link for link in self.design.san_links if link.id not in bundled]
+        single = [link for link in self.design.san_links if link.id not in bundled and link.node in self.placing.cards]
         if single:
             self.kinds.add(LinkKind.SAN)
         ends = self._facing_sans(single)
@@ -375,7 +401,7 @@ class Wiring:
         health = self._health(link.id)
         cut = point_along(flat, 0.5) if health is Health.DOWN else None
         a, b = self.design.name_of(link.node), self.design.name_of(link.array)
-        self.items.append(_san_item(link, a, b, curve, health, cut))
+        self.items.append(_san_item(link, a, b, curve, self.stroke(LinkKind.SAN, health), cut))
 
     def _san_orders(self, links: Iterable[SanLink]) -> dict[tuple[str, bool], list[str]]:
         """Return the SAN link ids at the top and bottom of each array, in port order."""
@@ -409,8 +435,7 @@ class Wiring:
     def _wire_replication(self, link: ReplicationLink) -> None:
         look = ReplicationLook(self.design, self.condition, link)
         self.kinds.add(LinkKind.TWO_WAY if look.is_two_way else LinkKind.REPLICATION)
-        hosts = look.hosts(self.placing.cards)
-        first, second = (self.placing.cards[end] for end in hosts or (link.a, link.b))
+        first, second = self.placing.cards[link.a], self.placing.cards[link.b]
         waypoints = self._waypoints(link.id)
         if waypoints:
             share = self._parallel_share(link)
@@ -421,16 +446,16 @@ class Wiring:
             points = self.router.route(_port_pairs(first, second, self._parallel_share(link)), room=ARROW_ROOM)
         health = self._health(link.id)
         forward, backward, replicating = look.directions()
-        stroke = stroke_of(LinkKind.REPLICATION, health, replicating=replicating)
+        stroke = self.stroke(LinkKind.REPLICATION, health, replicating=replicating)
         flows = health is not Health.DOWN and replicating
         marks = directed(points, stroke, forward=forward and flows, backward=backward and flows)
         rate, delay = rate_text(link.rate_mbit), milliseconds_text(link.rtt_us)
         self._add_line(link.id, marks, rounded_polyline(points, CORNER), _line_texts(link.name, rate, delay)[0])
-        if hosts:
-            self.items[-1] = replace(self.items[-1], ends=hosts)
+        towards = facing_side(first, second.centre)
+        captions = look.courses(_ARROWS[towards], _ARROWS[OPPOSITE[towards]]) if flows else ()
         cut = health is Health.DOWN
         texts = _down_texts(look.name) if cut else look.state_texts() or _line_texts(look.name, rate, delay)
-        self.add_label(link.id, texts, points, role=stroke.role, cut=cut, title=look.title)
+        self.add_label(link.id, texts, points, role=stroke.role, cut=cut, title=look.title, captions=captions)
 
     def _parallel_share(self, link: ReplicationLink) -> float:
         twins = [other for other in self.design.replication_links if {other.a, other.b} == {link.a, link.b}]
@@ -453,7 +478,7 @@ class Wiring:
         else:
             points = self.router.route(_witness_ports(site, card))
         health = self._health(path.id)
-        stroke = stroke_of(LinkKind.WITNESS, health)
+        stroke = self.stroke(LinkKind.WITNESS, health)
         marks = (*line_marks(rounded_polyline(points, CORNER), stroke), dot(points[0], 3.0, stroke.role))
         down = health is Health.DOWN
         self._add_line(path.id, marks, rounded_polyline(points, CORNER))
@@ -463,17 +488,17 @@ class Wiring:
 
 
 @lru_cache(maxsize=_CACHE_SIZE)
-def _inner_marks(points: tuple[Point, ...], kind: LinkKind, health: Health) -> tuple[Mark, ...]:
+def _inner_marks(points: tuple[Point, ...], stroke: Stroke) -> tuple[Mark, ...]:
     """Build the marks of a LAN segment inside a site."""
-    return line_marks(rounded_polyline(points, CORNER / 2), stroke_of(kind, health))
+    return line_marks(rounded_polyline(points, CORNER / 2), stroke)
 
 
 @lru_cache(maxsize=_CACHE_SIZE)
 def _san_item(  # noqa: PLR0917 - all that a line shows
-    link: SanLink, a: str, b: str, curve: Curve, health: Health, cut: Point | None
+    link: SanLink, a: str, b: str, curve: Curve, stroke: Stroke, cut: Point | None
 ) -> SceneItem:
     """Build a SAN link's item, with a cross at ``cut`` if it is down."""
-    marks = line_marks(curve, stroke_of(LinkKind.SAN, health))
+    marks = line_marks(curve, stroke)
     if cut is not None:
         marks = (*marks, *cross(cut))
     return SceneItem(link.id, link.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True, hint=_san_hint(link, a, b))

@@ -1,13 +1,11 @@
 """What a replication link shows: its product, its direction and the state of its pairs, in the product's words."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import percent_text
-from designer.drawing.graphics.geometry import Rect, distance
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import Condition
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
@@ -63,20 +61,21 @@ class ReplicationLook:
             return self.link.name
         return msg("sync mirror") if modes == {ReplicationMode.SYNC} else msg("async mirror")
 
-    def hosts(self, cards: Mapping[str, Rect]) -> tuple[str, ...]:
-        """Return the two nodes between which the link is drawn: running, closest, lowest. None if arrays replicate."""
+    def courses(self, forward: str, backward: str) -> tuple[tuple[str, ...], ...]:
+        """Name the volumes that Storage Replica copies from a to b, and back, given the arrow for each direction.
+
+        Each direction has a long and a short form, such as ``CSV-01, CSV-03 →`` and ``2 × CSV →``.
+        """
         if not self.is_between_hosts:
             return ()
-        first, second = (self.design.nodes_in(self.design.array(end).site) for end in (self.link.a, self.link.b))
-        return min(
-            ((one.id, other.id) for one in first for other in second if one is not other),
-            key=lambda pair: (
-                sum(self.condition.health_of(node) is not Health.UP for node in pair),
-                distance(cards[pair[0]].centre, cards[pair[1]].centre),
-                -cards[pair[0]].y,
-            ),
-            default=(),
-        )
+        found = []
+        for source, arrow in ((self.link.a, forward), (self.link.b, backward)):
+            luns = [lun for lun in self.luns if source in self.condition.written_at(lun)]
+            if luns:
+                kind = "CSV" if all(lun.csv for lun in luns) else "LUN"
+                forms = (", ".join(lun.name for lun in luns), f"{len(luns)}\u00a0×\u00a0{kind}")
+                found.append(tuple(f"{arrow} {form}" if arrow == "←" else f"{form} {arrow}" for form in forms))
+        return tuple(found)
 
     def directions(self) -> tuple[bool, bool, bool]:
         """Return whether writes flow from a to b, whether from b to a, and whether any pair is replicating."""

@@ -54,6 +54,8 @@ class StorageCards:
 
     def signs(self) -> tuple[arrays.VolumeSign, ...]:
         """Return the signs that the legend has to explain."""
+        if not arrays.has_strip(self.lettering):
+            return ()
         used = {arrays.VolumeSign.FILL: bool(self._fills), arrays.VolumeSign.LOG: bool(self._logs)}
         return tuple(sign for sign in used if used[sign])
 
@@ -72,15 +74,17 @@ class StorageCards:
         rect = self.placing.cards[array.id]
         luns = self.design.luns_on(array.id)
         health = self.condition.health_of(array.id)
-        facts = arrays.array_facts(array, len(luns))
-        look = arrays.ArrayLook(array.name, facts, role_label(self.design, array.id, self.condition), health)
+        logs, data = [lun for lun in luns if lun.id in self._logs], [lun for lun in luns if lun.id not in self._logs]
+        facts, volumes = arrays.array_facts(array, len(data), len(logs)), arrays.volumes_text(len(data), len(logs))
+        look = arrays.ArrayLook(array.name, facts, role_label(self.design, array.id, self.condition), health, volumes)
         if health is Health.UP and (halt := self._halt(array.id, luns)) is not None:
             look = replace(look, role=halt, health=Health.PENDING)
         hint = msg("{name} – {facts}", name=array.name, facts=facts)
         yield placed(
             array.id, arrays.array_card(look, self.lettering), rect, arrays.RADIUS, hint=hint, title=array.name
         )
-        logs, data = [lun for lun in luns if lun.id in self._logs], [lun for lun in luns if lun.id not in self._logs]
+        if not arrays.has_strip(self.lettering):
+            return
         slots, log_slots = arrays.slots_with_logs(len(data), len(logs))
         for lun, slot in zip(logs, log_slots, strict=False):
             marks, place = arrays.log_volume(Rect(0, 0, slot.width, slot.height)), slot.moved(rect.x, rect.y)
@@ -113,14 +117,21 @@ class StorageCards:
         health = self.condition.health_of(pool.id)
         facts = pool_facts(self.design, pool)
         captions = tuple(self._rack_caption(pool, rack) for rack in racks)
-        look = pools.PoolLook(pool.name, facts, captions, self._pool_state(pool), rect.width, health)
+        shelves = pools.shelves_of(rect, [self.placing.sites[rack.id] for rack in racks], self.lettering)
+        look = pools.PoolLook(pool.name, facts, captions, self._pool_state(pool), rect.width, shelves, health)
         hint = msg("{name} – {facts}", name=pool.name, facts=facts)
         yield placed(pool.id, pools.pool_band(look, self.lettering), rect, arrays.RADIUS, hint=hint, title=pool.name)
-        for side, rack in enumerate(racks):
+        for shelf, rack in zip(shelves, racks, strict=True):
             state = health if health is Health.DOWN else self.condition.health_of(path_key(pool.id, rack.id))
-            for lun, slot in zip(volumes, pools.volume_slots(rect.width, side, len(volumes)), strict=False):
+            slots = pools.volume_slots(shelf, [lun.name for lun in volumes], self.lettering)
+            if volumes and not slots:
+                count = msg_n("{n} volume", "{n} volumes", len(volumes))
+                marks = pools.volume_tile(count, shelf, None, health=state, lettering=self.lettering)
+                place, names = shelf.moved(rect.x, rect.y), msg("{items}", items=tuple(lun.name for lun in volumes))
+                yield placed(f"{pool.id}@{rack.id}", marks, place, 4, part_of=pool.id, element_id=pool.id, hint=names)
+            for lun, slot in zip(volumes, slots, strict=False):
                 fill = self._fills.get(lun.id)
-                marks = pools.volume_tile(lun.name, slot.width, fill, health=state, lettering=self.lettering)
+                marks = pools.volume_tile(lun.name, slot, fill, health=state, lettering=self.lettering)
                 place, words = slot.moved(rect.x, rect.y), _volume_hint(lun.name, fill)
                 yield placed(f"{lun.id}@{rack.id}", marks, place, 4, part_of=pool.id, element_id=lun.id, hint=words)
 

@@ -10,8 +10,9 @@ from designer.drawing.graphics.marks import Mark, bounds_of, dot
 from designer.drawing.graphics.scene import LINE_Z, SYMBOL_Z, SceneItem
 from designer.drawing.routes.routing import OPPOSITE, Port, Side, facing_ports, port
 from designer.drawing.symbols.display_state import Health
-from designer.drawing.symbols.link import CORNER, LinkKind, cross, line_marks, stroke_of
-from designer.drawing.symbols.pill import label
+from designer.drawing.symbols.legend import kind_name
+from designer.drawing.symbols.link import CORNER, LinkKind, cross, line_marks
+from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.model.link import SanLink
 
 _FABRIC_RISE = 26.0
@@ -39,8 +40,9 @@ def _wire_trunk(wiring: Wiring, local: str, remote: str, links: Sequence[SanLink
     """Draw all paths of one site's nodes to the other site's array as one line from their fabric."""
     wiring.kinds.add(LinkKind.REMOTE_SAN)
     near, far = wiring.placing.cards[local], wiring.placing.cards[remote]
-    centre = Point(near.centre.x, near.y - _FABRIC_RISE)
-    fabric = label(wiring.lettering, msg("SAN fabric"), centre, role=Role.DIM, width=_FABRIC_WIDTH)
+    centre = Point(near.centre.x, near.y - max(_FABRIC_RISE, label_height(wiring.lettering) / 2 + 12))
+    name = wiring.lettering.fitting((msg("SAN fabric"), kind_name(LinkKind.SAN)), label_style(Role.DIM), _FABRIC_WIDTH)
+    fabric = label(wiring.lettering, name, centre, role=Role.DIM, width=_FABRIC_WIDTH)
     side: Side = "right" if near.centre.x < far.centre.x else "left"
     start, end = port(fabric.rect, side), port(far, OPPOSITE[side], _TRUNK_SHARE)
     curve = _swerve(start.point, end.point, near.right if side == "right" else near.x)
@@ -50,7 +52,7 @@ def _wire_trunk(wiring: Wiring, local: str, remote: str, links: Sequence[SanLink
         curve = rounded_polyline(flat, CORNER)
     healths = [wiring.condition.health_of(link.id) for link in links]
     down = all(health is Health.DOWN for health in healths)
-    stroke = stroke_of(LinkKind.REMOTE_SAN, Health.DOWN if down else Health.UP)
+    stroke = wiring.stroke(LinkKind.REMOTE_SAN, Health.DOWN if down else Health.UP)
     trunk = line_marks(curve, stroke)
     hint = msg_n("Host paths of {n} node to the other site", "Host paths of {n} nodes to the other site", len(links))
     for link in links:
@@ -114,7 +116,7 @@ def _wire_drives(wiring: Wiring) -> None:
     if pool is None:
         return
     band = wiring.placing.cards[pool.id]
-    for node in (node for node in wiring.design.nodes if node.drives):
+    for node in (node for node in wiring.design.nodes if node.drives and node.id in wiring.placing.cards):
         card = wiring.placing.cards[node.id]
         x = card.centre.x
         start = port(card, "bottom")
@@ -146,7 +148,7 @@ def _add(wiring: Wiring, kind: LinkKind, ends: tuple[str, str], points: Sequence
     key = path_key(*ends)
     is_cut = wiring.condition.health_of(key) is Health.DOWN
     is_orphaned = any(wiring.condition.health_of(end) is Health.DOWN for end in ends)
-    stroke = stroke_of(kind, Health.DOWN if is_cut or is_orphaned else Health.UP)
+    stroke = wiring.stroke(kind, Health.DOWN if is_cut or is_orphaned else Health.UP)
     curve = rounded_polyline(points, CORNER)
     marks: tuple[Mark, ...] = (*line_marks(curve, stroke), dot(points[-1], 3.0, stroke.role))
     if is_cut and not is_orphaned:

@@ -11,6 +11,7 @@ from designer.drawing.graphics.marks import CAP_HEIGHT, Text
 from designer.drawing.graphics.ruler import TextRuler, elided, printable, wrapped
 
 Anchor = Literal["start", "middle", "end"]
+USUAL_SIZE = 11.0
 
 
 @record
@@ -24,35 +25,57 @@ class Style:
 
 @record
 class Lettering:
-    """Lays out text in one language with one set of font metrics."""
+    """Lays out text in one language with one set of font metrics. No text is set smaller than ``least``."""
 
     ruler: TextRuler
     translator: Translator
+    least: float = 0.0
+
+    @property
+    def is_brief(self) -> bool:
+        """Whether the text is too large for a symbol's full detail."""
+        return self.least > USUAL_SIZE
+
+    @property
+    def weight(self) -> float:
+        """The factor by which text of the usual size is enlarged; lines and signs grow with it."""
+        return max(1.0, self.least / USUAL_SIZE)
+
+    def unweighted(self) -> "Lettering":
+        """Return the lettering for marks that are enlarged by :attr:`weight` as a whole."""
+        return Lettering(self.ruler, self.translator, min(self.least, USUAL_SIZE))
+
+    def size(self, style: Style) -> float:
+        return max(style.size, self.least)
+
+    def fitting(self, texts: Sequence[Message | str], style: Style, room: float) -> Message | str:
+        """Return the first of the texts that fits, else the last."""
+        return next((text for text in texts if self.width(text, style) <= room), texts[-1])
 
     def shown(self, text: Message | str, face: Face = Face.REGULAR) -> str:
         """Return the text as drawn: translated, on one line, with missing glyphs substituted."""
         return printable(self.ruler, self.translator.render(text), face)
 
     def width(self, text: Message | str, style: Style) -> float:
-        return self.ruler.width(self.shown(text, style.face), style.size, style.face)
+        return self.ruler.width(self.shown(text, style.face), self.size(style), style.face)
 
     def line(
         self, text: Message | str, at: Point, style: Style, *, anchor: Anchor = "start", room: float | None = None
     ) -> Text:
         """One line with its baseline at ``at``; elided when ``room`` is too small."""
-        shown = self.shown(text, style.face)
+        shown, size = self.shown(text, style.face), self.size(style)
         if room is not None:
-            shown = elided(self.ruler, shown, room, size=style.size, face=style.face)
-        width = self.ruler.width(shown, style.size, style.face)
+            shown = elided(self.ruler, shown, room, size=size, face=style.face)
+        width = self.ruler.width(shown, size, style.face)
         shift = {"start": 0.0, "middle": width / 2, "end": width}[anchor]
-        return Text(Point(at.x - shift, at.y), shown, width, style.size, style.face, style.role)
+        return Text(Point(at.x - shift, at.y), shown, width, size, style.face, style.role)
 
     def block(
         self, text: Message | str, at: Point, style: Style, *, room: float, leading: float, lines: int | None = None
     ) -> Sequence[Text]:
         """The text broken into lines no wider than ``room``, the first baseline at ``at``."""
         paragraphs = [printable(self.ruler, part, style.face) for part in self.translator.render(text).split("\n")]
-        broken = wrapped(self.ruler, "\n".join(paragraphs), room, size=style.size, face=style.face, lines=lines)
+        broken = wrapped(self.ruler, "\n".join(paragraphs), room, size=self.size(style), face=style.face, lines=lines)
         return tuple(
             self.line(part, Point(at.x, at.y + leading * number), style) for number, part in enumerate(broken) if part
         )

@@ -11,7 +11,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group, Mark, bounds_of
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import BADGE_Z, LABEL_Z, Scene, SceneItem
-from designer.drawing.symbols.badge import BADGE_RADIUS, SEVERITIES, badge
+from designer.drawing.symbols.badge import BADGE_RADIUS, LETTER_SIZE, SEVERITIES, badge
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -65,12 +65,18 @@ def badges_of(design: Design, scene: Scene, findings: Iterable[FindingLike]) -> 
 
 
 def findings_overlay(
-    design: Design, scene: Scene, findings: Iterable[FindingLike], *, ruler: TextRuler, translator: Translator
+    design: Design,
+    scene: Scene,
+    findings: Iterable[FindingLike],
+    *,
+    ruler: TextRuler,
+    translator: Translator,
+    least_text: float = 0.0,
 ) -> tuple[SceneItem, ...]:
     """The badges as scene items (keys ``badge:…``), to be added with :meth:`Scene.with_items`."""
     lettering = Lettering(ruler, translator)
     badges = badges_of(design, scene, findings)
-    return tuple(_badge_item(scene, item_badge, lettering) for item_badge in badges)
+    return tuple(_badge_item(scene, item_badge, lettering, least_text) for item_badge in badges)
 
 
 def _key_of(design: Design, scene: Scene, subject: str) -> str | None:
@@ -84,7 +90,9 @@ def _key_of(design: Design, scene: Scene, subject: str) -> str | None:
         return _key_of(design, scene, element.vm)
     if isinstance(element, LunPair):
         return element.r1.array
-    return element.node if isinstance(element, VirtualMachine) else None
+    if isinstance(element, VirtualMachine):
+        return _key_of(design, scene, element.node)
+    return next((group.key for group in scene.items_of(subject) if group.members), None)
 
 
 def _badge(key: str, findings: Sequence[FindingLike]) -> Badge:
@@ -93,9 +101,10 @@ def _badge(key: str, findings: Sequence[FindingLike]) -> Badge:
     return Badge(key, highest, len(findings), tuple(finding.message for finding in ordered))
 
 
-def _badge_item(scene: Scene, item_badge: Badge, lettering: Lettering) -> SceneItem:
+def _badge_item(scene: Scene, item_badge: Badge, lettering: Lettering, least_text: float) -> SceneItem:
     item = scene.by_key[item_badge.key]
-    drawn = _badge_shape(item_badge.severity, _corner(item), _SMALL if item.part_of else 1.0, lettering)
+    factor = max(_SMALL if item.part_of else 1.0, least_text / LETTER_SIZE)
+    drawn = _badge_shape(item_badge.severity, _corner(item), factor, lettering)
     hint = msg("{items}", items=item_badge.messages)
     key, is_error = f"badge:{item_badge.key}", item_badge.severity == SEVERITIES[0]
     return SceneItem(key, item.element_id, BADGE_Z, *drawn, hint=hint, is_alarming=is_error)

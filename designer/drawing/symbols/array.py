@@ -7,7 +7,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.geometry import Point, Rect, Transform, joined, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
-from designer.drawing.graphics.lettering import Lettering, Style
+from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, Path, area, card
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.hatch import crossed_out
@@ -27,6 +27,8 @@ _GAUGE_HEIGHT = 3.5
 _GAUGE_GAP = 2.5
 GAUGED_HEIGHT = _STRIP.height + _GAUGE_GAP + _GAUGE_HEIGHT
 _LOG_WIDTH = 9.0
+_STRIP_UP_TO, _FACTS_UP_TO = 20.0, 28.0
+"""The text sizes up to which the card shows its LUNs, and a second line."""
 _NEARLY_FULL = 0.85
 
 
@@ -45,6 +47,8 @@ class ArrayLook:
     facts: Message
     role: Message | str
     health: Health = Health.UP
+    volumes: Message | str = ""
+    """The shortest form of ``facts``."""
 
 
 @lru_cache(maxsize=512)
@@ -52,23 +56,55 @@ def array_card(look: ArrayLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of an array without its LUNs, corner at the origin."""
     box = Rect(0, 0, ARRAY_WIDTH, ARRAY_HEIGHT)
     down = look.health is Health.DOWN
-    marks: list[Mark] = [card(box, RADIUS, Role.PANEL, Stroke(Role.FAILED, 1.6) if down else Stroke(Role.LINE, 1.0))]
+    marks: list[Mark] = [
+        card(
+            box,
+            RADIUS,
+            Role.PANEL,
+            Stroke(Role.FAILED, 1.6 * lettering.weight) if down else Stroke(Role.LINE, lettering.weight),
+        )
+    ]
     if down:
         marks.extend(crossed_out(box, Role.FAILED))
-    marks.append(Group(array_icon(Role.FAILED if down else Role.TEXT), Transform(e=11, f=9)))
-    right = ARRAY_WIDTH - _PADDING
     words = msg_in("state of an element", "failed") if down else look.role
-    if words:
-        role, ground = (Role.FAILED, Role.FAILED_TINT) if down else (Role.REPLICATION, Role.REPLICATION_TINT)
-        if look.health is Health.PENDING:
-            role, ground = Role.PENDING, Role.BACKGROUND
-        shown = pill(lettering, words, Point(right + 2, 19), role=role, ground=ground)
+    role, ground = (Role.FAILED, Role.FAILED_TINT) if down else (Role.REPLICATION, Role.REPLICATION_TINT)
+    if look.health is Health.PENDING:
+        role, ground = Role.PENDING, Role.BACKGROUND
+    right = ARRAY_WIDTH - _PADDING
+    shown = pill(lettering, words, Point(right + 2, 19), role=role, ground=ground) if words else None
+    if lettering.is_brief:
+        left = _PADDING + lettering.width(look.name, _NAME) + 4
+        if shown is not None and has_strip(lettering) and left <= shown.rect.x:
+            return (*marks, *shown.marks, *_brief_lines(look, "", role, lettering))
+        return (*marks, *_brief_lines(look, words, role, lettering))
+    marks.append(Group(array_icon(Role.FAILED if down else Role.TEXT), Transform(e=11, f=9)))
+    if shown is not None:
         marks.extend(shown.marks)
         right = shown.rect.x - 6
     marks.append(lettering.line(look.name, Point(_TEXT_LEFT, 22.5), _NAME, room=right - _TEXT_LEFT))
     facts_room = ARRAY_WIDTH - _TEXT_LEFT - _PADDING
     marks.append(lettering.line(look.facts, Point(_TEXT_LEFT, 38.5), _FACTS, room=facts_room))
     return tuple(marks)
+
+
+def has_strip(lettering: Lettering) -> bool:
+    """Whether the text leaves room for the strip of LUNs; if not, they are only counted."""
+    return lettering.least <= _STRIP_UP_TO
+
+
+def _brief_lines(look: ArrayLook, state: Message | str, role: Role, lettering: Lettering) -> tuple[Mark, ...]:
+    """Draw the name and, below it, as much of the role or state and of the facts as fits."""
+    size, room = lettering.least, _STRIP.width
+    if size > _FACTS_UP_TO:
+        at = Point(ARRAY_WIDTH / 2, baseline(ARRAY_HEIGHT / 2, size))
+        return (lettering.line(look.name, at, _NAME, anchor="middle", room=room),)
+    first, second = (baseline(18, size), 31 + 0.75 * size) if has_strip(lettering) else (31, 61)
+    texts = (msg("{name} · {facts}", name=state, facts=look.volumes), state) if state else (look.facts, look.volumes)
+    style = Style(size, role=role) if state else _FACTS
+    return (
+        lettering.line(look.name, Point(_PADDING, first), _NAME, room=room),
+        lettering.line(lettering.fitting(texts, style, room), Point(_PADDING, second), style, room=room),
+    )
 
 
 @lru_cache(maxsize=64)
@@ -147,8 +183,13 @@ def log_volume(box: Rect) -> tuple[Mark, ...]:
     return card(box.grown(-min(0.5, inset)), min(1.5, inset), Role.PANEL, stroke), Path(rules, None, stroke)
 
 
-def array_facts(array: Array, luns: int) -> Message:
+def array_facts(array: Array, luns: int, logs: int = 0) -> Message:
     """``CLARiiON CX4-240 · 6 LUNs``."""
-    model = model_name(array)
-    count = msg_n("{n} LUN", "{n} LUNs", luns)
+    model, count = model_name(array), volumes_text(luns, logs)
     return msg("{model} · {luns}", model=model, luns=count) if model else count
+
+
+def volumes_text(luns: int, logs: int = 0) -> Message:
+    """``6 LUNs``, or ``2 LUNs + 2 logs`` with log volumes."""
+    count = msg_n("{n} LUN", "{n} LUNs", luns)
+    return msg_n("{luns} + {n} log", "{luns} + {n} logs", logs, luns=count) if logs else count

@@ -9,6 +9,7 @@ from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, Path
 
 BADGE_RADIUS = 9.0
+LETTER_SIZE = 10.5
 SEVERITIES = ("error", "warning", "info")
 """Most severe first."""
 
@@ -23,11 +24,11 @@ def badge(severity: str, lettering: Lettering) -> tuple[Mark, ...]:
         corners = [Point(cos(angle) * BADGE_RADIUS, sin(angle) * BADGE_RADIUS) for angle in angles]
         return (Path(polyline(corners, closed=True), Role.FAILED, ring), _letter("E", middle, lettering))
     if severity == "warning":
-        triangle = polyline((Point(0, -10), Point(10.5, 8), Point(-10.5, 8)), closed=True)
-        return (Path(triangle, Role.PENDING, ring), _letter("W", Point(0, 2.6), lettering, 8.6))
+        triangle = polyline((Point(0, -12), Point(12, 9), Point(-12, 9)), closed=True)
+        return (Path(triangle, Role.PENDING, ring), _letter("W", Point(0, 3.2), lettering))
     return (Path(circle(middle, BADGE_RADIUS - 0.5), Role.PRIMARY, ring), _letter("i", middle, lettering))
 
 
-def _letter(letter: str, middle: Point, lettering: Lettering, size: float = 10.5) -> Mark:
-    style = Style(size, Face.BOLD, Role.ON_SOLID)
-    return lettering.line(letter, Point(middle.x, baseline(middle.y, size)), style, anchor="middle")
+def _letter(letter: str, middle: Point, lettering: Lettering) -> Mark:
+    style = Style(LETTER_SIZE, Face.BOLD, Role.ON_SOLID)
+    return lettering.line(letter, Point(middle.x, baseline(middle.y, LETTER_SIZE)), style, anchor="middle")

@@ -52,14 +52,14 @@ ARROW_ROOM = 20.0
 _CROSS = 5.5
 
 
-def stroke_of(kind: LinkKind, health: Health = Health.UP, *, replicating: bool = True) -> Stroke:
-    """Return a link's stroke; failed and non-replicating links change colour and pattern."""
-    normal = STROKES[kind]
+def stroke_of(kind: LinkKind, health: Health = Health.UP, *, replicating: bool = True, weight: float = 1.0) -> Stroke:
+    """Return a link's stroke, enlarged by ``weight``; failed and non-replicating links change colour and pattern."""
+    stroke = STROKES[kind]
     if health is Health.DOWN:
-        return Stroke(Role.FAILED, max(1.4, normal.width * 0.7), _DOWN_DASH)
-    if not replicating:
-        return Stroke(Role.PENDING, normal.width, (10.0, 5.0))
-    return normal
+        stroke = Stroke(Role.FAILED, max(1.4, stroke.width * 0.7), _DOWN_DASH)
+    elif not replicating:
+        stroke = Stroke(Role.PENDING, stroke.width, (10.0, 5.0))
+    return Stroke(stroke.role, stroke.width * weight, tuple(length * weight for length in stroke.dash))
 
 
 def line_marks(curve: Curve, stroke: Stroke) -> tuple[Mark, ...]:
@@ -70,12 +70,13 @@ def directed(points: Sequence[Point], stroke: Stroke, *, forward: bool, backward
     """Draw a line with arrowheads at either or both ends; the line is shortened to end inside the heads."""
     path = list(points)
     heads: list[Mark] = []
+    size = max(1.0, stroke.width / STROKES[LinkKind.REPLICATION].width)
     if forward:
-        heads.append(_arrowhead(path[-2], path[-1], stroke.role))
-        path[-1] = towards(points[-1], points[-2], _head_length(points[-2], points[-1]) - 2)
+        heads.append(_arrowhead(path[-2], path[-1], stroke.role, size))
+        path[-1] = towards(points[-1], points[-2], _head_length(points[-2], points[-1], size) - 2 * size)
     if backward:
-        heads.append(_arrowhead(path[1], path[0], stroke.role))
-        path[0] = towards(points[0], points[1], _head_length(points[1], points[0]) - 2)
+        heads.append(_arrowhead(path[1], path[0], stroke.role, size))
+        path[0] = towards(points[0], points[1], _head_length(points[1], points[0], size) - 2 * size)
     return (Path(rounded_polyline(path, CORNER), None, stroke), *heads)
 
 
@@ -105,15 +106,15 @@ def _progress_marker(at: Point) -> Mark:
     return Path(polyline(corners, closed=True), Role.PRIMARY, Stroke(Role.PANEL, 1.2))
 
 
-def _head_length(before: Point, tip: Point) -> float:
+def _head_length(before: Point, tip: Point, size: float) -> float:
     """Return the arrowhead length, limited by the last segment."""
-    return max(min(_ARROW_LENGTH, distance(before, tip)), _SHORTEST_ARROW)
+    return max(min(_ARROW_LENGTH * size, distance(before, tip)), _SHORTEST_ARROW)
 
 
-def _arrowhead(before: Point, tip: Point, role: Role) -> Mark:
-    length = _head_length(before, tip)
+def _arrowhead(before: Point, tip: Point, role: Role, size: float = 1.0) -> Mark:
+    length, half = _head_length(before, tip, size), _ARROW_HALF * size
     back = towards(tip, before, length)
     dx, dy = (tip.x - back.x) / length, (tip.y - back.y) / length
-    left = Point(back.x - dy * _ARROW_HALF, back.y + dx * _ARROW_HALF)
-    right = Point(back.x + dy * _ARROW_HALF, back.y - dx * _ARROW_HALF)
+    left = Point(back.x - dy * half, back.y + dx * half)
+    right = Point(back.x + dy * half, back.y - dx * half)
     return area(polyline((tip, left, right), closed=True), role)

@@ -1,5 +1,6 @@
 """The node card: name, hardware summary, memory bar, vote pill and slots for VM chips."""
 
+from collections.abc import Iterator
 from functools import lru_cache
 
 from designer.base.record import record
@@ -13,7 +14,7 @@ from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.hatch import crossed_out
 from designer.drawing.symbols.icons import server_icon
 from designer.drawing.symbols.pill import Pill, pill
-from designer.drawing.symbols.vm import CHIP_HEIGHT
+from designer.drawing.symbols.vm import CHIP_HEIGHT, chip_height
 from designer.model.auto_layout import NODE_HEIGHT, NODE_WIDTH
 
 RADIUS = 9.0
@@ -29,6 +30,8 @@ _BAR = Rect(PADDING, 47, NODE_WIDTH - 2 * PADDING, 7)
 _DRIVE = Rect(PADDING, 58, 4.5, 10)
 _DRIVE_STEP = 6.5
 _MOST_DRIVES = 8
+_VOTES_UP_TO, _FACTS_UP_TO = 16.0, 26.0
+"""The text sizes up to which a brief card shows an ordinary vote, and the hardware."""
 _WHOLE_GIB_FROM = 10 * MIB_PER_GIB
 
 
@@ -48,6 +51,10 @@ class NodeLook:
     health: Health = Health.UP
     drives: int = 0
     failed_drives: int = 0
+    brief_facts: tuple[Message, ...] = ()
+    """Shorter forms of ``facts``, longest first."""
+    corner: Message | None = None
+    """What a brief card shows in place of an ordinary vote."""
 
 
 @lru_cache(maxsize=16384)
@@ -55,12 +62,14 @@ def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a node without its VMs, corner at the origin."""
     box = Rect(0, 0, NODE_WIDTH, NODE_HEIGHT)
     down = look.health is Health.DOWN
-    outline = Stroke(Role.FAILED, 1.6) if down else Stroke(Role.LINE, 1.0)
-    right = _corner_pill(look, lettering)
-    room = right.rect.x - 6 - _TEXT_LEFT
+    outline = Stroke(Role.FAILED, 1.6 * lettering.weight) if down else Stroke(Role.LINE, lettering.weight)
     marks: list[Mark] = [card(box, RADIUS, Role.PANEL, outline)]
     if down:
         marks.extend(crossed_out(box, Role.FAILED))
+    if lettering.is_brief:
+        return (*marks, *_brief_contents(look, lettering))
+    right = _corner_pill(look, lettering, 19)
+    room = right.rect.x - 6 - _TEXT_LEFT
     marks.append(Group(server_icon(Role.FAILED if down else Role.TEXT), Transform(e=11, f=10)))
     marks.append(lettering.line(look.name, Point(_TEXT_LEFT, 23), _NAME, room=room))
     marks.append(lettering.line(look.facts, Point(_TEXT_LEFT, 38.5), _FACTS, room=NODE_WIDTH - _TEXT_LEFT - PADDING))
@@ -70,23 +79,38 @@ def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     return tuple(marks)
 
 
-def chip_slots(count: int, widest: float) -> tuple[Rect, ...]:
+def vm_area(lettering: Lettering) -> Rect:
+    """Return the part of the card that shows its VMs."""
+    top = _brief_bar(lettering.least).bottom + 7 if lettering.is_brief else CHIPS_TOP
+    return Rect(PADDING, top, NODE_WIDTH - 2 * PADDING, NODE_HEIGHT - 6 - top)
+
+
+def chip_slots(count: int, widest: float, lettering: Lettering | None = None) -> tuple[Rect, ...]:
     """Return the chip slots row by row: three per row if chips of width ``widest`` fit, else two.
 
-    There are at most two rows, so there may be fewer slots than ``count``.
+    There are at most two rows, so there may be fewer slots than ``count``. A brief card has none that cut a name.
     """
-    columns = 3 if widest <= _chip_width(3) else 2
-    width = _chip_width(columns)
-    places = min(count, 2 * columns)
+    columns, rows, top, height = 3 if widest <= _chip_width(3) else 2, 2, CHIPS_TOP, CHIP_HEIGHT
+    if lettering is not None and lettering.is_brief:
+        room, height = vm_area(lettering), chip_height(lettering)
+        columns = next((number for number in (3, 2, 1) if widest <= _chip_width(number)), 0)
+        top, rows = room.y, int((room.height + CHIP_GAP) // (height + CHIP_GAP))
+    width = _chip_width(max(columns, 1))
     return tuple(
         Rect(
-            PADDING + (index % columns) * (width + CHIP_GAP),
-            CHIPS_TOP + (index // columns) * (CHIP_HEIGHT + CHIP_GAP),
-            width,
-            CHIP_HEIGHT,
+            PADDING + index % columns * (width + CHIP_GAP), top + index // columns * (height + CHIP_GAP), width, height
         )
-        for index in range(places)
+        for index in range(min(count, rows * columns))
     )
+
+
+def memory_bar(box: Rect, used_mib: int, available_mib: int, health: Health = Health.UP) -> tuple[Mark, ...]:
+    """Draw how much of the memory is used."""
+    share = min(1.0, used_mib / available_mib) if available_mib else float(used_mib > 0)
+    role = Role.OFFLINE if health is Health.DOWN else Role.FAILED if used_mib > available_mib else Role.ONLINE
+    filled = Rect(box.x, box.y, max(box.height / 2, box.width * share), box.height)
+    bar = (area(rounded_rectangle(filled, box.height / 2), role),) if share > 0 else ()
+    return (area(rounded_rectangle(box, box.height / 2), Role.TRACK), *bar)
 
 
 def votes_text(votes: int, configured: int) -> Message:
@@ -109,8 +133,41 @@ def _chip_width(columns: int) -> float:
     return (NODE_WIDTH - 2 * PADDING - (columns - 1) * CHIP_GAP) / columns
 
 
-def _corner_pill(look: NodeLook, lettering: Lettering) -> Pill:
-    at = Point(NODE_WIDTH - PADDING + 2, 19)
+def _brief_bar(size: float) -> Rect:
+    """Return the memory bar of a brief card: below the name and, while there is room for them, the facts."""
+    return Rect(PADDING, 20 + 2.2 * size if size <= _FACTS_UP_TO else 22 + 0.9 * size, _BAR.width, 4 + size / 6)
+
+
+def _brief_contents(look: NodeLook, lettering: Lettering) -> Iterator[Mark]:
+    """Yield the name, facts and memory bar in large type. The name goes before an ordinary vote."""
+    size, room = lettering.least, _BAR.width
+    name, middle = Style(size * 1.12 if size <= _FACTS_UP_TO else size, Face.SEMIBOLD), 10 + size / 2
+    is_ordinary = look.health is Health.UP and look.votes == look.configured == 1
+    if is_ordinary and look.corner is not None:
+        corner = pill(lettering, look.corner, Point(_BAR.right + 6, middle), role=Role.TEXT, ground=Role.PANEL)
+    else:
+        corner = _corner_pill(look, lettering, middle)
+    is_wanted = not is_ordinary or look.corner is not None or size <= _VOTES_UP_TO
+    needed = lettering.width(look.name, name)
+    has_corner = is_wanted and needed + 4 <= corner.rect.x - PADDING
+    if has_corner:
+        yield from corner.marks
+    yield lettering.line(look.name, Point(PADDING, baseline(middle, name.size)), name, room=room)
+    if size <= _FACTS_UP_TO:
+        facts = look.brief_facts or (look.facts,)
+        if look.failed_drives:
+            facts = (msg_n("{n} drive failed", "{n} drives failed", look.failed_drives),)
+        style = _FULL if look.failed_drives else _FACTS
+        at = Point(PADDING, 13 + 2.05 * size)
+        if is_ordinary or has_corner:
+            yield lettering.line(lettering.fitting(facts, style, room), at, style, room=room)
+        else:
+            yield from _corner_pill(look, lettering, at.y - 0.35 * size).marks
+    yield from memory_bar(_brief_bar(size), look.used_mib, look.available_mib, look.health)
+
+
+def _corner_pill(look: NodeLook, lettering: Lettering, middle: float) -> Pill:
+    at = Point(NODE_WIDTH - PADDING + 2, middle)
     if look.health is Health.DOWN:
         return pill(lettering, msg_in("state of an element", "failed"), at, role=Role.FAILED, ground=Role.FAILED_TINT)
     if look.health is Health.PENDING:
@@ -143,14 +200,9 @@ def _drives(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
 
 
 def _memory(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
-    over = look.used_mib > look.available_mib
-    share = min(1.0, look.used_mib / look.available_mib) if look.available_mib else float(look.used_mib > 0)
-    track = area(rounded_rectangle(_BAR, _BAR.height / 2), Role.TRACK)
-    role = Role.OFFLINE if look.health is Health.DOWN else Role.FAILED if over else Role.ONLINE
-    filled = Rect(_BAR.x, _BAR.y, max(_BAR.height / 2, _BAR.width * share), _BAR.height)
-    words = memory_figures(look.used_mib, look.available_mib)
-    style = _FULL if over else _FIGURES
+    style = _FULL if look.used_mib > look.available_mib else _FIGURES
     at = Point(_BAR.right, baseline(62.5, style.size))
-    figures = lettering.line(words, at, style, anchor="end", room=_BAR.width)
-    bar = (area(rounded_rectangle(filled, _BAR.height / 2), role),) if share > 0 else ()
-    return (track, *bar, figures)
+    figures = lettering.line(
+        memory_figures(look.used_mib, look.available_mib), at, style, anchor="end", room=_BAR.width
+    )
+    return (*memory_bar(_BAR, look.used_mib, look.available_mib, look.health), figures)

@@ -36,9 +36,10 @@ def note_height(text: str, width: float, lettering: Lettering) -> float:
 @lru_cache(maxsize=256)
 def note_card(text: str, width: float, height: float, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a note, corner at the origin; what does not fit is cut with an ellipsis."""
-    lines = max(1, int((height - 2 * _PADDING + 4) // _LEADING))
-    at = Point(_PADDING + 4, _PADDING + 10)
-    words = lettering.block(text, at, _STYLE, room=width - 2 * _PADDING - 2, leading=_LEADING, lines=lines)
+    leading = _LEADING * lettering.weight
+    lines = max(1, int((height - 2 * _PADDING + 4) // leading))
+    at = Point(_PADDING + 4, _PADDING + 10 * lettering.weight)
+    words = lettering.block(text, at, _STYLE, room=width - 2 * _PADDING - 2, leading=leading, lines=lines)
     return (
         card(Rect(0, 0, width, height), 6, Role.PANEL, Stroke(Role.LINE, 1.0)),
         area(rounded_rectangle(Rect(4, 6, 3, height - 12), 1.5), Role.PENDING),

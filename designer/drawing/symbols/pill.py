@@ -10,7 +10,6 @@ from designer.drawing.graphics.marks import Mark, card
 PILL_HEIGHT = 18.0
 LABEL_HEIGHT = 22.0
 _PILL_SIDE = 8.0
-_LABEL_SIDE = 11.0
 
 
 @record
@@ -25,12 +24,13 @@ def pill(
     lettering: Lettering, text: Message | str, at: Point, *, role: Role, ground: Role, anchor: Anchor = "end"
 ) -> Pill:
     """Draw a borderless pill, vertically centred on ``at`` and anchored there horizontally."""
-    style = Style(10.5, Face.SEMIBOLD, role)
+    style = Style(max(10.5, lettering.least), Face.SEMIBOLD, role)
+    height = max(PILL_HEIGHT, 1.3 * style.size)
     width = lettering.width(text, style) + 2 * _PILL_SIDE
     left = at.x - {"start": 0.0, "middle": width / 2, "end": width}[anchor]
-    rect = Rect(left, at.y - PILL_HEIGHT / 2, width, PILL_HEIGHT)
+    rect = Rect(left, at.y - height / 2, width, height)
     words = lettering.line(text, Point(left + _PILL_SIDE, baseline(at.y, style.size)), style)
-    return Pill((card(rect, PILL_HEIGHT / 2, ground, Stroke(ground, 0.5)), words), rect)
+    return Pill((card(rect, height / 2, ground, Stroke(ground, 0.5)), words), rect)
 
 
 def label_style(role: Role) -> Style:
@@ -38,9 +38,13 @@ def label_style(role: Role) -> Style:
     return Style(11, Face.MEDIUM, role)
 
 
+def label_height(lettering: Lettering) -> float:
+    return max(LABEL_HEIGHT, 1.7 * lettering.least)
+
+
 def label_width(lettering: Lettering, text: Message | str) -> float:
     """Return the width of a link label, including padding."""
-    return lettering.width(text, label_style(Role.TEXT)) + 2 * _LABEL_SIDE
+    return lettering.width(text, label_style(Role.TEXT)) + label_height(lettering)
 
 
 def label(
@@ -53,11 +57,8 @@ def label(
     width: float = 0.0,
 ) -> Pill:
     """Draw a link label with text and outline in the link's colour, at least ``width`` wide."""
-    needed = label_width(lettering, text)
-    width = max(width, needed)
-    rect = Rect(centre.x - width / 2, centre.y - LABEL_HEIGHT / 2, width, LABEL_HEIGHT)
-    style = label_style(role)
-    words = lettering.line(
-        text, Point(rect.x + (width - needed) / 2 + _LABEL_SIDE, baseline(centre.y, style.size)), style
-    )
-    return Pill((card(rect, LABEL_HEIGHT / 2, Role.PANEL, Stroke(role, 1.2, dash)), words), rect)
+    width = max(width, label_width(lettering, text))
+    height, style = label_height(lettering), label_style(role)
+    rect = Rect(centre.x - width / 2, centre.y - height / 2, width, height)
+    words = lettering.line(text, Point(centre.x, baseline(centre.y, lettering.size(style))), style, anchor="middle")
+    return Pill((card(rect, height / 2, Role.PANEL, Stroke(role, 1.2 * lettering.weight, dash)), words), rect)

@@ -1,5 +1,6 @@
 """The storage pool: one band across both racks, with each rack's copies of the volumes."""
 
+from collections.abc import Sequence
 from functools import lru_cache
 
 from designer.base.record import record
@@ -7,7 +8,7 @@ from designer.base.texts import Message, msg_in
 from designer.base.units import percent_text
 from designer.drawing.graphics.geometry import Point, Rect, Transform
 from designer.drawing.graphics.ink import Face, Role, Stroke
-from designer.drawing.graphics.lettering import Lettering, Style
+from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, card
 from designer.drawing.symbols.array import RADIUS, fill_gauge
 from designer.drawing.symbols.display_state import Health
@@ -19,10 +20,12 @@ from designer.model.auto_layout import POOL_HEIGHT
 
 _PADDING = 12.0
 _TEXT_LEFT = 38.0
-_SHELF_TOP, _SHELF_HEIGHT = 72.0, 36.0
+_SHELF_HEIGHT, _INSET, _TILE_GAP = 36.0, 5.0, 4.0
+_GAUGE_UP_TO, _CAPTIONS_UP_TO = 20.0, 26.0
+"""The text sizes up to which a volume shows how full it is, and a rack its caption."""
 _MIDDLE = 120.0
-"""Width between the two racks' volumes, for the mirror's arrow."""
-_WIDEST_TILE, _NARROWEST_TILE, _NAMED_TILE = 132.0, 6.0, 44.0
+"""Least width between the two racks' volumes, for the mirror's arrow."""
+_WIDEST_TILE, _NAMED_TILE = 132.0, 44.0
 _NAME = Style(13, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
 _TILE = Style(10.5, Face.MEDIUM)
@@ -38,6 +41,7 @@ class PoolLook:
     racks: tuple[Message, ...]
     state: Message
     width: float
+    shelves: tuple[Rect, ...]
     health: Health = Health.UP
 
 
@@ -48,61 +52,81 @@ def pool_band(look: PoolLook, lettering: Lettering) -> tuple[Mark, ...]:
     down, whole = look.health is Health.DOWN, look.health is Health.UP
     role = Role.FAILED if down else Role.REPLICATION if whole else Role.PENDING
     ground = Role.FAILED_TINT if down else Role.REPLICATION_TINT if whole else Role.BACKGROUND
-    state = pill(lettering, look.state, Point(look.width - _PADDING + 2, 19), role=role, ground=ground)
+    middle = 19 + (lettering.size(_FACTS) - _FACTS.size) / 4
+    state = pill(lettering, look.state, Point(look.width - _PADDING + 2, middle), role=role, ground=ground)
     marks: list[Mark] = [
-        card(box, RADIUS, Role.PANEL, Stroke(role, 1.6 if down else 1.2)),
+        card(box, RADIUS, Role.PANEL, Stroke(role, (1.6 if down else 1.2) * lettering.weight)),
         *(crossed_out(box, role) if down else ()),
-        Group(array_icon(Role.FAILED if down else Role.TEXT), Transform(e=11, f=9)),
-        lettering.line(look.name, Point(_TEXT_LEFT, 22.5), _NAME, room=state.rect.x - 6 - _TEXT_LEFT),
-        lettering.line(look.facts, Point(_TEXT_LEFT, 38.5), _FACTS, room=look.width - _TEXT_LEFT - _PADDING),
+        *_heading(look, lettering, middle, state.rect.x - 6),
         *state.marks,
     ]
-    for side, caption in enumerate(look.racks):
-        shelf = _shelf(look.width, side)
-        marks.append(lettering.line(caption, Point(shelf.x, shelf.y - 8), _FACTS, room=shelf.width))
-    if len(look.racks) > 1:
-        y, reach = _SHELF_TOP + _SHELF_HEIGHT / 2, _MIDDLE / 2 - _PADDING
-        ends = (Point(box.centre.x - reach, y), Point(box.centre.x + reach, y))
-        stroke = stroke_of(LinkKind.TWO_WAY, Health.DOWN if down else Health.UP, replicating=whole)
+    if lettering.least <= _CAPTIONS_UP_TO:
+        for shelf, caption in zip(look.shelves, look.racks, strict=True):
+            marks.append(lettering.line(caption, Point(shelf.x, shelf.y - 8), _FACTS, room=shelf.width))
+    if len(look.shelves) > 1:
+        left, right = look.shelves
+        ends = (Point(left.right + _PADDING, left.centre.y), Point(right.x - _PADDING, left.centre.y))
+        health = Health.DOWN if down else Health.UP
+        stroke = stroke_of(LinkKind.TWO_WAY, health, replicating=whole, weight=lettering.weight)
         marks += directed(ends, stroke, forward=whole, backward=whole)
+        at = Point((left.right + right.x) / 2, left.centre.y - 5 - 6 * lettering.weight)
         words = msg_in("between the racks of a pool", "mirror")
-        marks.append(lettering.line(words, Point(box.centre.x, y - 11), Style(11, Face.MEDIUM, role), anchor="middle"))
+        marks.append(lettering.line(words, at, Style(11, Face.MEDIUM, role), anchor="middle"))
     return tuple(marks)
 
 
-def volume_slots(width: float, side: int, count: int) -> tuple[Rect, ...]:
-    """Return the volumes' slots in the left (0) or right (1) half of a band; those that do not fit are left out."""
-    shelf = _shelf(width, side)
-    shown = min(count, int(shelf.width // _NARROWEST_TILE))
-    if not shown:
+def _heading(look: PoolLook, lettering: Lettering, middle: float, right: float) -> tuple[Mark, ...]:
+    """Draw the name and the facts: in two lines, or in one that leaves out facts that do not fit."""
+    if not lettering.is_brief:
+        return (
+            Group(array_icon(Role.FAILED if look.health is Health.DOWN else Role.TEXT), Transform(e=11, f=9)),
+            lettering.line(look.name, Point(_TEXT_LEFT, 22.5), _NAME, room=right - _TEXT_LEFT),
+            lettering.line(look.facts, Point(_TEXT_LEFT, 38.5), _FACTS, room=look.width - _TEXT_LEFT - _PADDING),
+        )
+    y = baseline(middle, lettering.least)
+    name = lettering.line(look.name, Point(_PADDING, y), _NAME, room=right - _PADDING)
+    facts = lettering.line(look.facts, Point(_PADDING + name.width + lettering.least, y), _FACTS)
+    return (name, facts) if facts.origin.x + facts.width <= right else (name,)
+
+
+def shelves_of(band: Rect, racks: Sequence[Rect], lettering: Lettering) -> tuple[Rect, ...]:
+    """Return the room for each rack's volumes, from the band's corner: inside the racks if they stand side by side."""
+    inner, outer = (band.width - _MIDDLE) / 2, (band.width + _MIDDLE) / 2
+    if len(racks) > 1 and band.x + _MIDDLE < racks[0].right <= racks[1].x < band.right - _MIDDLE:
+        spare = max(_PADDING, (_MIDDLE - racks[1].x + racks[0].right) / 2)
+        inner, outer = racks[0].right - band.x - spare, racks[1].x - band.x + spare
+    height = max(_SHELF_HEIGHT, 1.25 * lettering.least)
+    spans = ((_PADDING, inner), (outer, band.width - _PADDING))[: len(racks)]
+    return tuple(Rect(left, POOL_HEIGHT - _PADDING - height, right - left, height) for left, right in spans)
+
+
+def volume_slots(shelf: Rect, names: Sequence[str], lettering: Lettering) -> tuple[Rect, ...]:
+    """Return a slot for each volume; none if their names would not fit."""
+    if not names:
         return ()
-    gap = 4.0 if shelf.width / shown > _NAMED_TILE / 2 else 1.0
-    tile = min(_WIDEST_TILE, (shelf.width - gap * (shown - 1)) / shown)
-    return tuple(Rect(shelf.x + index * (tile + gap), shelf.y, tile, shelf.height) for index in range(shown))
+    tile = min(_WIDEST_TILE * lettering.weight, (shelf.width + _TILE_GAP) / len(names) - _TILE_GAP)
+    widest = max(lettering.width(name, _TILE) for name in names) + 2 * _INSET
+    if tile < min(widest, _NAMED_TILE * lettering.weight * (1 + lettering.is_brief)):
+        return ()
+    return tuple(Rect(shelf.x + index * (tile + _TILE_GAP), shelf.y, tile, shelf.height) for index in range(len(names)))
 
 
 @lru_cache(maxsize=1024)
 def volume_tile(
-    name: str, width: float, fill: float | None, *, health: Health, lettering: Lettering
+    name: Message | str, slot: Rect, fill: float | None, *, health: Health, lettering: Lettering
 ) -> tuple[Mark, ...]:
-    """Draw one rack's copies of a volume; dashed if they are missing or stale."""
-    box = Rect(0, 0, width, _SHELF_HEIGHT)
-    inset = min(5.0, width / 4)
+    """Draw one rack's copies of a volume, corner at the origin; dashed if they are missing or stale."""
+    box = Rect(0, 0, slot.width, slot.height)
     whole = health is Health.UP
-    stroke = Stroke(Role.REPLICATION) if whole else Stroke(Role.OFFLINE, 1.0, (3.0, 2.0))
-    marks: list[Mark] = [card(box.grown(-0.5), inset, Role.REPLICATION_TINT if whole else Role.PANEL, stroke)]
-    room = width - 2 * inset
-    y = 22.0 if fill is None else 16.0
-    if width >= _NAMED_TILE:
-        marks.append(lettering.line(name, Point(inset, y), _TILE, room=room))
+    stroke = Stroke(Role.REPLICATION, lettering.weight) if whole else Stroke(Role.OFFLINE, lettering.weight, (3.0, 2.0))
+    marks: list[Mark] = [card(box.grown(-0.5), _INSET, Role.REPLICATION_TINT if whole else Role.PANEL, stroke)]
+    room, size = box.width - 2 * _INSET, lettering.size(_TILE)
+    has_gauge = size <= _GAUGE_UP_TO
+    y = baseline(13 if fill is not None and has_gauge else box.centre.y, size)
+    marks.append(lettering.line(name, Point(_INSET, y), _TILE, room=room))
     if fill is not None:
         share = percent_text(fill * 100)
-        if lettering.width(name, _TILE) + lettering.width(share, _FIGURE) + inset <= room:
-            marks.append(lettering.line(share, Point(width - inset, y), _FIGURE, anchor="end"))
-        marks += fill_gauge(Rect(inset, 23, room, 5), fill, health)
+        if lettering.width(name, _TILE) + lettering.width(share, _FIGURE) + _INSET <= room:
+            marks.append(lettering.line(share, Point(box.width - _INSET, y), _FIGURE, anchor="end"))
+        marks += fill_gauge(Rect(_INSET, 25, room, 5), fill, health) if has_gauge else ()
     return tuple(marks)
-
-
-def _shelf(width: float, side: int) -> Rect:
-    half = (width - _MIDDLE) / 2 - _PADDING
-    return Rect(_PADDING + side * (half + _MIDDLE), _SHELF_TOP, half, _SHELF_HEIGHT)

@@ -17,6 +17,9 @@ RADIUS = 10.0
 HEAD_BASELINE = 27.0
 _PADDING = 16.0
 _COUNTS_GAP = 14.0
+_LARGEST_NAME = 26.0
+_LOWEST_BASELINE = 37.0
+"""Just above the LAN."""
 _COUNTS = Style(11.5, role=Role.DIM)
 _FAILED_STYLE = Style(11.5, Face.SEMIBOLD, Role.FAILED)
 ROLE_OF = {SiteRole.PRIMARY: Role.PRIMARY, SiteRole.SECONDARY: Role.SECONDARY, SiteRole.THIRD: Role.THIRD}
@@ -43,10 +46,17 @@ def site_container(look: SiteLook, lettering: Lettering) -> tuple[Mark, ...]:
     role = ROLE_OF[look.role]
     box = Rect(0, 0, look.width, look.height)
     down = look.health is Health.DOWN
-    marks: list[Mark] = [card(box, RADIUS, TINT_OF[role], Stroke(Role.FAILED if down else role, 1.6 if down else 1.0))]
+    marks: list[Mark] = [
+        card(
+            box, RADIUS, TINT_OF[role], Stroke(Role.FAILED if down else role, (1.6 if down else 1.0) * lettering.weight)
+        )
+    ]
     if down:
         marks.extend(crossed_out(box, Role.FAILED))
-    return (*marks, *_header(look, Style(14, Face.SEMIBOLD, role), lettering))
+    return (
+        *marks,
+        *_header(look, Style(min(max(14, 1.2 * lettering.least), _LARGEST_NAME), Face.SEMIBOLD, role), lettering),
+    )
 
 
 def title_text(name: str, place: str) -> Message | str:
@@ -57,17 +67,22 @@ def title_text(name: str, place: str) -> Message | str:
 def _header(look: SiteLook, style: Style, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw name, location and counts in one row; if they do not fit, drop the location, then the counts."""
     room = look.width - 2 * _PADDING
-    at = Point(_PADDING, HEAD_BASELINE)
+    at = Point(_PADDING, min(max(HEAD_BASELINE, 10 + 0.75 * lettering.size(style)), _LOWEST_BASELINE))
     down = look.health is Health.DOWN
     counts = msg_in("state of an element", "failed") if down else counts_text(look.nodes, look.votes, look.configured)
     if counts is not None:
         counts_style = _FAILED_STYLE if down else _COUNTS
         left = room - lettering.width(counts, counts_style) - _COUNTS_GAP
-        figures = lettering.line(counts, Point(look.width - _PADDING, HEAD_BASELINE), counts_style, anchor="end")
+        figures = lettering.line(counts, Point(look.width - _PADDING, at.y), counts_style, anchor="end")
         for title in (title_text(look.name, look.place), look.name):
             if lettering.width(title, style) <= left:
                 return lettering.line(title, at, style), figures
-    return (lettering.line(title_text(look.name, look.place), at, style, room=room),)
+    titles = (title_text(look.name, look.place), look.name, look.name.partition(" ")[0])
+    return (
+        lettering.line(
+            lettering.fitting(titles if lettering.is_brief else titles[:1], style, room), at, style, room=room
+        ),
+    )
 
 
 def counts_text(nodes: int, votes: int, configured: int) -> Message | None:

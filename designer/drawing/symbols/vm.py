@@ -3,12 +3,14 @@
 from functools import lru_cache
 
 from designer.base.record import record
+from designer.base.texts import Message
 from designer.drawing.graphics.geometry import Point, Rect, Transform, circle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, card, dot, line
 from designer.drawing.symbols.display_state import STATUS_LETTER, STATUS_ROLE, VmStatus
 from designer.drawing.symbols.icons import SIZE, folder_icon, gear_icon, table_icon
+from designer.drawing.symbols.vm_mark import vm_mark
 from designer.model.workload import WorkloadKind
 
 CHIP_HEIGHT = 19.0
@@ -18,7 +20,7 @@ _ICONS = {
     WorkloadKind.SQL_SERVER: table_icon,
     WorkloadKind.GENERIC_SERVICE: gear_icon,
 }
-_DOT = Point(10.5, CHIP_HEIGHT / 2)
+_DOT_X = 10.5
 _RADIUS = 5.6
 _TEXT_LEFT = 20.0
 _TEXT_RIGHT = 6.0
@@ -44,14 +46,35 @@ def chip(look: ChipLook, lettering: Lettering) -> tuple[Mark, ...]:
     role = Role.PRIMARY if look.moving or look.ghost else STATUS_ROLE[look.status]
     quiet = look.status in {VmStatus.OFFLINE, VmStatus.FAILED} or look.ghost
     outline = Stroke(role, 1.6 if look.moving else 1.0, _GHOST_DASH if quiet else ())
-    box = card(Rect(0, 0, look.width, CHIP_HEIGHT), 5, Role.PANEL, outline)
-    name = Style(_NAME.size, role=Role.DIM) if quiet else _NAME
-    icon = kind_icon(look.kind, Point(_TEXT_LEFT - 2, CHIP_HEIGHT / 2), name.role)
-    left = _TEXT_LEFT + (ICON_WIDTH if icon else 0.0)
-    room = look.width - left - _TEXT_RIGHT
-    words = lettering.line(look.name, Point(left, baseline(CHIP_HEIGHT / 2, name.size)), name, room=room)
-    marks: tuple[Mark, ...] = (box, *state_dot(lettering, _DOT, look.status), *icon, words)
+    height, left = chip_height(lettering), _TEXT_LEFT - 2 + 2 * lettering.weight
+    box = card(Rect(0, 0, look.width, height), 5, Role.PANEL, outline)
+    name = Style(lettering.size(_NAME), role=Role.DIM if quiet else Role.TEXT)
+    icon = kind_icon(look.kind, Point(left - 2, height / 2), name.role)
+    left += ICON_WIDTH if icon else 0.0
+    room = look.width - left - _TEXT_RIGHT + 2 * lettering.is_brief
+    words = lettering.line(look.name, Point(left, baseline(height / 2, name.size)), name, room=room)
+    marks: tuple[Mark, ...] = (box, *state_dot(lettering, Point(_DOT_X, height / 2), look.status), *icon, words)
     return (Group(marks, opacity=0.75),) if look.ghost else marks
+
+
+def chip_height(lettering: Lettering) -> float:
+    return max(CHIP_HEIGHT, 1.5 * lettering.least)
+
+
+@lru_cache(maxsize=512)
+def vm_count(text: Message, status: VmStatus, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    """Draw ``20 VMs`` in place of chips, with the sign of a state."""
+    style = Style(lettering.size(_NAME), Face.MEDIUM)
+    radius, middle = 0.3 * style.size, box.height / 2
+    at = Point(3.3 * radius, baseline(middle, style.size))
+    return _state_sign(Point(radius, middle), radius, status), lettering.line(text, at, style, room=box.width - at.x)
+
+
+def _state_sign(centre: Point, radius: float, status: VmStatus) -> Mark:
+    """Tell a state by its shape, where a letter would be too small to read."""
+    if status is VmStatus.RUNNING:
+        return dot(centre, 0.85 * radius, STATUS_ROLE[status])
+    return Group((vm_mark(status, 2 * radius),), Transform(e=centre.x - radius, f=centre.y - radius))
 
 
 def kind_icon(kind: WorkloadKind, left: Point, role: Role = Role.TEXT) -> tuple[Mark, ...]:
@@ -64,6 +87,8 @@ def kind_icon(kind: WorkloadKind, left: Point, role: Role = Role.TEXT) -> tuple[
 
 def state_dot(lettering: Lettering, centre: Point, status: VmStatus) -> tuple[Mark, ...]:
     """Draw a state's letter on a disc (running, pending, paused) or in a ring (offline, failed)."""
+    if lettering.least:
+        return (_state_sign(centre, _RADIUS, status),)
     role = STATUS_ROLE[status]
     full = status in {VmStatus.RUNNING, VmStatus.PENDING, VmStatus.PAUSED}
     disc = dot(centre, _RADIUS, role) if full else line(circle(centre, _RADIUS - 0.6), role, 1.2)

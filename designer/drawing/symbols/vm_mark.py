@@ -7,25 +7,20 @@ from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, re
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Mark, area, line
 from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
-from designer.drawing.symbols.node import CHIPS_TOP, PADDING
-from designer.model.auto_layout import NODE_HEIGHT, NODE_WIDTH
 
-_GRID = Rect(PADDING, CHIPS_TOP - 2, NODE_WIDTH - 2 * PADDING, NODE_HEIGHT - CHIPS_TOP - 6)
-_FEWEST_ROWS = 3
 _FILLED_SHARE = 0.78
 
 
 @lru_cache(maxsize=256)
-def mark_slots(count: int) -> tuple[Rect, ...]:
-    """Return a square slot on the node card for each of ``count`` VMs, row by row and as large as fits."""
-    rows = _FEWEST_ROWS
-    while ceil(count / rows) * _GRID.height / rows > _GRID.width:
+def mark_slots(count: int, grid: Rect) -> tuple[Rect, ...]:
+    """Return a square slot in the grid for each of ``count`` VMs, row by row and as large as fits."""
+    rows = 2
+    while ceil(count / rows) * grid.height / rows > grid.width:
         rows += 1
-    pitch = _GRID.height / rows
-    columns, size = max(int(_GRID.width / pitch), ceil(count / rows)), pitch * _FILLED_SHARE
+    pitch = grid.height / rows
+    columns, size = max(int(grid.width / pitch), ceil(count / rows)), pitch * _FILLED_SHARE
     return tuple(
-        Rect(_GRID.x + index % columns * pitch, _GRID.y + index // columns * pitch, size, size)
-        for index in range(count)
+        Rect(grid.x + index % columns * pitch, grid.y + index // columns * pitch, size, size) for index in range(count)
     )
 
 
