@@ -61,8 +61,8 @@ class Film:
             return Overview(self.design, self.timeline, self.ruler, self.translator, options=options)
 
         film = copy(self)
-        film._frames = overview(least_text_in(lambda least: overview(least).bounds, width, height, readable))
-        film._bars = {}
+        least_text = least_text_in(lambda least: overview(least).bounds, width, height, readable)
+        film._frames, film._bars = overview(least_text), {}  # noqa: SLF001 - a copy of itself
         return film
 
     @property

@@ -24,8 +24,8 @@ STORAGE_GAP = 88
 SITE_GAP = 184
 LONGEST_ROW = 4
 """Up to this many nodes of a site stand in one row."""
-_GAP_PER_COLUMN = 40
-"""A wider diagram is shown smaller, so the labels between its sites need more room."""
+_ROOM_PER_COLUMN = 16
+"""A wider diagram is shown smaller, so its headings and labels need more room."""
 MARGIN = 40
 EMPTY_WIDTH, EMPTY_HEIGHT = 264, 160
 """Size of an empty site."""
@@ -47,13 +47,14 @@ def arrange(design: Design) -> Layout:
     top = MARGIN + (max(heights) + MARGIN if heights else 0)
     arbiters = max((len(_arbiters(design, site.id)) for site in lanes), default=0)
     height = _lane_height(rows, has_arrays=has_arrays, has_pool=design.pool is not None, arbiters=arbiters)
+    columns = min(LONGEST_ROW, max((_columns(design, site) for site in lanes), default=0))
+    spare = _ROOM_PER_COLUMN * max(columns - 2, 0)
+    gap, height = SITE_GAP + 2 * spare, height + spare * (3 if has_arrays else 1)
     places: list[Place] = []
     x = MARGIN
-    columns = min(LONGEST_ROW, max((_columns(design, site) for site in lanes), default=0))
-    gap = SITE_GAP + _GAP_PER_COLUMN * max(columns - 2, 0)
     for site in lanes:
         width = _lane_width(design, site)
-        places += _lane(design, site, x, top, width, height, rows)
+        places += _lane(design, site, x, top, width, height, rows, spare)
         x += width + gap
     centre = (MARGIN + max(x - gap, MARGIN + EMPTY_WIDTH)) // 2
     middle = (centre - WITNESS_WIDTH // 2) // 8 * 8
@@ -91,7 +92,7 @@ def _lane_height(rows: int, *, has_arrays: bool, has_pool: bool, arbiters: int) 
 
 
 def _lane(  # noqa: PLR0913, PLR0917 - the lane's rectangle and its grid
-    design: Design, site: Site, x: int, top: int, width: int, height: int, rows: int
+    design: Design, site: Site, x: int, top: int, width: int, height: int, rows: int, spare: int
 ) -> list[Place]:
     places = [Place(element=site.id, x=x, y=top, width=width, height=height)]
     columns = _columns(design, site)
@@ -103,11 +104,11 @@ def _lane(  # noqa: PLR0913, PLR0917 - the lane's rectangle and its grid
             Place(
                 element=node.id,
                 x=left + column * (NODE_WIDTH + COLUMN_GAP),
-                y=top + SITE_HEAD + row * (NODE_HEIGHT + ROW_GAP),
+                y=top + SITE_HEAD + spare + row * (NODE_HEIGHT + ROW_GAP),
             )
         )
     arrays = design.arrays_in(site.id)
-    depth = top + SITE_HEAD + rows * NODE_HEIGHT + max(rows - 1, 0) * ROW_GAP + (STORAGE_GAP if rows else 0)
+    depth = top + SITE_HEAD + 2 * spare + rows * NODE_HEIGHT + max(rows - 1, 0) * ROW_GAP + (STORAGE_GAP if rows else 0)
     left = x + (width - _row_width(len(arrays))) // 2
     places += [
         Place(element=array.id, x=left + index * (ARRAY_WIDTH + COLUMN_GAP), y=depth)

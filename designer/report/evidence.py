@@ -12,6 +12,8 @@ from designer.base.record import record
 from designer.base.texts import Message, Translator, msg
 from designer.comparison.compare import Comparison, compare
 from designer.drawing.diagram.compose import PictureOptions, compose
+from designer.drawing.diagram.legibility import PAPER_TEXT, least_text_in
+from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
 from designer.engine.kernel.timeline import Timeline
@@ -45,6 +47,19 @@ class AnalysedDesign:
     scene: Scene
     scene_with_legend: Scene
     assessed: Assessment | None = None
+    lettering: Lettering | None = None
+
+    def diagram(self, least_text: float, *, legend: bool = True) -> Scene:
+        """Return the diagram with no text smaller than ``least_text``."""
+        if self.lettering is None or not least_text:
+            return self.scene_with_legend if legend else self.scene
+        options = PictureOptions(legend=legend, least_text=least_text)
+        return compose(self.design, self.lettering.ruler, self.lettering.translator, options=options)
+
+    def diagram_in(self, width: float, height: float) -> Scene:
+        """Return the diagram without its legend, composed for this room on paper."""
+        least = least_text_in(lambda least: self.diagram(least, legend=False).bounds, width, height, PAPER_TEXT)
+        return self.diagram(least, legend=False)
 
     @property
     def assessment(self) -> Assessment:
@@ -124,6 +139,7 @@ def study(
         migration_refused=refused,
         scene=compose(design, ruler, translator, options=_NO_LEGEND),
         scene_with_legend=compose(design, ruler, translator),
+        lettering=Lettering(ruler, translator),
     )
 
 

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import QObject, QTimer, Signal
 
 from designer.analysis.finding import Finding
 from designer.app.canvas.picture_view import PictureView
@@ -11,9 +11,10 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.errors import EditRefused
 from designer.base.texts import Message
-from designer.drawing.diagram.compose import compose
+from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.diagram.layers import elements_in_layers, hidden_elements, without_layers
+from designer.drawing.diagram.legibility import LARGEST_TEXT, SCREEN_TEXT, least_text_at
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import findings_overlay
@@ -22,6 +23,10 @@ from designer.editing.layout.slots import SHEET, is_on_sheet
 from designer.editing.undo.command import Command
 from designer.model.design import Design
 from designer.model.project import Project
+
+_SETTLE_MS = 90
+_MANY_NODES = 8
+"""A design with more nodes is composed for a new scale only once the zoom rests."""
 
 
 class DrawnVariant(QObject):
@@ -41,6 +46,12 @@ class DrawnVariant(QObject):
         self._moving: tuple[Command, DragPreview] | None = None
         """Fast path for drags in large diagrams: the command with a zero offset, and the scene that it shifts."""
         self._proposed: Command | None = None
+        self._least_text = 0.0
+        self._zoom_settled = QTimer(self, singleShot=True, interval=_SETTLE_MS)
+        self._zoom_settled.timeout.connect(self._compose_for_scale)
+        view.refitted.connect(self._compose_for_scale)
+        view.scale_changed.connect(self._follow_zoom)
+        view.canvas.far_scale = SCREEN_TEXT / LARGEST_TEXT
 
     @property
     def design(self) -> Design | None:
@@ -122,7 +133,14 @@ class DrawnVariant(QObject):
         lettering, scene = self._context.lettering, self._without_badges(design)
         self._shown_findings = findings = self._findings_of(design)
         if findings:
-            badges = findings_overlay(design, scene, findings, ruler=lettering.ruler, translator=lettering.translator)
+            badges = findings_overlay(
+                design,
+                scene,
+                findings,
+                ruler=lettering.ruler,
+                translator=lettering.translator,
+                least_text=self._least_text,
+            )
             scene = scene.with_items(badges)
         layers = self._controller.layers
         self._view.canvas.unpickable_layers = elements_in_layers(design, layers.locked)
@@ -133,6 +151,18 @@ class DrawnVariant(QObject):
         self._view.canvas.raise_elements(self._controller.selection)
         self.composed.emit()
 
+    def _follow_zoom(self) -> None:
+        if self._composed is not None and len(self._composed.nodes) > _MANY_NODES:
+            self._zoom_settled.start()
+        else:
+            self._compose_for_scale()
+
+    def _compose_for_scale(self) -> None:
+        least_text = least_text_at(self._view.current_scale)
+        if least_text != self._least_text:
+            self._least_text, self._plain = least_text, None
+            self.compose()
+
     def _findings_of(self, design: Design | None) -> tuple[Finding, ...]:
         judgement = self._controller.judgement
         return judgement.findings if design is not None and judgement.design_id == design.id else ()
@@ -141,7 +171,12 @@ class DrawnVariant(QObject):
         """Return the scene without finding badges, cached per design."""
         if self._plain is None or self._plain[0] is not design:
             lettering = self._context.lettering
-            self._plain = design, compose(design, lettering.ruler, lettering.translator)
+            self._plain = (
+                design,
+                compose(
+                    design, lettering.ruler, lettering.translator, options=PictureOptions(least_text=self._least_text)
+                ),
+            )
         return self._plain[1]
 
     def _drag_large(self, command: MoveElements | MoveIntoSite) -> bool:

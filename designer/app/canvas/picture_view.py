@@ -26,6 +26,8 @@ FIT_MARGIN = 32.0
 _SCROLL_MARGIN = 10_000.0
 """Minimum scrollable margin around the elements, large enough that users never reach the edge."""
 _MIN_FIT_SCALE = 0.005
+_FIT_PASSES = 3
+"""A diagram that is composed for its new scale changes size a little, and is fitted again."""
 _DOTS_FROM_SCALE = 0.45
 _OVERVIEW_BELOW, _OVERVIEW_FROM = 0.25, 600
 """Below this scale, a diagram with more than this many items is painted as a simplified overview."""
@@ -54,6 +56,7 @@ class PictureView(QGraphicsView):
 
     scale_changed = Signal(float)
     resized = Signal()
+    refitted = Signal()
 
     def __init__(self, palette: Palette, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -151,8 +154,13 @@ class PictureView(QGraphicsView):
 
     def fit(self) -> None:
         """Fit the whole diagram, up to the scale ``fits_up_to``, and keep it fitted when the view is resized."""
-        self.fit_rect(self.extent or self._canvas.value.bounds, most=self.fits_up_to)
-        self._is_fitted = True
+        for _ in range(_FIT_PASSES):
+            whole = self.extent or self._canvas.value.bounds
+            self.fit_rect(whole, most=self.fits_up_to)
+            self._is_fitted = True
+            self.refitted.emit()
+            if whole == (self.extent or self._canvas.value.bounds):
+                break
 
     def _fit_beside_minimap(self, whole: Rect) -> None:
         """If the minimap covers the fitted area, refit it left of or above the minimap, whichever shows it larger."""

@@ -2,13 +2,12 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cache, cached_property, lru_cache
+from functools import cached_property, lru_cache
 
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.diagram.flows import flow_items
-from designer.drawing.diagram.legibility import least_text_in
 from designer.drawing.diagram.link_cache import wired
 from designer.drawing.diagram.links import Wiring
 from designer.drawing.diagram.node_groups import NodeGroups, grouped, node_groups
@@ -42,7 +41,6 @@ LEGEND = "legend"
 _LEGEND_GAP = 22.0
 _CACHE_SIZE = 4096
 _CHIP_NAME = Style(11)
-_CHIP_EXTRA = 26.0
 _WITHOUT_MEMORY = frozenset({VmStatus.OFFLINE, VmStatus.FAILED})
 
 
@@ -92,19 +90,6 @@ def compose(
     if options.legend:
         items += artist.legend(items, wiring)
     return ordered(items)
-
-
-def compose_to_fit(
-    design: Design, lettering: Lettering, room: tuple[float, float], readable: float, *, legend: bool = True
-) -> Scene:
-    """Build the scene whose text measures ``readable`` or more when it is fitted into a width and height."""
-
-    @cache
-    def scene_at(least: float) -> Scene:
-        options = PictureOptions(legend=legend, least_text=least)
-        return compose(design, lettering.ruler, lettering.translator, options=options)
-
-    return scene_at(least_text_in(lambda least: scene_at(least).bounds, *room, readable))
 
 
 @dataclass(frozen=True)
@@ -175,6 +160,8 @@ class _SceneBuilder:
     def legend(self, items: Iterable[SceneItem], wiring: Wiring) -> Iterator[SceneItem]:
         """Yield the legend below the diagram, unless it has no links and no VMs."""
         shown = {condition.status for _, condition in self._vm_conditions if self.options.vms}
+        if self.lettering.is_brief and shown == {VmStatus.RUNNING}:
+            shown = set()
         # In a simulation the legend lists every state, so that all frames have the same size.
         statuses = shown if self.condition is AS_DESIGNED or not shown else set(VmStatus)
         kinds = tuple(sorted(wiring.kinds))
@@ -372,9 +359,8 @@ def _count_text(vms: Sequence[VirtualMachine]) -> Message:
 @lru_cache(maxsize=_CACHE_SIZE)
 def widest_chip(names: tuple[str, ...], lettering: Lettering, with_icon: tuple[str, ...] = ()) -> float:
     """Return the width that the widest chip needs; ``with_icon`` names the roles that are not VMs."""
-    return (
-        max(lettering.width(name, _CHIP_NAME) + chips.ICON_WIDTH * (name in with_icon) for name in names) + _CHIP_EXTRA
-    )
+    widths = (lettering.width(name, _CHIP_NAME) + chips.ICON_WIDTH * (name in with_icon) for name in names)
+    return max(widths) + sum(chips.text_margins(lettering))
 
 
 def vm_hint(vm: VirtualMachine, status: VmStatus) -> Message:

@@ -1,26 +1,26 @@
 """Choose the smallest text size of a diagram, so that it is readable at the scale at which it is shown."""
 
 from collections.abc import Callable
+from math import ceil
 
 from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.lettering import USUAL_SIZE
 
 SCREEN_TEXT = 11.0
 """Smallest text on a screen, in pixels."""
-PAPER_TEXT = 7.0
-"""Smallest text on paper, in points."""
+PAPER_TEXT = 7.4
+"""Smallest text on A4, in points; the shorter Letter page reduces it to 7."""
 LARGEST_TEXT = 48.0
 """The largest text that the cards have room for."""
 
 _FINEST_TEXT = 7.6
 """The smallest text of a diagram in full detail."""
-_SIZES = (11.0, 12.0, 13.0, 14.0, 15.0, 16.0, 18.0, 20.0, 22.0, 24.0, 26.0, 28.0, 32.0, 36.0, 40.0, 44.0, LARGEST_TEXT)
-"""Few sizes, so that a zoom rarely composes anew."""
 
 
 def least_text_at(scale: float, readable: float = SCREEN_TEXT) -> float:
     """Return the text size that measures ``readable`` or more at this scale; 0 if the full detail does."""
     needed = readable / scale
-    return 0.0 if needed <= _FINEST_TEXT else next((size for size in _SIZES if size >= needed), LARGEST_TEXT)
+    return 0.0 if needed <= _FINEST_TEXT else min(max(float(ceil(needed)), USUAL_SIZE), LARGEST_TEXT)
 
 
 def least_text_in(
@@ -34,6 +34,11 @@ def least_text_in(
     while (needed := least_text_at(fitting_scale(bounds_at(least), width, height), readable)) > least:
         least = needed
     return least
+
+
+def is_readable_at(scale: float, readable: float = SCREEN_TEXT) -> bool:
+    """Whether a diagram can be composed for so small a scale."""
+    return scale * LARGEST_TEXT >= readable
 
 
 def fitting_scale(box: Rect, width: float, height: float) -> float:

@@ -132,7 +132,7 @@ class Wiring:
             return texts[0], points[0]
         return texts[best[1]], best[2]
 
-    def add_label(
+    def add_label(  # noqa: PLR0913 - all that a label shows
         self,
         element_id: str,
         texts: Sequence[Message | str],

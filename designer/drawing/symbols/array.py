@@ -27,7 +27,7 @@ _GAUGE_HEIGHT = 3.5
 _GAUGE_GAP = 2.5
 GAUGED_HEIGHT = _STRIP.height + _GAUGE_GAP + _GAUGE_HEIGHT
 _LOG_WIDTH = 9.0
-_STRIP_UP_TO, _FACTS_UP_TO = 20.0, 28.0
+_STRIP_UP_TO, _FACTS_UP_TO = 18.0, 28.0
 """The text sizes up to which the card shows its LUNs, and a second line."""
 _NEARLY_FULL = 0.85
 
@@ -98,7 +98,7 @@ def _brief_lines(look: ArrayLook, state: Message | str, role: Role, lettering: L
     if size > _FACTS_UP_TO:
         at = Point(ARRAY_WIDTH / 2, baseline(ARRAY_HEIGHT / 2, size))
         return (lettering.line(look.name, at, _NAME, anchor="middle", room=room),)
-    first, second = (baseline(18, size), 31 + 0.75 * size) if has_strip(lettering) else (31, 61)
+    first, second = (baseline(19, size), 31 + 0.75 * size) if has_strip(lettering) else (31, 61)
     texts = (msg("{name} · {facts}", name=state, facts=look.volumes), state) if state else (look.facts, look.volumes)
     style = Style(size, role=role) if state else _FACTS
     return (

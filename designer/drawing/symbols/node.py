@@ -30,7 +30,7 @@ _BAR = Rect(PADDING, 47, NODE_WIDTH - 2 * PADDING, 7)
 _DRIVE = Rect(PADDING, 58, 4.5, 10)
 _DRIVE_STEP = 6.5
 _MOST_DRIVES = 8
-_VOTES_UP_TO, _FACTS_UP_TO = 16.0, 26.0
+_VOTES_UP_TO, _FACTS_UP_TO = 16.0, 27.0
 """The text sizes up to which a brief card shows an ordinary vote, and the hardware."""
 _WHOLE_GIB_FROM = 10 * MIB_PER_GIB
 

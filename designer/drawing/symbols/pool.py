@@ -21,7 +21,7 @@ from designer.model.auto_layout import POOL_HEIGHT
 _PADDING = 12.0
 _TEXT_LEFT = 38.0
 _SHELF_HEIGHT, _INSET, _TILE_GAP = 36.0, 5.0, 4.0
-_GAUGE_UP_TO, _CAPTIONS_UP_TO = 20.0, 26.0
+_GAUGE_UP_TO, _CAPTIONS_UP_TO = 21.0, 22.0
 """The text sizes up to which a volume shows how full it is, and a rack its caption."""
 _MIDDLE = 120.0
 """Least width between the two racks' volumes, for the mirror's arrow."""
@@ -123,10 +123,11 @@ def volume_tile(
     room, size = box.width - 2 * _INSET, lettering.size(_TILE)
     has_gauge = size <= _GAUGE_UP_TO
     y = baseline(13 if fill is not None and has_gauge else box.centre.y, size)
-    marks.append(lettering.line(name, Point(_INSET, y), _TILE, room=room))
+    at = Point(_INSET if has_gauge else box.centre.x, y)
+    marks.append(lettering.line(name, at, _TILE, anchor="start" if has_gauge else "middle", room=room))
     if fill is not None:
         share = percent_text(fill * 100)
-        if lettering.width(name, _TILE) + lettering.width(share, _FIGURE) + _INSET <= room:
+        if lettering.width(name, _TILE) + lettering.width(share, _FIGURE) + _INSET <= room and has_gauge:
             marks.append(lettering.line(share, Point(box.width - _INSET, y), _FIGURE, anchor="end"))
         marks += fill_gauge(Rect(_INSET, 25, room, 5), fill, health) if has_gauge else ()
     return tuple(marks)

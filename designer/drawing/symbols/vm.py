@@ -46,15 +46,20 @@ def chip(look: ChipLook, lettering: Lettering) -> tuple[Mark, ...]:
     role = Role.PRIMARY if look.moving or look.ghost else STATUS_ROLE[look.status]
     quiet = look.status in {VmStatus.OFFLINE, VmStatus.FAILED} or look.ghost
     outline = Stroke(role, 1.6 if look.moving else 1.0, _GHOST_DASH if quiet else ())
-    height, left = chip_height(lettering), _TEXT_LEFT - 2 + 2 * lettering.weight
+    height, (left, right) = chip_height(lettering), text_margins(lettering)
     box = card(Rect(0, 0, look.width, height), 5, Role.PANEL, outline)
     name = Style(lettering.size(_NAME), role=Role.DIM if quiet else Role.TEXT)
     icon = kind_icon(look.kind, Point(left - 2, height / 2), name.role)
     left += ICON_WIDTH if icon else 0.0
-    room = look.width - left - _TEXT_RIGHT + 2 * lettering.is_brief
+    room = look.width - left - right
     words = lettering.line(look.name, Point(left, baseline(height / 2, name.size)), name, room=room)
     marks: tuple[Mark, ...] = (box, *state_dot(lettering, Point(_DOT_X, height / 2), look.status), *icon, words)
     return (Group(marks, opacity=0.75),) if look.ghost else marks
+
+
+def text_margins(lettering: Lettering) -> tuple[float, float]:
+    """Return the room that a chip needs to the left and to the right of its name."""
+    return _TEXT_LEFT, _TEXT_RIGHT / 2 if lettering.is_brief else _TEXT_RIGHT
 
 
 def chip_height(lettering: Lettering) -> float:

@@ -120,8 +120,6 @@ class _Sketch:
                 properties = facts_of(link, without=("id", "name", *(field for field, _ in line.ends)))
                 if isinstance(link, ReplicationLink):
                     look = ReplicationLook(design, AS_DESIGNED, link)
-                    if hosts := look.hosts(self._cards):
-                        ends, properties = [names[host] for host in hosts], facts_of(link, without=("id", "name"))
                     properties += ((TWO_WAY, "true"),) if look.is_two_way else ()
                 points = tuple((float(point.x), float(point.y)) for point in routes.get(link.id, ()))
                 facts = ((KIND, kind), (ELEMENT, link.id), *_xml_safe(properties))

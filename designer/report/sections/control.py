@@ -26,6 +26,9 @@ from designer.report.terms import STATUS, date_text
 _BLANK_ROWS = 3
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"
 
+_COVER_PICTURE = (450.0, 250.0)
+"""The least width and height of the picture on the cover, in points."""
+
 
 def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
     details = evidence.project.document
@@ -39,7 +42,7 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
         kind=profile.heading,
         title=title_of(evidence.project),
         customer=details.customer,
-        picture=evidence.chosen.scene if evidence.chosen.scene.items else None,
+        picture=evidence.chosen.diagram_in(*_COVER_PICTURE) if evidence.chosen.scene.items else None,
         picture_caption=caption,
         facts=tuple((name, value) for name, value in _identity(details, profile, date) if value),
     )

@@ -12,6 +12,7 @@ from designer.assessment.effects import Effect, FailureKind
 from designer.assessment.targets import TargetCheck, rto_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, is_readable_at
 from designer.model.design import Design
 from designer.model.help.role_texts import role_counts
 from designer.model.register import RegisterKind
@@ -152,9 +153,12 @@ def _introduction(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
 def _diagram(studied: AnalysedDesign, width: float, height: float) -> tuple[Block, ...]:
     if not studied.scene.items:
         return ()
-    box = studied.scene.bounds
+    scene = studied.diagram_in(width, height)
+    scale = min(1.0, fitting_scale(scene.bounds, width, height))
+    if not is_readable_at(scale, PAPER_TEXT):
+        return ()
     caption = msg("Variant {label} at a glance", label=studied.design.label)
-    return (Figure(studied.scene, caption, alt_text(studied.design), min(1.0, width / box.width, height / box.height)),)
+    return (Figure(scene, caption, alt_text(studied.design), scale),)
 
 
 def _results(evidence: Evidence) -> tuple[Block, ...]:

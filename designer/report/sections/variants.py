@@ -3,6 +3,8 @@
 from designer.assessment.effects import Effect, FailureKind
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
+from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
+from designer.drawing.graphics.geometry import Rect
 from designer.model.design import Design
 from designer.model.help.role_texts import role_counts
 from designer.model.site import SiteRole
@@ -74,20 +76,26 @@ def target_section(studied: AnalysedDesign, title: Text = "") -> Block:
     """The architecture chapter of a document that covers a single design."""
     width = studied.scene_with_legend.bounds.width
     brief = wants_brief((studied,))
-    blocks = _variant(studied, common_scale((studied,), brief=brief), brief=brief)
-    section = Section(title or msg("Architecture"), blocks)
-    return Landscape((section,)) if width > PORTRAIT.room_width * _LANDSCAPE_FROM else section
+    is_wide, scale = width > PORTRAIT.room_width * _LANDSCAPE_FROM, common_scale((studied,), brief=brief)
+    if not is_wide:
+        scale = min(scale, PORTRAIT.room_width / max(width, 1.0))
+    section = Section(title or msg("Architecture"), _variant(studied, scale, brief=brief))
+    return Landscape((section,)) if is_wide else section
 
 
 def common_scale(designs: tuple[AnalysedDesign, ...], *, brief: bool = False) -> float:
     """Return the largest scale at which every diagram fits a landscape page with its full or brief text."""
-    width = max(1.0, *(studied.scene_with_legend.bounds.width for studied in designs))
-    height = max(1.0, *(studied.scene_with_legend.bounds.height for studied in designs))
+
+    def largest(least_text: float) -> Rect:
+        boxes = [studied.diagram(least_text).bounds for studied in designs]
+        return Rect(0, 0, max(box.width for box in boxes), max(box.height for box in boxes))
+
     lines = min(
         _MOST_LINES, max(-(-max(1, len(studied.design.description)) // _CHARACTERS_PER_LINE) for studied in designs)
     )
     room = LANDSCAPE.room_height - (_BRIEF_ROOM if brief else _TEXT_ROOM) - lines * _LINE
-    return min(LANDSCAPE.room_width / width, room / height, 1.0)
+    least = least_text_in(largest, LANDSCAPE.room_width, room, PAPER_TEXT)
+    return min(fitting_scale(largest(least), LANDSCAPE.room_width, room), 1.0)
 
 
 def wants_brief(designs: tuple[AnalysedDesign, ...]) -> bool:
@@ -121,7 +129,7 @@ def _variant(studied: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Blo
     if explained_products(design):
         caption = msg("{value} ({origin})", value=caption, origin=product_names(design))
     if studied.scene.items:
-        parts.append(Figure(studied.scene_with_legend, caption, alt_text(design), scale))
+        parts.append(Figure(studied.diagram(least_text_at(scale, PAPER_TEXT)), caption, alt_text(design), scale))
     behaviour = () if brief or not studied.failures else _behaviour(studied)
     if behaviour:
         parts.append(Facts(behaviour))

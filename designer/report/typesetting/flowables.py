@@ -166,7 +166,7 @@ def tighten_contents(lines: Sequence[ContentsLine], sheet: Sheet, *, taken: floa
 
 
 class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
-    """A scene as vector graphics, left-aligned like its caption."""
+    """A scene as vector graphics, centred in its width."""
 
     def __init__(self, scene: Scene, scale: float, width: float) -> None:
         super().__init__()
@@ -179,7 +179,7 @@ class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
 
     def draw(self) -> None:
         box = self._scene.bounds
-        left = -box.x * self._scale
+        left = self._room / 2 - box.centre.x * self._scale
         top = box.bottom * self._scale
         draw_marks(self.canv, self._scene.marks, PRINT, left=left, top=top, scale=self._scale)
 

@@ -12,6 +12,7 @@ HEADING_LEVELS = 4
 INSET = 6.0
 """Separates a column of text from the numbers to its left."""
 _MONO = '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas" w:cs="Consolas"/>'
+_CENTRED = '<w:ind w:left="0" w:firstLine="0"/><w:jc w:val="center"/>'
 _FLUSH_LEFT = '<w:ind w:left="0" w:firstLine="0"/><w:jc w:val="left"/>'
 _KEEP = "<w:keepNext/><w:keepLines/>"
 
@@ -110,7 +111,7 @@ def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[St
         Style("Footer Identity", "Normal", 7.5, 0, 0, 9, colour=dim, place=_FLUSH_LEFT),
         Style("Checklist", after=4, leading=12.5),
         Style("Commands", "Normal", 7.5, 2, 8, 10.5, mono=True, flow=_shading("F3F5F8"), place=_FLUSH_LEFT),
-        Style("Figure", before=6, after=0, flow="<w:keepNext/>", place=_FLUSH_LEFT),
+        Style("Figure", before=6, after=0, flow="<w:keepNext/>", place=_CENTRED),
         Style("Table Caption", "caption", before=9, after=4, flow="<w:keepNext/>"),
         Style("Table Note", "Note", 7.5, 3, 9, 10),
         Style("Table Gap", "Normal", 4, 0, 4),

@@ -118,13 +118,13 @@ def test_a_mirrored_witness_disk_is_joined_to_both_arrays():
     assert "mirrored disk" in " ".join(_words(items[-1].marks))
 
 
-def test_storage_replica_runs_between_the_hosts():
+def test_storage_replica_runs_between_the_volumes_of_the_sites():
     design = design_on(STORAGE_REPLICA)
     scene, cards = _scene(design), places_of(design).cards
     points = scene.by_key["link-replication"].outline.flattened()[0]
 
-    assert cards[design.nodes_in("site-p")[-1].id].grown(1).holds(points[0])
-    assert cards[design.nodes_in("site-s")[0].id].grown(1).holds(points[-1])
+    assert cards["array-p"].grown(1).holds(points[0])
+    assert cards["array-s"].grown(1).holds(points[-1])
     assert {"Storage Replica · SMB", "Source", "Destination", "log volume"} <= set(_words(scene.marks))
 
 

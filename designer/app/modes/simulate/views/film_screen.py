@@ -1,6 +1,6 @@
 """The film's frame on a canvas, with the caption of its beat below."""
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QLabel, QSizePolicy, QVBoxLayout, QWidget
 
 from designer.app.canvas.canvas_view import CanvasView
@@ -14,6 +14,7 @@ from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.scene import Scene
 from designer.film.beat import Beat
+from designer.film.film import Film
 
 _MAX_ZOOM = 3.0
 _FIT_MARGIN = 10.0
@@ -32,7 +33,7 @@ class CaptionBar(QWidget):
         super().__init__()
         self._context = context
         self._beat: Beat | None = None
-        self._is_large = False
+        self.is_large = False
         self.setObjectName("captionBar")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         ground, ink = (Role.TRACK, Role.TEXT) if context.is_dark else (Role.TEXT, Role.PANEL)
@@ -72,7 +73,7 @@ class CaptionBar(QWidget):
 
     def set_large(self, *, large: bool) -> None:
         """Switch between the sizes for a desk and for an audience."""
-        self._is_large = large
+        self.is_large = large
         title, detail = _PRESENTED_POINTS if large else _POINTS
         self.title.setFont(interface_font(title, Face.SEMIBOLD))
         self.detail.setFont(interface_font(detail))
@@ -99,7 +100,7 @@ class CaptionBar(QWidget):
     def _offer_steps(self) -> None:
         count = 0 if self._beat is None else len(self._beat.steps)
         self.open_steps.setText(self._context.text(msg_n("Show {n} step", "Show {n} steps", count)))
-        self.open_steps.setVisible(count > 1 and not self._is_large)
+        self.open_steps.setVisible(count > 1 and not self.is_large)
 
 
 class FilmScreen(QWidget):
@@ -125,6 +126,8 @@ class FilmScreen(QWidget):
         column.addWidget(self.caption)
         self.caption.open_steps.clicked.connect(self._open_beat)
         playback.cursor_changed.connect(self._show_frame)
+        self._fitted: tuple[Film, QSize, Film] | None = None
+        self.canvas.resized.connect(self._show_frame)
         context.preferences.changed.connect(self._on_preference_changed)
 
     def still(self) -> tuple[Scene, Rect] | None:
@@ -137,9 +140,22 @@ class FilmScreen(QWidget):
     def _show_frame(self) -> None:
         film, cue = self._playback.film, self._playback.cue
         if film is not None and cue is not None:
-            self.canvas.extent = film.bounds
+            film = self._fitting(film)
+            if self.canvas.extent != film.bounds:
+                self.canvas.extent = film.bounds
+                if self.canvas.view_state is None:
+                    self.canvas.fit()
             self.canvas.show_scene(film.frame(cue, reduced_motion=self._context.preferences.reduced_motion))
             self.caption.show_beat(film.beats[cue.beat])
+
+    def _fitting(self, film: Film) -> Film:
+        """Return the film composed for the size of the canvas; a presentation keeps the full detail."""
+        size = self.canvas.viewport().size()
+        if self.caption.is_large:
+            return film
+        if self._fitted is None or self._fitted[:2] != (film, size):
+            self._fitted = film, size, film.fitted(size.width() - 2 * _FIT_MARGIN, size.height() - 2 * _FIT_MARGIN)
+        return self._fitted[2]
 
     def _open_beat(self) -> None:
         if self.caption.beat is not None:

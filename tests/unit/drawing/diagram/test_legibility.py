@@ -1,0 +1,84 @@
+"""A diagram composed for a scale: nothing is too small to read, and what does not fit is summarised."""
+
+from itertools import combinations
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.drawing.diagram.compose import PictureOptions, compose
+from designer.drawing.diagram.legibility import PAPER_TEXT, SCREEN_TEXT, fitting_scale, least_text_in
+from designer.drawing.diagram.placement import places_of
+from designer.drawing.graphics.marks import text_bounds, texts_of
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.model.era import Era
+from designer.model.products import product_named
+from designer.model.storage_change import StorageChoice
+from tests.support.designs import changed
+
+RULER = BundledRuler()
+ROOMS = {"window": (962, 572, SCREEN_TEXT, 11), "page": (757, 380, PAPER_TEXT, 7), "summary": (475, 230, PAPER_TEXT, 7)}
+
+
+def _design(product, primary, secondary, *, volumes=2):
+    storage = StorageChoice(product_named(product), volumes=volumes)
+    era, vms = Era.W2008R2SP1 if product == "srdf-ce" else Era.W2025, 7 * (primary + secondary)
+    return build(Blueprint(primary, secondary, WitnessPlace.THIRD, vms=vms, era=era, storage=storage, spread=True))
+
+
+def _scene(design, least_text, *, legend=True):
+    return compose(design, RULER, ENGLISH, options=PictureOptions(legend=legend, least_text=least_text))
+
+
+def _words(item):
+    return [text.text.replace("\u00a0", " ") for text, _ in texts_of(item.marks)]
+
+
+@pytest.mark.parametrize("nodes", [(1, 1), (2, 1), (3, 3), (4, 4), (16, 16)], ids=str)
+@pytest.mark.parametrize("product", ["activecluster", "storage-replica", "s2d-campus", "srdf-ce"])
+def test_a_fitted_diagram_is_readable(product, nodes):
+    design = _design(product, *nodes)
+    for name, (width, height, wanted, smallest) in ROOMS.items():
+        legend = name != "summary"
+        least = least_text_in(lambda size, on=legend: _scene(design, size, legend=on).bounds, width, height, wanted)
+        scene = _scene(design, least, legend=legend)
+        scale, texts = fitting_scale(scene.bounds, width, height), list(texts_of(scene.marks))
+        assert min(text.size * transform.a for text, transform in texts) * scale >= smallest, name
+        assert all(any(_words(item)) for item in scene.items if item.title or item.part_of in design.node_ids), name
+        boxes = [(text.text, transform.apply_to_rect(text_bounds(text))) for text, transform in texts]
+        assert [(a, b) for (a, box), (b, other) in combinations(boxes, 2) if box.overlaps(other, -2)] == [], name
+
+
+def test_vms_that_do_not_fit_are_counted():
+    design = _design("activecluster", 1, 1)
+    assert _words(_scene(design, 20).by_key[f"{design.nodes[0].id}:more"]) == ["7 VMs"]
+
+
+def test_equal_nodes_are_grouped_until_the_view_comes_closer():
+    design = _design("activecluster", 16, 16)
+    last = design.nodes[15].id
+    name, facts, vms, *_ = _words(_scene(design, 26).symbol_of(last))
+    assert (name, facts[:5], vms) == ("P1–P16", "16 × ", "112 VMs")
+    assert _words(_scene(design, 14).symbol_of(last))[-2] == "P16"
+
+
+def test_a_node_that_differs_is_not_hidden_in_a_group():
+    design = _design("activecluster", 16, 16)
+    odd = design.nodes[5].id
+    assert odd in _scene(changed(design, "nodes", odd, votes=0), 26).by_key
+
+
+def test_storage_replica_joins_the_arrays_and_names_each_direction():
+    design = _design("storage-replica", 2, 2)
+    scene, link, cards = _scene(design, 0), design.replication_links[0], places_of(design).cards
+    line = scene.by_key[link.id].outline.bounds()
+    assert (line.x, line.right) == (cards[link.a].right, cards[link.b].x)
+    assert {"CSV-01 →", "← CSV-02"} <= set(_words(scene.by_key[f"{link.id}:label"]))
+
+
+@pytest.mark.parametrize("nodes", [(2, 2), (3, 1)], ids=str)
+def test_a_racks_volumes_stay_inside_it(nodes):
+    design = _design("s2d-campus", *nodes, volumes=4)
+    tiles = [item for item in _scene(design, 0).items if item.part_of == design.pool.id]
+    assert tiles
+    assert all(places_of(design).sites[tile.key.partition("@")[2]].contains(tile.bounds) for tile in tiles)
