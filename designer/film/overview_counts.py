@@ -18,6 +18,8 @@ from designer.engine.kernel.state import ClusterState, VmCondition
 _WIDTH, _HEIGHT, _GAP = 760.0, 52.0, 8.0
 """The strip's size before it is scaled to the width of the diagram."""
 
+_BRIEF_WIDTH, _WIDEST_ASPECT = 900.0, 2.6
+"""With large text the strip widens, but only so far that the diagram's height still decides the scale."""
 _MOST_SCALE = 1.8
 _PADDING = 12.0
 _MARK = 14.0
@@ -45,7 +47,9 @@ class CountStrip:
 
     def __init__(self, diagram: Rect, lettering: Lettering) -> None:
         self._lettering = lettering.unweighted()
-        width = max(diagram.width, _WIDTH * lettering.weight)
+        width = max(diagram.width, _WIDTH)
+        if lettering.is_brief:
+            width = max(width, min(_BRIEF_WIDTH * lettering.weight, _WIDEST_ASPECT * diagram.height))
         self._scale = lettering.weight if lettering.least else min(width / _WIDTH, _MOST_SCALE)
         height, gap = _HEIGHT * self._scale, _GAP * self._scale
         self.bounds = Rect(diagram.centre.x - width / 2, diagram.y - height - 2 * gap, width, height)

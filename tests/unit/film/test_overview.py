@@ -6,10 +6,13 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS
+from designer.drawing.diagram.legibility import fitting_scale
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
-from designer.drawing.graphics.marks import Path, flattened
+from designer.drawing.graphics.lettering import Lettering
+from designer.drawing.graphics.marks import Path, flattened, texts_of
 from designer.drawing.symbols.display_state import VmStatus
+from designer.drawing.symbols.node import vm_area
 from designer.drawing.symbols.vm_mark import mark_slots, vm_mark
 from designer.engine.run import run
 from designer.film.beat import Cue
@@ -144,7 +147,7 @@ def test_crowded_node_shows_every_vm():
 
 @pytest.mark.parametrize("count", [7, 48, 49, 200])
 def test_marks_fit_the_card_without_overlapping(count):
-    slots = mark_slots(count)
+    slots = mark_slots(count, vm_area(Lettering(RULER, ENGLISH)))
 
     assert len(slots) == count
     assert all(Rect(0, 0, NODE_WIDTH, NODE_HEIGHT).contains(slot) for slot in slots)
@@ -153,3 +156,14 @@ def test_marks_fit_the_card_without_overlapping(count):
 
 def test_states_differ_in_shape():
     assert len({vm_mark(status, 10).curve for status in VmStatus}) == len(VmStatus)
+
+
+@pytest.mark.parametrize("nodes", [1, 3, 4, 16])
+def test_a_film_fitted_to_the_window_is_readable(nodes):
+    design = build(Blueprint(nodes, nodes, vms=4 * nodes))
+    scenario = SCENARIOS["site-loss-and-failback"]
+    timeline = run(design, scenario.evolve(design=design.id, actions=scenario.actions[:1]))
+    film = Film(design, timeline, RULER, ENGLISH).fitted(1126, 480)
+
+    texts = texts_of(film.frame(film.step_cue(len(timeline.steps) - 1)).marks)
+    assert min(text.size * transform.a for text, transform in texts) * fitting_scale(film.bounds, 1126, 480) >= 11
