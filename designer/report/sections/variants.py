@@ -29,7 +29,7 @@ from designer.report.sections.inventory.products import explained_products, prod
 from designer.report.terms import QUORUM_MODE, outage_text
 
 _TEXT_ROOM, _BRIEF_ROOM = 205.0, 85.0
-_USUAL_TEXT = 11.0
+_USUAL_TEXT, _WORTHWHILE = 11.0, 1.1
 _CHARACTERS_PER_LINE, _LINE, _MOST_LINES = 150, 13.0, 5
 _LANDSCAPE_FROM = 1.35
 """A diagram this many times wider than the text column gets a landscape page, to keep its text legible."""
@@ -99,10 +99,9 @@ def common_scale(designs: tuple[AnalysedDesign, ...], *, brief: bool = False) ->
 
 
 def wants_brief(designs: tuple[AnalysedDesign, ...]) -> bool:
-    """Whether the accompanying text must be shortened to keep the diagrams legible."""
-    return common_scale(designs) * _USUAL_TEXT < SMALLEST_TEXT and common_scale(designs, brief=True) > common_scale(
-        designs
-    )
+    """Whether the diagrams would lose detail beside the full text, and be clearly larger without it."""
+    scale = common_scale(designs)
+    return scale * _USUAL_TEXT < SMALLEST_TEXT and common_scale(designs, brief=True) > _WORTHWHILE * scale
 
 
 def _heading(evidence: Evidence, studied: AnalysedDesign) -> Message:
