@@ -152,7 +152,8 @@ def test_every_key_of_the_program_is_pressed_here() -> None:
 
 
 def test_letters_typed_into_a_field_are_text(pressed: Keyboard) -> None:
-    field = pressed.window.panels.show_panel("left", "model").findChild(QLineEdit)
+    pressed.window.search.ask()
+    field = pressed.window.search.box.field
 
     assert [pressed(keys, field) for keys in ("N", "S", "Shift+A")] == [[], [], []]
     assert field.text().lower() == "nsa"

@@ -79,6 +79,7 @@ class PaletteRail(QToolBar):
         self.setAccessibleName(self.windowTitle())
         self.setMovable(False)
         self.setFixedWidth(_WIDTH)
+        self.setStyleSheet("QToolBar { padding: 2px; }")  # a toolbar reads its margins only when its style changes
         self.setContextMenuPolicy(Qt.ContextMenuPolicy.PreventContextMenu)
         self.buttons = {entry_id: self._add_button(entry_id, text) for entry_id, text in _RAIL.items()}
         self.more = QMenu(self)

@@ -108,11 +108,8 @@ class SidePanels(QObject):
         return tuple(self.tabs[side].current_panel for side in sides if self.docks[side].isVisible())
 
     def _set_open(self, side: str, *, is_open: bool) -> None:
-        is_opening = is_open and self.docks[side].isHidden()
         self._context.preferences.set_side_open(side, is_open=is_open)
         self.docks[side].setVisible(is_open)
-        if is_opening:
-            self.set_sizes({side: _SIZES[side]})
 
     def _builders(self) -> dict[str, Callable[[], QWidget]]:
         return {

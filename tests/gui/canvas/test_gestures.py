@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtCore import QEvent, QPoint, QPointF, QRect, Qt
 from PySide6.QtGui import QContextMenuEvent, QDragLeaveEvent, QDragMoveEvent, QDropEvent, QGuiApplication, QMouseEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLineEdit
+from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from designer.app.bars.palette_rail import mime_of
@@ -96,7 +96,7 @@ def click(window: MainWindow, point: Point, keys: Qt.KeyboardModifier = NO) -> N
 
 def test_after_a_drop_from_the_palette_letters_go_to_the_canvas(window: MainWindow) -> None:
     view = window.canvas.view
-    window.panels.show_panel("left", "model").findChild(QLineEdit).setFocus()
+    window.panels.go_to("left", "model")
     assert not view.hasFocus()
 
     data = mime_of(next(placeable for placeable in PLACEABLES if placeable.id == "array"))
@@ -170,7 +170,7 @@ def test_who_hears_the_canvas_is_told_what_is_selected_and_what_keys_do(
     assert said[0].startswith("Primary site, primary site, ")
     assert said[1].startswith("Connect Primary site and ")
     assert said[2] == "2 elements selected: P1, P2"
-    window.panels.show_panel("left", "model").findChild(QLineEdit).setFocus()
+    window.panels.go_to("left", "model")
     window.canvas.host.select(("s1",))
     assert len(said) == 3, "other parts of the window speak for themselves"
 
