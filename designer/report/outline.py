@@ -44,9 +44,14 @@ def chapter_title(details: DocumentDetails, key: str) -> Message | str:
 
 def listed_title(project: Project, profile: Profile, key: str, design_id: str | None = None) -> Message | str:
     """Return the heading that the chapter has in the document of all designs, or of ``design_id``."""
-    if key != Chapter.VARIANTS or project.document.text_of(key).title:
-        return chapter_title(project.document, key)
-    return variants_heading(profile, is_comparison=design_id is None and len(project.designs) > 1)
+    details = project.document
+    if title := details.text_of(key).title:
+        return title
+    if key == Chapter.VARIANTS:
+        return variants_heading(profile, is_comparison=design_id is None and len(project.designs) > 1)
+    if key == Chapter.SITES and Chapter.NETWORKS in set(chapters_of(profile)) - omitted_chapters(details, profile):
+        return msg("Sites, nodes and VMs")
+    return chapter_title(details, key)
 
 
 def arranged(

@@ -1,0 +1,26 @@
+"""The chapter list names each chapter as the document heads it."""
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.blueprint import Blueprint, build
+from designer.model.project import Project
+from designer.report.assemble import assemble
+from designer.report.content import Section, walk
+from designer.report.evidence import gather
+from designer.report.outline import listed_title
+from designer.report.profile import Profile
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("profile", "variants"), [(Profile.HLD, 2), *((profile, 1) for profile in Profile)])
+def test_the_listed_titles_are_the_headings(profile, variants):
+    project = Project(designs=tuple(build(Blueprint(nodes + 1, 1, vms=1)) for nodes in range(variants)))
+
+    blocks = assemble(gather(project, ENGLISH, BundledRuler()), profile, "").blocks
+
+    chapters = [block for block in walk(blocks) if isinstance(block, Section) and block.chapter]
+    headings = {chapter.chapter: ENGLISH.render(chapter.title) for chapter in chapters}
+    assert "variants" in headings
+    assert {key: ENGLISH.render(listed_title(project, profile, key)) for key in headings} == headings
