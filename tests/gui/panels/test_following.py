@@ -143,6 +143,7 @@ def test_a_panel_out_of_sight_rests_and_catches_up(window: MainWindow, workspace
 
 
 def test_the_problems_keep_the_keyboard_through_an_edit(window: MainWindow, workspace: Workspace, qtbot: QtBot) -> None:
+    window.panels.show_panel("bottom", "problems")
     table = window.each.problems.table
     window.activateWindow()
     table.setFocus()

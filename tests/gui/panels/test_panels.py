@@ -124,6 +124,7 @@ def test_a_design_is_edited_from_the_tree_alone(window: MainWindow, workspace: W
 
 
 def test_a_finding_is_accepted_with_a_reason_and_taken_back(window: MainWindow, workspace: Workspace) -> None:
+    window.panels.show_panel("bottom", "problems")
     finding = next(finding for finding in window.each.problems.findings if finding.rule == "ST01")
     window.problem_verbs.ask_waiver(finding)
     dialog = window.findChild(WaiverDialog)

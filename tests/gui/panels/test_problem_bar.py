@@ -132,6 +132,7 @@ def test_the_keys_pass_over_headings(window) -> None:
 
 
 def test_a_problem_of_another_variant_leads_there(window, workspace, qtbot) -> None:
+    window.panels.show_panel("bottom", "problems")
     controller = workspace.controller
     first = controller.design_id
     window.actions_set.trigger("variant.duplicate")
