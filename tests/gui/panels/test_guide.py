@@ -1,6 +1,7 @@
 """The guide: If this fails, Next steps, the outlines, the platform button, and a 2+1 drawn with the mouse."""
 
 from collections.abc import Callable
+from concurrent.futures import Executor, Future
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
@@ -11,6 +12,10 @@ from pytestqt.qtbot import QtBot
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
 from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.panels.guide.failure_cards import FailureCards
+from designer.app.runtime.background import TaskRunner
+from designer.app.services.context import build_context
+from designer.app.services.preferences import Preferences
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.comparison.compare import compare
@@ -67,6 +72,21 @@ class Mouse:
 
     def in_site(self, role: SiteRole, across: float = 0.5, down: float = 0.5) -> QPoint:
         return self.on(self.design.site_with_role(role).id, across, down)
+
+
+class HeldExecutor(Executor):
+    def __init__(self) -> None:
+        self._jobs: list[tuple[Callable[[], object], Future]] = []
+
+    def submit(self, job: Callable[[], object], /) -> Future:
+        self._jobs.append((job, Future()))
+        return self._jobs[-1][1]
+
+    def run_all(self) -> int:
+        """Run the jobs, including those submitted meanwhile, and count them."""
+        for job, future in self._jobs:
+            future.set_result(job())
+        return len(self._jobs)
 
 
 @pytest.fixture
@@ -147,6 +167,21 @@ def test_the_cards_say_what_compare_says(open_window: Show, project: Project) ->
     shown = [(card.outcome.text(), card.fault) for card in window.each.guide.failures.cards[:3]]
 
     assert shown == [(str(rows[topic].text), rows[topic].event) for topic in (Topic.NODE, Topic.SITE, Topic.LINK)]
+
+
+def test_edits_during_an_evaluation_lead_to_one_more_of_the_latest_design(
+    qtbot: QtBot, preferences: Preferences, project: Project
+) -> None:
+    executor = HeldExecutor()
+    cards = FailureCards(build_context(preferences, TaskRunner(executor)))
+    qtbot.addWidget(cards)
+    whole = project.designs[0]
+
+    for design in (whole, whole.evolve(label="Other"), Design(id="empty", label="Empty")):
+        cards.evaluate(design)
+
+    assert executor.run_all() == 2
+    assert cards.cards[0].outcome.text() == "No VMs yet"
 
 
 def test_enter_on_a_card_plays_its_failure(open_window: Show, project: Project) -> None:

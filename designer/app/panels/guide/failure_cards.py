@@ -43,6 +43,8 @@ class FailureCards(QWidget):
         super().__init__()
         self._context = context
         self._design_id = ""
+        self._running: Design | None = None
+        self._latest: Design | None = None
         self.cards = tuple(FailureCard(context, title) for title in _TITLES)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
@@ -53,14 +55,20 @@ class FailureCards(QWidget):
             column.addWidget(card)
 
     def evaluate(self, design: Design) -> None:
-        self._context.tasks.submit(_CHANNEL, partial(_answers, design), self._show)
+        """Run one job at a time, so that quick edits of a large design queue none ahead of the rule check."""
+        self._latest = design
+        if self._running is None:
+            self._running = design
+            self._context.tasks.submit(_CHANNEL, partial(_answers, design), self._show)
 
-    def _show(self, outcome: "Outcome[tuple[Design, tuple[Answer, ...]]]") -> None:
-        if outcome.value is not None:
-            design, answers = outcome.value
+    def _show(self, outcome: "Outcome[tuple[Answer, ...]]") -> None:
+        design, self._running = self._running, None
+        if self._latest is not None and self._latest is not design:
+            self.evaluate(self._latest)
+        elif design is not None and outcome.value is not None:
             self._design_id = design.id
             titles = _TITLES if design.pool is None else _CAMPUS_TITLES
-            for card, title, answer in zip(self.cards, titles, answers, strict=True):
+            for card, title, answer in zip(self.cards, titles, outcome.value, strict=True):
                 card.show_answer(title, answer)
 
     def _play(self) -> None:
@@ -133,7 +141,7 @@ class FailureCard(QPushButton):
             self.setStyleSheet(sheet)
 
 
-def _answers(design: Design) -> "tuple[Design, tuple[Answer, ...]]":
+def _answers(design: Design) -> "tuple[Answer, ...]":
     from designer.comparison.summary.if_this_fails import if_this_fails  # noqa: PLC0415 - imported on the worker thread
 
-    return design, if_this_fails(design)
+    return if_this_fails(design)

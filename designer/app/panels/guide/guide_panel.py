@@ -33,8 +33,8 @@ class GuidePanel(QStackedWidget):
         self._controller = controller
         self._context = context
         self._inspector = inspector
-        self._unfinished: set[str] = set()
-        """The variants that lacked something, until their last step is taken."""
+        self._is_drawing = False
+        """Whether the shown variant lacked something, until its last step is taken."""
         self._just_placed: frozenset[str] = frozenset()
         self.failures, self.steps, self.summary = FailureCards(context), StepList(context), DesignSummary(context)
         self.settings = push_button(context, msg("All cluster settings…"))
@@ -76,13 +76,14 @@ class GuidePanel(QStackedWidget):
         self._follow_selection()
 
     def _start_over(self) -> None:
+        self._is_drawing = False
         self.follow_click()
         self._refresh.ask()
 
     def _follow_change(self, change: Change) -> None:
         design_id = self._controller.design_id
         here = change.change_set.of(design_id)
-        self._just_placed = frozenset(here.added if here is not None and design_id in self._unfinished else ())
+        self._just_placed = frozenset(here.added if here is not None and self._is_drawing else ())
         if self._just_placed:
             self._follow_selection()
         if change.alters(design_id):
@@ -97,11 +98,11 @@ class GuidePanel(QStackedWidget):
             return
         steps = next_steps(design, self._context.wording)
         if not all(step.is_done for step in steps[:-1]):
-            self._unfinished.add(design.id)
+            self._is_drawing = True
         self.steps.show_steps(steps)
         self.summary.show_design(design)
-        self.steps.setVisible(design.id in self._unfinished)
-        self.summary.setVisible(design.id not in self._unfinished)
+        self.steps.setVisible(self._is_drawing)
+        self.summary.setVisible(not self._is_drawing)
         self.failures.evaluate(design)
 
     def _take(self, step_id: str) -> None:
@@ -112,7 +113,7 @@ class GuidePanel(QStackedWidget):
             self._controller.break_merging()
             self._controller.run(step.command)
         else:
-            self._unfinished.discard(design.id)
+            self._is_drawing = False
             self._refresh.ask()
             self.migration_asked.emit(next((vm for vm in design.vms if vm.is_vm), design.vms[0]).id)
 

@@ -58,9 +58,11 @@ class _StepRow(QWidget):
         self._context = context
         self.setFixedHeight(_HEIGHT)
         self._sign, self.title, self.button = QLabel(), ElidedLabel(), QPushButton()
+        self.button.setStyleSheet("QPushButton { padding: 3px 8px; }")
         self.button.setAutoDefault(True)  # answers Enter
         row = QHBoxLayout(self)
         row.setContentsMargins(2 * UNIT, 0, 0, 0)
+        row.setSpacing(UNIT)
         row.addWidget(self._sign)
         row.addWidget(self.title, 1)
         row.addWidget(self.button)
