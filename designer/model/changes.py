@@ -70,7 +70,8 @@ def diff_designs(before: Design, after: Design) -> DesignChanges:
         altered=tuple(key for key in new if key in old and old[key] is not new[key] and old[key] != new[key]),
         moved=tuple(dict.fromkeys(key for key in moved if key in new)),
         settings=any(
-            getattr(before, name) != getattr(after, name) for name in ("label", "description", "cluster", "waivers")
+            getattr(before, name) != getattr(after, name)
+            for name in ("label", "description", "cluster", "waivers", "platform")
         ),
     )
 

@@ -12,6 +12,7 @@ from designer.editing.fixes import fix_for
 from designer.editing.layout.bounds import boxes
 from designer.editing.next_steps import next_steps
 from designer.editing.support.new_elements import ElementKind
+from designer.model.changes import diff
 from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.planning.platforms import platform_of
@@ -117,3 +118,10 @@ def test_an_outline_is_where_the_part_will_be() -> None:
     for step, element in ((steps["storage"], "array-s"), (steps["witness"], "witness")):
         assert step.command is not None
         assert boxes(step.command.apply(project).design(DESIGN))[element] == step.outline
+
+
+def test_another_product_on_an_empty_design_is_a_change_of_its_settings() -> None:
+    project = AddEmptyDesign(platform=Platform()).apply(Project())
+    changes = diff(project, SetPlatform(DESIGN, Platform(storage="srdf-metro")).apply(project)).of(DESIGN)
+    assert changes is not None
+    assert changes.settings
