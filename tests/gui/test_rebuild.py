@@ -38,7 +38,8 @@ def test_a_run_goes_on_at_its_moment_in_another_language(open_window, workspace)
 def test_another_theme_keeps_the_window_as_it_is(open_window, workspace, qtbot, qapp):
     window = open_window(Project(designs=(build(Blueprint(2, 1)),)))
     qapp.processEvents()
-    window.resizeDocks([window.docks["right"]], [290], Qt.Orientation.Horizontal)
+    # Narrower than the default: the new window is cut to the offscreen platform's 800 pixels.
+    window.resizeDocks([window.docks["right"]], [256], Qt.Orientation.Horizontal)
     qapp.processEvents()
     window.open_preferences()
     sizes, counter = window.dock_sizes(), window.status.problems.text()
@@ -46,6 +47,7 @@ def test_another_theme_keeps_the_window_as_it_is(open_window, workspace, qtbot, 
     workspace.context.preferences.theme = Theme.DARK
     qtbot.waitUntil(lambda: workspace.window is not window)
 
+    assert sizes["right"] == 256
     assert "error" in counter
     assert workspace.window.status.problems.text() == counter
     assert workspace.window.dock_sizes() == pytest.approx(sizes, abs=2)
