@@ -146,7 +146,8 @@ class _SceneBuilder:
             marks = note_card(note.text, rect.width, rect.height, self.lettering)
             yield from self._leader(note, rect)
             first = next(iter(note.text.strip().splitlines()), "")
-            yield placed(note.id, marks, rect, 6, hint=note.text or None, title=first)
+            item = placed(note.id, marks, rect, 6, hint=note.text or None, title=first)
+            yield replace(item, bounds=item.bounds.united(bounds_of(item.marks)))
 
     def _leader(self, note: Note, card: Rect) -> Iterator[SceneItem]:
         """Yield the leader line from a note to its target; for a VM, to its node."""

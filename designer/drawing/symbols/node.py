@@ -81,7 +81,9 @@ def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
 
 def vm_area(lettering: Lettering) -> Rect:
     """Return the part of the card that shows its VMs."""
-    top = _brief_bar(lettering.least).bottom + 7 if lettering.is_brief else CHIPS_TOP
+    top = CHIPS_TOP
+    if lettering.is_brief:
+        top = max(_brief_bar(lettering.least).bottom + 7, CHIPS_TOP - 2 * (chip_height(lettering) - CHIP_HEIGHT))
     return Rect(PADDING, top, NODE_WIDTH - 2 * PADDING, NODE_HEIGHT - 6 - top)
 
 

@@ -30,12 +30,17 @@ def note_height(text: str, width: float, lettering: Lettering) -> float:
     """Return the minimum height at which a note of this width shows its whole text."""
     lines = lettering.block(text, Point(0, 0), _STYLE, room=width - 2 * _PADDING - 2, leading=1)
     count = round(lines[-1].origin.y) + 1 if lines else 1
-    return 2 * _PADDING - 4 + count * _LEADING
+    return 2 * _PADDING - 4 + count * _LEADING * lettering.weight
 
 
 @lru_cache(maxsize=256)
 def note_card(text: str, width: float, height: float, lettering: Lettering) -> tuple[Mark, ...]:
-    """The marks of a note, corner at the origin; what does not fit is cut with an ellipsis."""
+    """The marks of a note, corner at the origin; what does not fit is cut with an ellipsis.
+
+    Enlarged text may lengthen the card, up to twice its height.
+    """
+    if lettering.is_brief:
+        height = min(max(height, note_height(text, width, lettering) + 1), 2 * height)
     leading = _LEADING * lettering.weight
     lines = max(1, int((height - 2 * _PADDING + 4) // leading))
     at = Point(_PADDING + 4, _PADDING + 10 * lettering.weight)
