@@ -90,9 +90,15 @@ def test_a_context_menu_is_short_and_starts_with_the_failure(window, workspace, 
     assert len(entries) <= 10
 
 
-def test_the_counter_opens_and_closes_the_problems(window) -> None:
-    assert window.status.problems.text().startswith("No errors")
+def test_the_counter_gives_no_all_clear_before_the_check(window, workspace, project, qtbot) -> None:
+    workspace.controller.adopt(project, None)
+    assert window.status.problems.text() == "Checking…"
 
+    workspace.checks.check_now()
+    qtbot.waitUntil(lambda: window.status.problems.text().startswith("No errors"))
+
+
+def test_the_counter_opens_and_closes_the_problems(window) -> None:
     QTest.mouseClick(window.status.problems, LEFT)
     assert window.each.problems.isVisible()
 

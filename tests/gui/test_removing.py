@@ -46,6 +46,7 @@ def controller(workspace: Workspace) -> DocumentController:
 def _place(window: MainWindow, name: str) -> QWidget:
     if name in {"canvas", "problems", "tree"}:
         window.panels.show_panel("left", "model")
+        window.panels.show_panel("bottom", "problems")
         return {"canvas": window.canvas.view, "problems": window.each.problems.table, "tree": window.each.tree.tree}[
             name
         ]

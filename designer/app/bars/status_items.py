@@ -94,7 +94,8 @@ class StatusItems(QStatusBar):
         parts = [msg_n("{n} error", "{n} errors", errors) if errors else msg("No errors")]
         if warnings:
             parts.append(msg_n("{n} warning", "{n} warnings", warnings))
-        text = " · ".join(map(self._text, parts)) if judgement.design_id else self._text(msg("Checking…"))
+        is_unknown = judgement.is_stale and not judgement.findings
+        text = self._text(msg("Checking…")) if is_unknown else " · ".join(map(self._text, parts))
         _retitle(self.problems, text, "failed" if errors else "pending" if warnings else "")
         self.problems.setVisible(self._controller.design is not None)
 
