@@ -21,7 +21,6 @@ from designer.model.storage.product import StorageProduct, Switching
 from designer.model.storage_change import with_enough_drives, with_storage
 from designer.model.storage_choice import USUAL_VOLUMES, MediatorPlace, mediator_place, usual_choice, usual_copies
 from designer.model.workload import VirtualMachine
-from designer.resilience.storage.follow_vms import with_storage_following
 
 
 def has_storage_at_both_sites(design: Design) -> bool:
@@ -75,7 +74,11 @@ def with_volume_for(design: Design, vm: VirtualMachine) -> Design:
     if volume is None or (loads[volume.id] and _is_written_elsewhere(design, volume, site_id)):
         volume = _new_volume(design, vm, product, shared=is_sharing)
         design = with_new(design, [volume])
-    design = with_storage_following(with_element(design, vm.evolve(luns=(volume.id,))), {vm.id})
+    elif _is_written_elsewhere(design, volume, site_id):
+        target = volume.r2 if volume.writable_array == volume.r1.array else volume.r1
+        source = volume.r1 if target is volume.r2 else volume.r2
+        design = with_element(design, volume.evolve(r1=target, r2=source, writable=None))
+    design = with_element(design, vm.evolve(luns=(volume.id,)))
     usage = volume_usage(design).get(volume.id)
     if usage is not None and usage.is_overfull:
         size_gib = volume_size_gib(usage.used_gib, shared=volume.csv)
