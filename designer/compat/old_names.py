@@ -133,6 +133,8 @@ MOVED_MODULES: dict[str, str] = {
     "editing.together": "editing.undo.macro",
     "editing.variants": "editing.commands.variants",
     "editing.wiring": "editing.commands.connections",
+    "model.storage.logs": "model.sizing.logs",
+    "model.storage.pool_capacity": "model.sizing.pool_capacity",
     "engine.acts": "engine.cluster.acts",
     "engine.acts.attempts": "engine.cluster.acts.attempts",
     "engine.acts.checks": "engine.cluster.acts.checks",

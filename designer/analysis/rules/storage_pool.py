@@ -16,7 +16,7 @@ from designer.model.node import Edition
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
-from designer.model.storage.pool_capacity import pool_capacity, racks_of
+from designer.model.sizing.pool_capacity import pool_capacity, racks_of
 from designer.model.storage.product import StorageProduct, Switching
 from designer.model.storage_choice import usual_copies
 from designer.model.witness import WitnessKind

@@ -9,8 +9,8 @@ from designer.model.array import LunCopy, LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.products import product_of, products_of
 from designer.model.reference import limits
+from designer.model.sizing.logs import log_volumes, possible_logs
 from designer.model.sizing.packing import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, apportion, deal, volume_size_gib
-from designer.model.storage.logs import log_volumes, possible_logs
 from designer.model.storage.product import StorageProduct, Switching
 from designer.model.storage_choice import StorageChoice
 from designer.model.workload import VirtualMachine

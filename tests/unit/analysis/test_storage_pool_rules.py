@@ -7,7 +7,7 @@ from designer.analysis.run import analyse
 from designer.cli.main import main
 from designer.model.blueprint import WitnessPlace
 from designer.model.project import Project
-from designer.model.storage.pool_capacity import pool_capacity
+from designer.model.sizing.pool_capacity import pool_capacity
 from designer.persistence.files import save
 from tests.support.pool_designs import AZURE, campus, preferring, with_nodes
 

@@ -52,8 +52,8 @@ from designer.model.policy import (
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site
+from designer.model.sizing.pool_capacity import pool_capacity
 from designer.model.sizing.usage import volume_usage
-from designer.model.storage.pool_capacity import pool_capacity
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import (
     MemoryKind,

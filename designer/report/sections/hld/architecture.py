@@ -12,7 +12,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.help.role_texts import role_counts
 from designer.model.site import Site, SiteRole
-from designer.model.storage.logs import log_volumes
+from designer.model.sizing.logs import log_volumes
 from designer.model.witness import WitnessKind
 from designer.report.content import Paragraph, Section
 from designer.report.evidence import AnalysedDesign

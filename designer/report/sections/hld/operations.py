@@ -8,7 +8,7 @@ from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of, products_of
-from designer.model.storage.logs import log_volumes
+from designer.model.sizing.logs import log_volumes
 from designer.model.storage.product import Switching
 from designer.model.witness import WitnessKind
 from designer.report.content import Cell, Column, Paragraph, Section, Table

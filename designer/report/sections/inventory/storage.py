@@ -12,8 +12,8 @@ from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.products import product_of, products_of
+from designer.model.sizing.logs import log_volumes
 from designer.model.sizing.usage import VolumeUsage, volume_usage
-from designer.model.storage.logs import log_volumes
 from designer.model.storage.product import Switching
 from designer.report.appendices import LONG_ROWS
 from designer.report.content import Align, Block, Cell, Column, Origin, Paragraph, Row, Section, Table, Text, Tone
