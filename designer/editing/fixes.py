@@ -39,6 +39,7 @@ from designer.model.array import (
 from designer.model.changes import ChangeSet, diff
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.heartbeat import heartbeat_ranges, lowered_thresholds
 from designer.model.link import NetworkLink, PortUse
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct, QuorumMode
@@ -47,7 +48,6 @@ from designer.model.products import (
 )
 from designer.model.project import Project
 from designer.model.reference import limits
-from designer.model.reference.heartbeat import heartbeat_ranges, lowered_thresholds
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
 from designer.model.workload import MemoryKind, ResourceGroup, ResourceSettings, VirtualMachine

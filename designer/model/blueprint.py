@@ -11,6 +11,7 @@ from designer.model.auto_layout import arrange
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import Era, facts
+from designer.model.heartbeat import default_heartbeat
 from designer.model.link import Network, NetworkLink, NetworkRole, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import MOST_NODE_MIB, Nic, Node, default_edition, root_reserve_mib
 from designer.model.policy import (
@@ -22,7 +23,6 @@ from designer.model.policy import (
     QuorumSettings,
     Targets,
 )
-from designer.model.reference.heartbeat import default_heartbeat
 from designer.model.site import Site, SiteRole
 from designer.model.sizing.hardware import NodeSize, hardware_of, node_sizes
 from designer.model.sizing.packing import (

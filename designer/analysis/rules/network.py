@@ -14,9 +14,9 @@ from designer.base.units import (
 )
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.heartbeat import default_heartbeat, heartbeat_ranges, lowered_thresholds, tolerance_ms
 from designer.model.link import NetworkLink, NetworkRole, PortUse
 from designer.model.reference import limits
-from designer.model.reference.heartbeat import default_heartbeat, heartbeat_ranges, lowered_thresholds, tolerance_ms
 from designer.model.reference.limits import Standing
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites

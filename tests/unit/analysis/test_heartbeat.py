@@ -8,7 +8,7 @@ from designer.analysis.version_change import in_era
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.reference.heartbeat import is_published_default
+from designer.model.heartbeat import is_published_default
 from designer.model.reference.limits import Standing
 from designer.runbook.cmdlets import set_heartbeat
 from designer.runbook.dialect import dialect_of
