@@ -213,6 +213,15 @@ def test_all_cluster_settings_opens_the_inspector(open_window: Show, project: Pr
     assert window.each.inspector.isVisible()
 
 
+@pytest.mark.parametrize(("name", "path"), [("targets", "targets.recovery_s"), ("distance", "distance_km")])
+def test_the_summary_leads_to_the_field(open_window: Show, project: Project, name: str, path: str) -> None:
+    window = open_window(project)
+
+    QTest.mouseClick(window.each.guide.summary.buttons[name], Qt.MouseButton.LeftButton)
+
+    assert window.each.inspector.row(path).editor.isVisible()
+
+
 def test_the_empty_canvas_changes_the_platform_of_what_is_drawn_next(mouse: Mouse) -> None:
     button = mouse.window.empty.platform
     assert button.text().startswith("Windows Server 2025 · ")

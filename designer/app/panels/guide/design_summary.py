@@ -9,6 +9,7 @@ from designer.base.units import duration_text, memory_text, microseconds
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.model.help.role_texts import role_counts
+from designer.model.link import NetworkLink, ReplicationLink
 
 _TITLES = {"workload": msg("Workload"), "distance": msg("Distance"), "targets": msg("Targets")}
 
@@ -37,10 +38,16 @@ class DesignSummary(QWidget):
             self.buttons[name].setAccessibleName(f"{self._context.text(_TITLES[name])}: {value}")
 
 
+def longest_link(design: Design) -> NetworkLink | ReplicationLink | None:
+    links: list[NetworkLink | ReplicationLink] = [*design.replication_links, *design.network_links]
+    return max(links, key=lambda link: link.distance_km, default=None)
+
+
 def _facts(design: Design) -> dict[str, tuple[Message, ...]]:
     targets = design.cluster.targets
     memory_mib = sum(vm.memory.startup_mib for vm in design.vms if vm.is_vm)
-    distance_km = max((link.distance_km for link in (*design.network_links, *design.replication_links)), default=0)
+    link = longest_link(design)
+    distance_km = 0 if link is None else link.distance_km
     return {
         "workload": (role_counts(design.vms), memory_text(memory_mib)),
         "distance": (msg("{value}\u00a0km", value=distance_km),) if distance_km else (),

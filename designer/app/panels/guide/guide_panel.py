@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QScrollArea, QStackedWidget, QVBoxLayout
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import Change, DocumentController
-from designer.app.panels.guide.design_summary import DesignSummary
+from designer.app.panels.guide.design_summary import DesignSummary, longest_link
 from designer.app.panels.guide.failure_cards import FailureCards
 from designer.app.panels.guide.step_list import StepList
 from designer.app.panels.properties.inspector import Inspector
@@ -123,5 +123,5 @@ class GuidePanel(QStackedWidget):
         self._inspector.focus_default()
 
     def _select_link(self) -> None:
-        if (design := self._controller.design) is not None:
-            self._controller.select(link.id for link in (*design.replication_links, *design.network_links)[:1])
+        if (design := self._controller.design) is not None and (link := longest_link(design)) is not None:
+            self._controller.select((link.id,))
