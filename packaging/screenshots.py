@@ -223,6 +223,7 @@ def article(user: User) -> None:
     user.click("Configure the Cluster Enabler later")
     user.shoot("article-wizard")
     user.click("Create")
+    user.click("problem-counter")
     user.shoot("article-design")
     user.menu("Configure Cluster Enabler…")
     for _ in range(5):

@@ -300,7 +300,7 @@ def test_what_holds_as_long_as_the_file_is_open_covers_nothing(window: MainWindo
 
     workspace.controller.notify(Notice(msg("Done."), Severity.DONE))
     qapp.processEvents()
-    assert page.geometry().contains(strip.geometry())
+    assert window.status.geometry().contains(strip.geometry().center())
 
 
 def test_a_notice_moves_nothing_on_the_page(window: MainWindow, workspace: Workspace, qapp: QApplication) -> None:
