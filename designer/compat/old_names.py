@@ -133,6 +133,7 @@ MOVED_MODULES: dict[str, str] = {
     "editing.together": "editing.undo.macro",
     "editing.variants": "editing.commands.variants",
     "editing.wiring": "editing.commands.connections",
+    "model.reference.heartbeat": "model.heartbeat",
     "model.storage.logs": "model.sizing.logs",
     "model.storage.pool_capacity": "model.sizing.pool_capacity",
     "engine.acts": "engine.cluster.acts",
