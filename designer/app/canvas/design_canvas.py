@@ -160,6 +160,8 @@ class DesignCanvas(QWidget):
         self._navigator.fit(self._controller.selection)
 
     def fit_elements(self, element_ids: tuple[str, ...]) -> None:
+        if any(item.members for key in element_ids for item in self.picture.symbols_of(key)):
+            self.view.zoom_to(1.0)  # opens the group
         self._navigator.fit(element_ids)
 
     def reveal(self, element_ids: tuple[str, ...]) -> None:

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from PySide6.QtCore import QObject, QTimer, Signal
+from PySide6.QtCore import QObject, Signal
 
 from designer.analysis.finding import Finding
 from designer.app.canvas.picture_view import PictureView
@@ -24,10 +24,6 @@ from designer.editing.undo.command import Command
 from designer.model.design import Design
 from designer.model.project import Project
 
-_SETTLE_MS = 90
-_MANY_NODES = 8
-"""A design with more nodes is composed for a new scale only once the zoom rests."""
-
 
 class DrawnVariant(QObject):
     """Composes the scene of either the document or a preview, and shows it in the view."""
@@ -47,9 +43,7 @@ class DrawnVariant(QObject):
         """Fast path for drags in large diagrams: the command with a zero offset, and the scene that it shifts."""
         self._proposed: Command | None = None
         self._least_text = 0.0
-        self._zoom_settled = QTimer(self, singleShot=True, interval=_SETTLE_MS)
-        self._zoom_settled.timeout.connect(self._compose_for_scale)
-        view.refitted.connect(self._compose_for_scale)
+        view.settled.connect(self._compose_for_scale)
         view.scale_changed.connect(self._follow_zoom)
         view.canvas.far_scale = SCREEN_TEXT / LARGEST_TEXT
 
@@ -152,9 +146,7 @@ class DrawnVariant(QObject):
         self.composed.emit()
 
     def _follow_zoom(self) -> None:
-        if self._composed is not None and len(self._composed.nodes) > _MANY_NODES:
-            self._zoom_settled.start()
-        else:
+        if not (self._view.canvas.is_hasty and self._view.canvas.keeps_pixels):  # a large one waits for a rest
             self._compose_for_scale()
 
     def _compose_for_scale(self) -> None:

@@ -56,7 +56,8 @@ class PictureView(QGraphicsView):
 
     scale_changed = Signal(float)
     resized = Signal()
-    refitted = Signal()
+    settled = Signal()
+    """The view has been fitted, or a zoom has come to rest."""
 
     def __init__(self, palette: Palette, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -158,7 +159,7 @@ class PictureView(QGraphicsView):
             whole = self.extent or self._canvas.value.bounds
             self.fit_rect(whole, most=self.fits_up_to)
             self._is_fitted = True
-            self.refitted.emit()
+            self.settled.emit()
             if whole == (self.extent or self._canvas.value.bounds):
                 break
 
@@ -333,6 +334,7 @@ class PictureView(QGraphicsView):
 
     def _repaint_fully(self) -> None:
         self._canvas.is_hasty = False
+        self.settled.emit()
         self._pixel_cache.forget()
         self.viewport().update()
 

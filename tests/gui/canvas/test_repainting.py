@@ -242,7 +242,7 @@ def _painted_at_once(view: CanvasView) -> QImage:
     other.canvas.raise_elements(tuple(view.adornments.selected))
     other.set_adornments(view.adornments)
     other.zoom_to(view.current_scale)
-    other.canvas.is_hasty = False
+    other.canvas.is_hasty, other.canvas.far_scale = False, view.canvas.far_scale
     corner = (view.mapToScene(0, 0) - other.mapToScene(0, 0)) * view.current_scale
     other.horizontalScrollBar().setValue(other.horizontalScrollBar().value() + round(corner.x()))
     other.verticalScrollBar().setValue(other.verticalScrollBar().value() + round(corner.y()))

@@ -863,7 +863,7 @@ def test_a_moved_card_is_pointed_at_where_it_is(
 def test_far_away_a_very_large_picture_is_painted_from_arrays(
     qtbot: QtBot, context: AppContext, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(picture_view, "_OVERVIEW_FROM", 20)
+    monkeypatch.setattr(picture_view, "_OVERVIEW_FROM", 10)
     canvas = DesignCanvas(RecordingController(Project(designs=(build(Blueprint(2, 1)),))), context, ActionSet(context))
     qtbot.addWidget(canvas)
     canvas.resize(600, 400)

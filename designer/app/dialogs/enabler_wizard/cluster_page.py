@@ -11,7 +11,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import PADDING, plain_label
-from designer.app.widgets.preview import ScenePreview, scene_of
+from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetClusterSetting
@@ -74,7 +74,7 @@ class ClusterPage(Page):
         self.set_aside_note.setVisible(bool(self._set_aside))
         if design is not self._drawn:
             self._drawn = design
-            self.picture.show_scene(scene_of(self._context, design))
+            self.picture.show_design(design)
         state = msg(
             "Nodes with the service: {installed} of {nodes} · Configured groups: {configured} of {groups}",
             installed=sum(node.cluster_enabler_installed for node in design.nodes),

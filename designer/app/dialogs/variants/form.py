@@ -19,7 +19,7 @@ from PySide6.QtWidgets import (
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import PADDING, pad_spin_box, plain_label, section_head
-from designer.app.widgets.preview import ScenePreview, scene_of
+from designer.app.widgets.preview import ScenePreview
 from designer.base.errors import DesignerError
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Role
@@ -160,7 +160,7 @@ class PreviewDialog(Dialog):
     def show_result(self, design: Design, lines: Iterable[Iterable[Message | str]]) -> None:
         """Draw the design above these lines of facts."""
         self._set_valid(is_valid=True)
-        self.picture.show_scene(scene_of(self._context, design))
+        self.picture.show_design(design)
         self.summary.setText("\n".join(" · ".join(map(self._context.text, line)) for line in lines))
 
     def show_refusal(self, error: DesignerError) -> None:
