@@ -24,7 +24,6 @@ from designer.app.action_handlers.view import ViewHandlers
 from designer.app.bars.context_menus import ContextMenus
 from designer.app.bars.menus import Menus
 from designer.app.bars.palette_rail import PaletteRail
-from designer.app.bars.platform_button import PlatformButton
 from designer.app.bars.project_tabs import ProjectTabs
 from designer.app.bars.status_items import StatusItems
 from designer.app.bars.tool_bar import action_button
@@ -32,8 +31,9 @@ from designer.app.bars.variant_tabs import VariantTabs
 from designer.app.canvas.accessibility import CanvasAnnouncer
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.canvas.empty_canvas import EmptyCanvas
-from designer.app.canvas.overlays.outlines import Outlines
+from designer.app.canvas.outlines import Outlines
 from designer.app.canvas.placer import all_placeables
+from designer.app.canvas.platform_button import PlatformButton
 from designer.app.canvas.presenter import Presenter
 from designer.app.commands.action_context import action_state_of
 from designer.app.commands.actions import ActionSet
