@@ -177,10 +177,12 @@ class Wiring:
     def _label_cost(self, rect: Rect) -> float:
         cost = 1000.0 * self.router.count_near(rect, 4)
         cost += sum(500.0 for other in self.labels if rect.overlaps(other, 4))
-        cost += sum(
-            10.0 for site in self.placing.sites.values() if rect.overlaps(site, 0 if self.lettering.is_brief else 16)
-        )
-        return cost
+        sites = self.placing.sites.values()
+        if not self.lettering.is_brief:
+            return cost + sum(10.0 for site in sites if rect.overlaps(site, 16))
+        # A large label may be wider than the gap: cover the frames as little and as evenly as possible.
+        covered = (min(rect.right, site.right) - max(rect.x, site.x) for site in sites if rect.overlaps(site))
+        return cost + max(covered, default=0.0) / 10
 
     def _add_line(
         self,
