@@ -89,7 +89,8 @@ class Effect:
     @property
     def gravity(self) -> tuple[float, ...]:
         """Sort key; higher is worse."""
-        return not self.is_automatic, self.rpo_s, self.rto_s, self.stopped_count, RANK[self.verdict.outcome]
+        rank, pause_us = RANK[self.verdict.outcome], self.verdict.io_pause_us
+        return not self.is_automatic, self.rpo_s, self.rto_s, self.stopped_count, rank, pause_us
 
 
 @record

@@ -109,6 +109,13 @@ def changes_site(design: Design, verdict: Verdict) -> bool:
     )
 
 
+def io_pause_note(verdict: Verdict) -> Message | None:
+    """Say how long the I/O waits in a failure that stops no VM; None if it does not wait."""
+    if verdict.outcome is not Outcome.N or not verdict.io_pause_us:
+        return None
+    return msg("I/O pauses for {time}", time=duration_text(verdict.io_pause_us))
+
+
 def joined(*parts: Message | None) -> Message | None:
     """Join phrases with semicolons, leaving out None; None if nothing remains."""
     whole = None
@@ -139,8 +146,8 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
         found.append(_DATA_LOSS_NOTES[verdict.data_loss])
     if verdict.outcome in {Outcome.Q, Outcome.QX, Outcome.QT}:
         found.append(msg_in("outcome note", "quorum lost"))
-    if verdict.outcome is Outcome.N and verdict.io_pause_us:
-        found.append(msg("I/O pauses for {time}", time=duration_text(verdict.io_pause_us)))
+    if (pause := io_pause_note(verdict)) is not None:
+        found.append(pause)
     if verdict.unprotected:
         found.append(msg("replication stops") if design.pool is None else msg("redundancy reduced"))
     return tuple(found)

@@ -37,6 +37,7 @@ from designer.model.array import (
     SRDF_FAMILIES,
 )
 from designer.model.changes import ChangeSet, diff
+from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.heartbeat import heartbeat_ranges, lowered_thresholds
@@ -58,17 +59,19 @@ from designer.topology.links import connected_sites
 from designer.topology.mediation import is_remote, witness_mirror
 
 
-def fix_for(project: Project, design_id: str, rule: str, subjects: Iterable[str] = ()) -> Command | None:
+def fix_for(
+    project: Project, design_id: str, rule: str, subjects: Iterable[str] = (), *, words: DefaultNames = ENGLISH_NAMES
+) -> Command | None:
     """Return the command that resolves the finding of ``rule`` about ``subjects``, or None if there is none.
 
     Equal findings get equal commands. Subjects that no longer exist are ignored. Raises ``UnknownElement`` only for an
-    unknown design.
+    unknown design. ``words`` names the elements that the fix adds.
     """
     make = _FIXES.get(rule)
     design = project.design(design_id)
     if make is None:
         return None
-    steps = FixBuilder(project, design_id)
+    steps = FixBuilder(project, design_id, words)
     try:
         name = make(steps, tuple(subject for subject in subjects if design.find(subject) is not None))
         unchanged = steps.project is project
@@ -480,5 +483,5 @@ _FIXES: dict[str, MakeFix] = {
     "MG09": _registered_addresses,
     "MG11": _one_switch_name,
     "NE01": _open_ports,
-    "SF01": first_of(_witness_for_two_nodes, complete_storage, add_missing_nodes),
+    "SF01": first_of(_witness_for_two_nodes, complete_storage, add_missing_nodes, _witness_path_per_site),
 }

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from designer.base.errors import EditRefused
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.editing.commands.drawing import LinkSites, WireStorage
 from designer.editing.commands.elements import AddElement
 from designer.editing.fixes import fix_for
@@ -23,6 +23,7 @@ from designer.model.era import facts
 from designer.model.planning.platforms import main_sites, platform_of
 from designer.model.project import Project
 from designer.model.storage.product import Switching
+from designer.model.witness import WitnessKind
 
 
 @record
@@ -30,7 +31,7 @@ class NextStep:
     """One line of the checklist.
 
     ``button`` says what ``command`` does. The command is None if the step is done or must wait for an earlier one.
-    ``outline`` is where the first new symbol would go.
+    ``outline`` is where the first new symbol would go. An optional step is a trade-off: a design is whole without it.
     """
 
     id: str
@@ -39,22 +40,28 @@ class NextStep:
     button: Message
     command: Command | None = None
     outline: Box | None = None
+    is_optional: bool = False
+
+    @property
+    def is_due(self) -> bool:
+        return not self.is_done and not self.is_optional
 
 
 def next_steps(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[NextStep, ...]:
     """Return the steps in the usual order of drawing.
 
-    The last, playing a live migration, is no edit and never done. The design is whole when all others are done.
+    The last, playing a live migration, is no edit and never done. The design is whole when no other is due.
     """
     play = msg("Play a live migration")
-    return (
+    parts = (
         _sites(design, words),
         _nodes(design, words),
         _vms(design, words),
         *_storage(design, words),
         *_quorum(design, words),
-        NextStep("migration", play, is_done=False, button=play),
     )
+    offers = () if any(step.is_due for step in parts) else _site_failover(design, words)
+    return (*parts, *offers, NextStep("migration", play, is_done=False, button=play))
 
 
 def _sites(design: Design, words: DefaultNames) -> NextStep:
@@ -111,6 +118,23 @@ def _quorum(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
     if not suits and not missing_parts.nodes(design, words):
         return ()
     return (_adding(design, step, [AddElement(design.id, ElementKind.WITNESS, wording=words, wired=True)]),)
+
+
+def _site_failover(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
+    """Offer equal votes, without which the smaller site has no quorum. A witness outside both sites is kept."""
+    votes = {sum(node.votes for node in design.nodes_in(site.id)) for site in main_sites(design)}
+    if len(votes) < 2 or 0 in votes or not design.cluster.quorum.automatic_failover_wanted:
+        return ()
+    witness, project = design.witness, Project(designs=(design,))
+    homes = {site.id for site in main_sites(design)}
+    is_outside = witness is not None and witness.kind is not WitnessKind.DISK and witness.site not in homes
+    fix = fix_for(project, design.id, "QU03" if is_outside else "QU05", words=words)
+    if fix is None:
+        return ()
+    race = msg("Trade-off: if only the inter-site LAN fails, both sites race for the witness.")
+    button = sentences(msg("{cause}.", cause=fix.label(project)), race)
+    title = msg("Automatic site failover")
+    return (NextStep("failover", title, is_done=False, button=button, command=fix, is_optional=True),)
 
 
 def _adding(design: Design, step: NextStep, parts: Sequence[AddElement]) -> NextStep:

@@ -65,7 +65,7 @@ def errors(project: Project) -> list[Finding]:
 def finished(project: Project) -> Project:
     """Press the button of the first open step until there is none."""
     for _ in range(8):
-        step = next(step for step in next_steps(project.design(DESIGN)) if not step.is_done)
+        step = next(step for step in next_steps(project.design(DESIGN)) if step.is_due)
         if step.id == "migration":
             return project
         assert step.command is not None, step.id

@@ -61,7 +61,7 @@ class ProblemHandlers(QObject):
         from designer.editing.fixes import fix_for  # noqa: PLC0415 - loads the failure analysis
 
         project, design_id = self._controller.project, self._controller.design_id
-        command = fix_for(project, design_id, finding.rule, finding.subjects)
+        command = fix_for(project, design_id, finding.rule, finding.subjects, words=self._context.wording)
         if command is None:
             return
         from designer.app.dialogs.quick_fix import FixDialog  # noqa: PLC0415 - loads the comparison package

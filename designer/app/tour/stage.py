@@ -68,4 +68,4 @@ class Stage:
     def _open_steps(self) -> list[NextStep]:
         design = self._controller.design
         steps = () if design is None else next_steps(design, self._context.wording)
-        return [step for step in steps if not step.is_done]
+        return [step for step in steps if step.is_due]

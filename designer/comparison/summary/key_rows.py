@@ -7,7 +7,7 @@ from math import inf
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.rules.products import figures_note
 from designer.assessment.effects import FailureKind
-from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.outcome_words import Judgement, io_pause_note, joined
 from designer.assessment.rack_words import worded_for
 from designer.assessment.targets import exceeds_rto
 from designer.base.record import record
@@ -94,7 +94,8 @@ def failure_answer(design: Design, kind: FailureKind, failure: Failure | None) -
     time = time_text(effect.rto_s) if 0 < effect.rto_s < inf else None
     rpo_s = design.cluster.targets.data_loss_s
     is_late, loses_too_much = exceeds_rto(design, effect), rpo_s is not None and effect.rpo_s > rpo_s
-    note = joined(count, time, _data_loss(failure), msg("misses the RTO") if is_late else None)
+    pause = io_pause_note(effect.verdict)
+    note = joined(count, time, pause, _data_loss(failure), msg("misses the RTO") if is_late else None)
     tone = effect.impact.tone
     if is_late or loses_too_much:
         tone = Judgement.BAD

@@ -15,6 +15,7 @@ from designer.editing.undo.command import Command
 from designer.model.array import (
     LunPair,
 )
+from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.project import Project
@@ -31,6 +32,7 @@ class FixBuilder:
 
     before: Project
     design_id: str
+    words: DefaultNames = ENGLISH_NAMES
     commands: list[Command] = field(default_factory=list)
     gathered: list[tuple[str, str, Value]] = field(default_factory=list)
     after: Project | None = None
@@ -78,7 +80,7 @@ def subjects_of_type(steps: FixBuilder, subjects: tuple[str, ...], kind: type[_E
 def third_site(steps: FixBuilder) -> Site:
     """Return the third site, adding it if there is none."""
     if steps.design.site_with_role(SiteRole.THIRD) is None:
-        steps.do(AddElement(steps.design_id, ElementKind.SITE, role=SiteRole.THIRD))
+        steps.do(AddElement(steps.design_id, ElementKind.SITE, role=SiteRole.THIRD, wording=steps.words))
     third = steps.design.site_with_role(SiteRole.THIRD)
     assert third is not None
     return third

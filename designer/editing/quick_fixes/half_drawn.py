@@ -25,9 +25,9 @@ def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | 
     if is_replicated(before) and all(vm.luns for vm in before.vms):
         return None
     add_missing_nodes(steps, subjects)
-    for adding in missing_parts.arrays(steps.design):
+    for adding in missing_parts.arrays(steps.design, steps.words):
         steps.do(adding)
-    steps.do(WireStorage(steps.design_id))
+    steps.do(WireStorage(steps.design_id, steps.words))
     if len(steps.design.nodes) > len(before.nodes):
         return msg("Complete both sites with nodes and storage")
     if len(steps.design.arrays) > len(before.arrays):
@@ -37,7 +37,7 @@ def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | 
 
 def add_missing_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature
     for missing in (missing_parts.sites, missing_parts.nodes):
-        for adding in missing(steps.design):
+        for adding in missing(steps.design, steps.words):
             steps.do(adding)
     return msg("Add the missing nodes")
 

@@ -1,9 +1,7 @@
 """The commands that add the sites, nodes and arrays that a half-drawn design lacks."""
 
 from designer.editing.commands.elements import AddElement
-from designer.editing.layout import bounds
 from designer.editing.support.new_elements import ElementKind
-from designer.model.auto_layout import NODE_HEIGHT, SITE_HEAD, SITE_PADDING, STORAGE_GAP
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.planning.platforms import main_sites, platform_of
@@ -28,16 +26,9 @@ def nodes(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddEleme
 
 
 def arrays(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
-    """Add an array to each site that has none, below its nodes and level with the other site's."""
+    """Add an array to each site that has none."""
     bare = [] if _is_pooled(design) else [site for site in main_sites(design) if not design.arrays_in(site.id)]
-    boxes, adding = bounds.boxes(design) if bare else {}, []
-    for site in bare:
-        frame = boxes[site.id]
-        bottoms = [frame.y + SITE_HEAD + NODE_HEIGHT, *(boxes[node.id].bottom for node in design.nodes_in(site.id))]
-        levels = [boxes[array.id].y for array in design.arrays if boxes[array.id].y > max(bottoms)]
-        x, y = frame.x + SITE_PADDING, min(levels, default=max(bottoms) + STORAGE_GAP)
-        adding.append(AddElement(design.id, ElementKind.ARRAY, x, y, inside=site.id, wording=words, wired=True))
-    return tuple(adding)
+    return tuple(AddElement(design.id, ElementKind.ARRAY, inside=site.id, wording=words, wired=True) for site in bare)
 
 
 def _is_pooled(design: Design) -> bool:

@@ -1,8 +1,12 @@
 """What a dropped element brings with it, the platform, and the next steps."""
 
+from dataclasses import replace
+
 import pytest
 
+from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
+from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.editing.commands.connections import Connect, Disconnect
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement
@@ -13,6 +17,7 @@ from designer.editing.layout.bounds import boxes
 from designer.editing.next_steps import next_steps
 from designer.editing.support.new_elements import ElementKind
 from designer.model.changes import diff
+from designer.model.default_names import ENGLISH_NAMES
 from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.planning.platforms import platform_of
@@ -125,3 +130,50 @@ def test_another_product_on_an_empty_design_is_a_change_of_its_settings() -> Non
     changes = diff(project, SetPlatform(DESIGN, Platform(storage="srdf-metro")).apply(project)).of(DESIGN)
     assert changes is not None
     assert changes.settings
+
+
+@pytest.mark.parametrize("storage", ["activecluster", "storage-replica", "srdf-ce"])
+def test_a_whole_two_plus_one_is_offered_automatic_site_failover(storage: str) -> None:
+    project = AddEmptyDesign(platform=Platform(storage=storage)).apply(Project())
+    project = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm witness", project)
+    offer = next_steps(project.design(DESIGN))[-2]
+    assert (offer.id, offer.is_due) == ("failover", False)
+    assert str(if_this_fails(project.design(DESIGN))[1].text) == "Manual failover"
+    assert offer.command is not None
+
+    design = offer.command.apply(project).design(DESIGN)
+
+    assert [node.votes for node in design.nodes] == [1, 0, 1]
+    assert str(if_this_fails(design)[1].text) == "Automatic failover"
+    assert [step.id for step in next_steps(design) if not step.is_done] == ["migration"]
+
+
+def test_an_array_failure_that_stops_no_vm_names_its_io_pause() -> None:
+    array = if_this_fails(drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm witness").design(DESIGN))[3]
+    assert (str(array.text), str(array.note)) == ("No impact", "I/O pauses for 30\u00a0s")
+
+
+def test_the_next_step_centres_the_arrays() -> None:
+    project = drawn(TWO_PLUS_ONE)
+    command = next(step.command for step in next_steps(project.design(DESIGN)) if step.id == "storage")
+    assert command is not None
+    found = boxes(command.apply(project).design(DESIGN))
+    for side in "ps":
+        array, site = found[f"array-{side}"], found[f"site-{side}"]
+        assert array.x - site.x == pytest.approx(site.right - array.right, abs=16)
+
+
+def test_an_outage_for_lack_of_a_witness_path_has_a_fix() -> None:
+    project = drawn("site site node@site-p node@site-s array@site-p array@site-s vm witness")
+    project = Disconnect(DESIGN, ("path-s",)).apply(project)
+    outage = next(finding for finding in analyse(project.design(DESIGN)) if finding.rule == "SF01")
+    fix = fix_for(project, DESIGN, outage.rule, outage.subjects)
+    assert fix is not None
+    assert "SF01" not in {finding.rule for finding in analyse(fix.apply(project).design(DESIGN))}
+
+
+def test_a_fix_names_what_it_adds_in_the_given_words() -> None:
+    project = drawn("site node vm")
+    fix = fix_for(project, DESIGN, "SF01", words=replace(ENGLISH_NAMES, secondary_site="Záložní lokalita"))
+    assert fix is not None
+    assert fix.apply(project).design(DESIGN).site("site-s").name == "Záložní lokalita"

@@ -30,7 +30,7 @@ from designer.base.units import US_PER_MS
 from designer.drawing.graphics.geometry import Point
 from designer.engine.kernel.timeline import Moment, Timeline
 from designer.model.design import Design
-from designer.model.scenario import Action, Scenario
+from designer.model.scenario import Action, MovementKind, Scenario
 
 CHANNEL = "simulation"
 _LIST_WIDTH = 220
@@ -293,9 +293,15 @@ class SimulatePage(QWidget):
         if not facts.timeline.steps:
             self._show_message(outcome_text(facts.timeline), msg("The run has no steps."))
             return
+        self.scenarios.select(request.scenario)
+        movement = request.scenario.movement
+        is_failback = movement is not None and movement.kind is MovementKind.FAILBACK
+        if is_failback and facts.timeline.is_idle and not request.scenario.actions:
+            hint = msg("Every VM is on its own node. Play a failure and repair it; the run then offers the failback.")
+            self._show_message(msg("Nothing to fail back"), hint)
+            return
         self._stack.setCurrentWidget(self.view)
         self._controller.set_timeline(facts.timeline)
-        self.scenarios.select(request.scenario)
         self.view.show_run(facts, request.scenario)
         self.view.branch_list.show_branches(self._branches)
         if not self._side.isAncestorOf(self.window().focusWidget()):

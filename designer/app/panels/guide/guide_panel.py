@@ -97,7 +97,7 @@ class GuidePanel(QStackedWidget):
         if (design := self._controller.design) is None:
             return
         steps = next_steps(design, self._context.wording)
-        if not all(step.is_done for step in steps[:-1]):
+        if any(step.is_due for step in steps[:-1]):
             self._is_drawing = True
         self.steps.show_steps(steps)
         self.summary.show_design(design)

@@ -14,7 +14,7 @@ from designer.editing.next_steps import NextStep
 
 _HEIGHT = 30
 _PLAY = "migration"
-_VERBS = {_PLAY: msg_in("action", "Play"), "votes": msg_in("action", "Fix")}
+_VERBS = {_PLAY: msg_in("action", "Play"), "votes": msg_in("action", "Fix"), "failover": msg_in("action", "Fix")}
 
 
 class StepList(QWidget):
@@ -40,7 +40,7 @@ class StepList(QWidget):
             row.button.clicked.connect(self._take)
             self.rows.append(row)
             self._column.addWidget(row)
-        first = next((step for step in steps if not step.is_done), None)
+        first = next((step for step in steps if step.is_due), None)
         for row, step in zip(self.rows, steps, strict=False):
             row.show_step(step, is_next=step is first)
         for place, row in enumerate(self.rows):

@@ -59,6 +59,13 @@ def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
     assert page.view.tabs.events.table.facts.rowCount() == len(page.facts.timeline.steps)
 
 
+def test_a_failback_with_every_vm_at_home_says_so_instead_of_playing(page):
+    click_row(page.scenarios, "Failback")
+
+    assert page.message.isVisible()
+    assert not page.playback.is_playing
+
+
 def test_a_press_on_the_failure_runs_the_chosen_event(qtbot, page):
     click_row(page.scenarios, "Primary site")
 
