@@ -3,6 +3,7 @@
 Only what concerns the new element is added, so a link that the user removed does not return with the next VM.
 """
 
+from designer.base.texts import msg
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.shifting import with_places
@@ -14,6 +15,7 @@ from designer.editing.support.naming import ROLE_LETTERS, free_id, free_name, na
 from designer.editing.support.new_elements import new_site
 from designer.editing.support.platform_change import started_on
 from designer.editing.support.removal import without
+from designer.editing.undo.command import refusal
 from designer.model.array import Array
 from designer.model.default_names import DefaultNames
 from designer.model.design import Design
@@ -115,6 +117,9 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
 
 def _with_array(before: Design, design: Design, array: Array, words: DefaultNames) -> Design:
     usual = template(platform_of(before)).arrays
+    if not usual and not before.arrays:
+        reason = msg("Storage Spaces Direct uses the nodes' own drives. For arrays, change the storage product.")
+        raise refusal("cannot-stand-there", reason, array.site)
     if not usual or before.arrays_in(array.site):
         return design
     if not before.arrays:

@@ -110,6 +110,12 @@ def test_a_product_that_needs_a_later_version_is_refused() -> None:
     assert refused.value.code == "storage-misfit"
 
 
+def test_a_campus_cluster_takes_no_array() -> None:
+    project = AddEmptyDesign(platform=Platform(storage="s2d-campus")).apply(Project())
+    with pytest.raises(EditRefused, match="own drives"):
+        drawn(f"{TWO_PLUS_ONE} array@site-p", project)
+
+
 def test_an_outline_is_where_the_part_will_be() -> None:
     project = drawn(f"{TWO_PLUS_ONE} vm array@site-p")
     steps = {step.id: step for step in next_steps(project.design(DESIGN))}
