@@ -1,5 +1,6 @@
 """Finding badges overlaid on a diagram. Separate from simulation overlays, so that startup skips the engine."""
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import Protocol
@@ -52,14 +53,18 @@ class Badge:
 def badges_of(design: Design, scene: Scene, findings: Iterable[FindingLike]) -> tuple[Badge, ...]:
     """Return one badge per drawn item with unwaived findings, in drawing order.
 
-    Elements without a symbol use a stand-in: a LUN its array, a group its VM, a hidden VM its node.
+    Elements without a symbol use a stand-in: a LUN its array, a group its VM, a hidden VM its node. Several VMs of
+    one node share its badge, since theirs would cover each other's names.
     """
+    keyed = [
+        (finding, [key for subject in finding.subjects if (key := _key_of(design, scene, subject)) is not None])
+        for finding in findings
+        if not finding.waived
+    ]
+    shared = _shared_badges(design, scene, {key for _, keys in keyed for key in keys})
     found: dict[str, list[FindingLike]] = {}
-    for finding in findings:
-        if finding.waived:
-            continue
-        keys = (_key_of(design, scene, subject) for subject in finding.subjects)
-        for key in dict.fromkeys(key for key in keys if key is not None):
+    for finding, keys in keyed:
+        for key in dict.fromkeys(shared.get(key, key) for key in keys):
             found.setdefault(key, []).append(finding)
     return tuple(_badge(item.key, found[item.key]) for item in scene.items if item.key in found)
 
@@ -93,6 +98,13 @@ def _key_of(design: Design, scene: Scene, subject: str) -> str | None:
     if isinstance(element, VirtualMachine):
         return _key_of(design, scene, element.node)
     return next((group.key for group in scene.items_of(subject) if group.members), None)
+
+
+def _shared_badges(design: Design, scene: Scene, keys: Iterable[str]) -> dict[str, str]:
+    """Map the keys of VMs to that of their node, where it has more than one of them."""
+    hosts = {key: vm.node for key in keys if isinstance(vm := design.find(key), VirtualMachine)}
+    counts = Counter(hosts.values())
+    return {key: node for key, node in hosts.items() if counts[node] > 1 and node in scene.by_key}
 
 
 def _badge(key: str, findings: Sequence[FindingLike]) -> Badge:

@@ -42,6 +42,12 @@ def test_only_errors_are_still_told_where_the_picture_is_too_small_to_read():
     assert scene.alarms == (scene.by_key["badge:p1"].bounds.centre,)
 
 
+def test_several_vms_of_a_node_share_its_badge():
+    first, second, *_ = (vm.id for vm in DESIGN.vms if vm.node == "p1" and vm.id in SCENE.by_key)
+
+    assert list(badges(Judgement("warning", (first,)), Judgement("info", (second,)))) == ["p1"]
+
+
 def test_accepted_findings_bear_no_badge():
     assert badges(Judgement("error", ("p1",), waived=True)) == {}
 
