@@ -12,6 +12,7 @@ from designer.app.dialogs.variants.form import choose
 from designer.app.dialogs.variants.new_variant import NewVariantDialog
 from designer.app.dialogs.variants.storage_dialog import StorageDialog
 from designer.app.files.welcome import WelcomePage
+from designer.app.formatting.panel_names import PANELS
 from designer.app.modes.compare.sweep.sweep_dialog import SweepDialog
 from designer.app.modes.document.document_page import DocumentPage
 from designer.app.panels.fields.product_fields import unused_fields
@@ -108,9 +109,9 @@ def test_every_panel_and_table_shows_the_design(open_window, workspace, product)
     window = open_window(project_on(product))
     workspace.controller.select(("lun-01",))
 
-    for panels in window.sides.values():
-        for place in range(panels.count()):
-            panels.setCurrentIndex(place)
+    for side, titles in PANELS.items():
+        for name in titles:
+            window.panels.show_panel(side, name)
             QApplication.processEvents()
     editor = window.findChild(TableEditor)
     editor.show_rows(Rows.LUNS)

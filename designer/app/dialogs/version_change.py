@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QComboBox, QHBoxLayout, QStackedWidget, QVBoxLayou
 
 from designer.analysis.finding import Finding
 from designer.analysis.lookups import oldest_era
-from designer.analysis.version_change import VersionChange, in_era, pack_of, version_change_effects
+from designer.analysis.version_change import VersionChange, pack_of, version_change_effects
 from designer.app.document.document_controller import DocumentController
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
@@ -21,6 +21,7 @@ from designer.drawing.graphics.ink import Role
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.model.design import Design
 from designer.model.era import Era, facts
+from designer.model.era_change import in_era
 
 CHANNEL = "another era"
 _WIDTHS = (92, 72, 0)

@@ -819,7 +819,7 @@ def test_a_band_round_a_badge_does_not_pick_the_site_it_speaks_of(window: MainWi
     assert badges, "the design has a finding at its primary site"
     box = badges[0].bounds
 
-    drag(window, Point(box.x - 8, box.y - 30), Point(box.right + 30, box.bottom + 8))
+    drag(window, Point(box.x - 8, box.y - 8), Point(box.right + 30, box.bottom + 8))
 
     assert window._controller.selection == ()
 

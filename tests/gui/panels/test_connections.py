@@ -71,7 +71,7 @@ def test_after_any_edits_the_panel_reads_like_a_new_one(context: AppContext, dat
     assert _read(kept) == _read(fresh)
 
 
-def test_a_vm_is_offered_nodes_and_luns_and_a_node_arrays_and_notes(
+def test_a_vm_is_offered_nodes_and_luns_and_a_node_remote_nodes_arrays_and_notes(
     controller: DocumentController, context: AppContext
 ) -> None:
     controller.run(AddElement(controller.design_id, ElementKind.NOTE, name="Rack 4"))
@@ -81,7 +81,7 @@ def test_a_vm_is_offered_nodes_and_luns_and_a_node_arrays_and_notes(
     _choose(panel.first, "VM-01")
     assert _entries(panel.second)[:3] == [("P1", False), ("P2", True), ("S1", True)]
     _choose(panel.first, "P1")
-    assert [name for name, _ in _entries(panel.second)] == ["Array P", "Array S", "Rack 4"]
+    assert [name for name, _ in _entries(panel.second)] == ["S1", "Array P", "Array S", "Rack 4"]
 
 
 def _read(panel: ConnectionsPanel) -> tuple[object, ...]:
