@@ -19,6 +19,7 @@ from designer.editing.commands.comparison import (
 )
 from designer.editing.commands.connections import AttachLun, Connect, DetachLun, Disconnect, MoveEnd
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
+from designer.editing.commands.drawing import LinkSites, SetPlatform, WireStorage
 from designer.editing.commands.elements import AddElement, AddVms, ClusterVm, RemoveElements, RenameElement
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.placement import (
@@ -81,6 +82,7 @@ from designer.model.authoring import ChapterText, Outline, Paper, Template
 from designer.model.baseline import Baseline
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.estate import ClusterSummary, Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
 from designer.model.layout import Route, Waypoint
@@ -409,6 +411,9 @@ DESIGN_COMMANDS = (
     "AddDependency",
     "RemoveDependency",
     "ChangeStorage",
+    "SetPlatform",
+    "LinkSites",
+    "WireStorage",
     "DuplicateDesign",
     "RenameDesign",
     "DescribeDesign",
@@ -597,6 +602,13 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "ChangeStorage": st.builds(
             ChangeStorage, this, st.builds(StorageChoice, st.sampled_from(OFFERED), st.integers(0, 2))
         ),
+        "SetPlatform": st.builds(
+            SetPlatform,
+            this,
+            st.builds(Platform, era=st.sampled_from(Era), storage=st.sampled_from([product.id for product in OFFERED])),
+        ),
+        "LinkSites": st.builds(LinkSites, this),
+        "WireStorage": st.builds(WireStorage, this),
         "DuplicateDesign": st.builds(DuplicateDesign, this, _labels | st.just("")),
         "RenameDesign": st.builds(RenameDesign, this, _labels),
         "DescribeDesign": st.builds(DescribeDesign, this, words),

@@ -183,6 +183,7 @@ NO_SETTING: dict[str, str] = {
     "describes the design for its readers": "Design.label Design.description Design.notes Design.waivers "
     "WitnessPath.name VirtualMachine.service VirtualMachine.service_role Node.preset Array.preset",
     "arranges the diagram": "Design.layout",
+    "decides what is drawn next": "Design.platform",
     "is a price": "*.cost *.cost_per_year ClusterSettings.costs",
     "is a requirement that the design is checked against": "ClusterSettings.targets VirtualMachine.time_sensitive "
     "QuorumSettings.automatic_failover_wanted",

@@ -257,7 +257,7 @@ def test_too_many_cases_of_short_memory_are_taken_lightly_and_said(monkeypatch):
     monkeypatch.setattr(vm_outcomes, "MOST_JUDGED", 10)
 
     assert structure_of(design).takes_limits_lightly
-    assert any("surviving nodes" in str(text) for text in assumption_texts(assess(design, reliability())))
+    assert any("lack of memory" in str(text) for text in assumption_texts(assess(design, reliability())))
 
 
 def test_products_of_states_cover_all():
