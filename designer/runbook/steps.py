@@ -37,13 +37,14 @@ class Command:
     """One or more related command lines, with their source numbers and verification status.
 
     The script displays a ``by_hand`` command but never runs it: it belongs in another console (each node, the array
-    CLI) or cannot be checked in advance.
+    CLI) or cannot be checked in advance. ``runs_on`` names the machine or array; None means the step's.
     """
 
     text: str
     references: tuple[str, ...] = ("S60",)
     standing: Standing = Standing.PUBLISHED
     by_hand: bool = False
+    runs_on: Message | None = None
 
     @property
     def is_confirmed(self) -> bool:
@@ -59,12 +60,25 @@ class Command:
 
 
 @record
+class Wait:
+    """How long to wait for a step's exit criteria, and what to do if they are not met by then.
+
+    ``until`` is a PowerShell condition that the script polls, where a cmdlet can observe the state.
+    """
+
+    limit_us: int
+    otherwise: Message
+    until: str = ""
+
+
+@record
 class Step:
     """One step: ``commands`` that make changes, read-only ``looks``, and the exit criteria in ``seen``.
 
     ``time_us`` is the simulated duration, or None if unknown. ``points`` are checklist items, and ``references`` the
     sources of anything that is not a command. A step with ``is_condition`` cannot be skipped. Consecutive steps of one
-    ``series`` may share a heading.
+    ``series`` may share a heading. ``runs_on`` names the machine or array, such as "Array S"; None means any node of
+    the cluster. A step with a ``wait`` waits for the state in ``seen``.
     """
 
     title: Message
@@ -78,6 +92,8 @@ class Step:
     owner: Role = Role.CLUSTER
     is_condition: bool = False
     series: Message | None = None
+    runs_on: Message | None = None
+    wait: Wait | None = None
 
     @property
     def every_reference(self) -> tuple[str, ...]:
