@@ -272,7 +272,8 @@ def inventory(user: User) -> None:
 
 
 def readme(user: User) -> None:
-    user.click("sample:article")
+    user.click("sample:active-active")
+    user.click("Close message")
     user.shoot("window", ROOT / "packaging")
 
 

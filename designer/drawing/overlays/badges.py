@@ -1,6 +1,5 @@
 """Finding badges overlaid on a diagram. Separate from simulation overlays, so that startup skips the engine."""
 
-from collections import Counter
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import Protocol
@@ -53,18 +52,13 @@ class Badge:
 def badges_of(design: Design, scene: Scene, findings: Iterable[FindingLike]) -> tuple[Badge, ...]:
     """Return one badge per drawn item with unwaived findings, in drawing order.
 
-    Elements without a symbol use a stand-in: a LUN its array, a group its VM, a hidden VM its node. Several VMs of
-    one node share its badge, since theirs would cover each other's names.
+    Elements without a symbol use a stand-in: a LUN its array, a group its VM, a hidden VM its node. So does a VM
+    with neighbours, whose names its badge would cover.
     """
-    keyed = [
-        (finding, [key for subject in finding.subjects if (key := _key_of(design, scene, subject)) is not None])
-        for finding in findings
-        if not finding.waived
-    ]
-    shared = _shared_badges(design, scene, {key for _, keys in keyed for key in keys})
     found: dict[str, list[FindingLike]] = {}
-    for finding, keys in keyed:
-        for key in dict.fromkeys(shared.get(key, key) for key in keys):
+    for finding in findings:
+        keys = () if finding.waived else (_key_of(design, scene, subject) for subject in finding.subjects)
+        for key in dict.fromkeys(filter(None, keys)):
             found.setdefault(key, []).append(finding)
     return tuple(_badge(item.key, found[item.key]) for item in scene.items if item.key in found)
 
@@ -86,25 +80,17 @@ def findings_overlay(
 
 def _key_of(design: Design, scene: Scene, subject: str) -> str | None:
     """Return the key of the item that represents a finding's subject; None if it is not drawn."""
-    item = scene.by_key.get(subject)
+    item, element = scene.by_key.get(subject), design.find(subject)
+    if isinstance(element, VirtualMachine) and (item is None or len(design.vms_on(element.node)) > 1):
+        return _key_of(design, scene, element.node)
     if item is not None:
         label = f"{subject}:label"
         return label if item.is_line and label in scene.by_key else subject
-    element = design.find(subject)
     if isinstance(element, ResourceGroup):
         return _key_of(design, scene, element.vm)
     if isinstance(element, LunPair):
         return element.r1.array
-    if isinstance(element, VirtualMachine):
-        return _key_of(design, scene, element.node)
     return next((group.key for group in scene.items_of(subject) if group.members), None)
-
-
-def _shared_badges(design: Design, scene: Scene, keys: Iterable[str]) -> dict[str, str]:
-    """Map the keys of VMs to that of their node, where it has more than one of them."""
-    hosts = {key: vm.node for key in keys if isinstance(vm := design.find(key), VirtualMachine)}
-    counts = Counter(hosts.values())
-    return {key: node for key, node in hosts.items() if counts[node] > 1 and node in scene.by_key}
 
 
 def _badge(key: str, findings: Sequence[FindingLike]) -> Badge:

@@ -48,6 +48,12 @@ def test_several_vms_of_a_node_share_its_badge():
     assert list(badges(Judgement("warning", (first,)), Judgement("info", (second,)))) == ["p1"]
 
 
+def test_the_only_vm_of_a_node_has_its_own_badge():
+    design = build(Blueprint(2, 1, vms=2))
+
+    assert [badge.key for badge in badges_of(design, drawn(design), [Judgement("error", ("group-01",))])] == ["vm-01"]
+
+
 def test_accepted_findings_bear_no_badge():
     assert badges(Judgement("error", ("p1",), waived=True)) == {}
 
@@ -57,7 +63,7 @@ def test_accepted_findings_bear_no_badge():
     [
         ("link-lan", "link-lan:label"),
         ("lun-01", "array-p"),
-        ("group-01", "vm-01"),
+        ("group-01", "p1"),
         ("vm-15", "p1"),
         ("site-s", "site-s"),
         ("san-p1", "san-p1"),
