@@ -3,7 +3,8 @@
 from enum import StrEnum
 
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
+from designer.base.units import duration_text
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
 from designer.runbook.dialect import Dialect
@@ -70,6 +71,12 @@ class Wait:
     otherwise: Message
     until: str = ""
 
+    @property
+    def text(self) -> Message:
+        """The limit and its consequence."""
+        limit = msg("Time limit: {time} (estimate). If it is exceeded:", time=duration_text(self.limit_us))
+        return sentences(limit, self.otherwise)
+
 
 @record
 class Step:
@@ -94,6 +101,16 @@ class Step:
     series: Message | None = None
     runs_on: Message | None = None
     wait: Wait | None = None
+
+    def place_of(self, command: Command) -> Message:
+        """Return the machine or array on which one of the step's commands runs."""
+        return command.runs_on or self.runs_on or ANY_NODE
+
+    @property
+    def places(self) -> tuple[Message, ...]:
+        """Every machine or array that the step involves; none for a decision or an announcement."""
+        of_commands = (self.place_of(command) for command in (*self.commands, *self.looks))
+        return tuple(dict.fromkeys((*filter(None, (self.runs_on,)), *of_commands)))
 
     @property
     def every_reference(self) -> tuple[str, ...]:
@@ -154,11 +171,21 @@ class Runbook:
     trials: tuple[AcceptanceTest, ...]
 
 
-WHERE = msg("Run the commands on a cluster node, in an elevated PowerShell session.")
-"""Applies to all commands that are not ``by_hand``."""
+ANY_NODE = msg("any running node")
+EVERY_NODE = msg("every node")
+
+WHERE = msg(
+    "Each step says where it runs. On a node, use an elevated Windows PowerShell session; the cluster cmdlets do not "
+    "work reliably in PowerShell 7."
+)
 
 PREAMBLE = msg("Once failover clustering is installed, start every session with:")
 """Introduces :attr:`Dialect.preamble`."""
+
+
+def where_text(*places: Message) -> Message:
+    """Say on which machines or arrays something runs."""
+    return msg("Where: {places}.", places=places)
 
 
 def source_of(references: tuple[str, ...]) -> Message:

@@ -30,7 +30,7 @@ from designer.report.origins import ASSUMED
 from designer.report.sections.assumptions import assumed_writes
 from designer.runbook.assemble import assemble
 from designer.runbook.outline import outline
-from designer.runbook.steps import PREAMBLE, WHERE, Command, Procedure, Role, Runbook, Step
+from designer.runbook.steps import PREAMBLE, WHERE, Procedure, Role, Runbook, Step, where_text
 from designer.runbook.writers.name_lists import with_named_lists
 
 _MOST_VMS = 250
@@ -188,13 +188,15 @@ def _step(step: Step, *, assumed: bool) -> Section:
     if step.is_done:
         who = _owner_text(step.owner, step.time_us)
         is_marked = assumed and step.owner is Role.STORAGE and step.time_us is not None
-        blocks.append(Paragraph(msg("{figure}{sign}", figure=who, sign=ASSUMED) if is_marked else who, Look.NOTE))
+        blocks.append(_byline(msg("{figure}{sign}", figure=who, sign=ASSUMED) if is_marked else who, step.places))
     blocks += [Paragraph(note) for note in step.notes]
     if step.points:
         blocks.append(Checklist(step.points))
-    blocks += _commands((*step.commands, *step.looks))
+    blocks += _commands((step,))
     if step.is_done:
         blocks.append(Checklist((step.seen or msg("All items are complete."),), label=msg("Exit criteria:")))
+    if step.wait is not None:
+        blocks.append(Paragraph(step.wait.text))
     return Section(step.title, tuple(blocks), whole=True)
 
 
@@ -206,12 +208,20 @@ def _series(title: Message, steps: tuple[Step, ...]) -> Section:
             step.seen,
             None if step.time_us is None else msg("Expected after {time}.", time=duration_text(step.time_us)),
             *step.notes,
+            None if step.wait is None else step.wait.text,
         )
         for step in steps
     )
-    commands = _commands(tuple(command for step in steps for command in (*step.commands, *step.looks)))
-    blocks = (Paragraph(_owner_text(steps[0].owner, sum(times) or None), Look.NOTE), *commands, Checklist(points))
-    return Section(title, blocks, whole=True)
+    byline = _byline(_owner_text(steps[0].owner, sum(times) or None), _places(steps))
+    return Section(title, (byline, *_commands(steps), Checklist(points)), whole=True)
+
+
+def _places(steps: tuple[Step, ...]) -> tuple[Message, ...]:
+    return tuple(dict.fromkeys(place for step in steps for place in step.places))
+
+
+def _byline(who: Message, places: tuple[Message, ...]) -> Paragraph:
+    return Paragraph(sentences(msg("{role}.", role=who), where_text(*places)) if places else who, Look.NOTE)
 
 
 def _owner_text(owner: Role, time_us: int | None) -> Message:
@@ -220,10 +230,13 @@ def _owner_text(owner: Role, time_us: int | None) -> Message:
     return msg("{who}; expected time {time}", who=owner.label, time=duration_text(time_us))
 
 
-def _commands(commands: tuple[Command, ...]) -> Iterator[Block]:
-    """Yield the commands, with a warning after those that no public source confirms."""
-    for is_confirmed, same in groupby(commands, key=lambda command: command.is_confirmed):
-        lines = tuple(same)
+def _commands(steps: tuple[Step, ...]) -> Iterator[Block]:
+    """Yield the steps' commands, under the name of their machine or array if there are several."""
+    placed = ((step.place_of(command), command) for step in steps for command in (*step.commands, *step.looks))
+    for (place, is_confirmed), same in groupby(placed, key=lambda pair: (pair[0], pair[1].is_confirmed)):
+        lines = tuple(command for _, command in same)
+        if len(_places(steps)) > 1:
+            yield Paragraph(where_text(place), Look.NOTE)
         yield Commands("\n".join(command.text for command in lines))
         if not is_confirmed:
             yield Paragraph(lines[0].source, Look.NOTE)

@@ -6,7 +6,7 @@ from itertools import groupby
 
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.base.units import duration_text
-from designer.runbook.steps import PREAMBLE, WHERE, Command, Procedure, Role, Runbook, Step, source_of
+from designer.runbook.steps import PREAMBLE, WHERE, Procedure, Role, Runbook, Step, source_of, where_text
 from designer.runbook.writers.sources import publications_of
 
 _SPECIAL = re.compile(r"([\\`*\[\]<>|~]|(?<![^\W_])_|_(?![^\W_])|&|^[#+-])")
@@ -79,11 +79,18 @@ class _Writer:
     def _step(self, number: str, step: Step) -> Iterator[str]:
         yield f"### {number} {self._text(step.title)}"
         yield ""
+        if step.places:
+            yield self._text(where_text(*step.places))
+            yield ""
         for note in step.notes:
             yield self._text(note)
             yield ""
         yield from self._points(step.points)
-        for (source, by_hand), commands in groupby((*step.commands, *step.looks), key=_kind):
+        kinds = groupby((*step.commands, *step.looks), key=lambda it: (it.source, it.by_hand, step.place_of(it)))
+        for (source, by_hand, place), commands in kinds:
+            if len(step.places) > 1:
+                yield self._text(where_text(place))
+                yield ""
             if by_hand:
                 yield self._text(msg("Run manually; the script only displays this:"))
                 yield ""
@@ -99,6 +106,9 @@ class _Writer:
             yield from self._table(
                 columns, ((step.seen or msg("All items are complete."), time, step.owner.label, ""),)
             )
+        if step.wait is not None:
+            yield self._text(step.wait.text)
+            yield ""
 
     def _vms(self) -> Iterator[str]:
         design = self._runbook.design
@@ -150,10 +160,6 @@ class _Writer:
 
     def _text(self, text: Message | str) -> str:
         return plain(self._translator.render(text))
-
-
-def _kind(command: Command) -> tuple[Message, bool]:
-    return command.source, command.by_hand
 
 
 def plain(text: str) -> str:

@@ -1,13 +1,14 @@
 """Write the runbook as a PowerShell script that shows each step and asks for confirmation before running it."""
 
 from collections.abc import Iterable, Iterator
+from itertools import groupby
 
 from designer.base.texts import Language, Message, Translator, msg, sentences
-from designer.base.units import duration_text
+from designer.base.units import US_PER_S, duration_text
 from designer.runbook.cmdlets import patterns_in
 from designer.runbook.procedures.branch import Branch
 from designer.runbook.quoting import comment, listed, quoted
-from designer.runbook.steps import WHERE, Command, Procedure, Runbook, ScriptParameter, Step, source_of
+from designer.runbook.steps import WHERE, Command, Procedure, Runbook, ScriptParameter, Step, source_of, where_text
 from designer.runbook.writers.sources import publications_of
 
 _YES: dict[Language, tuple[str, ...]] = {"en": ("y", "yes"), "cs": ("a", "ano")}
@@ -15,17 +16,27 @@ _YES: dict[Language, tuple[str, ...]] = {"en": ("y", "yes"), "cs": ("a", "ano")}
 _NO: dict[Language, tuple[str, ...]] = {"en": ("n", "no"), "cs": ("n", "ne")}
 """The answers that skip an optional step. Any other answer stops the script."""
 
+_POLL_S = 10
+
 # ShouldProcess serves -WhatIf only: PowerShell's own prompt takes a bare Enter as yes.
 _STEP = """
 function Read-Answer([string] $Question) {{
     ([string] (Read-Host $Question)).Trim()
 }}
 
+function Wait-State([scriptblock] $Until, [int] $Limit, [string] $Exceeded) {{
+    for ($Waited = 0; -not (& $Until); $Waited += {poll_s}) {{
+        if ($Waited -ge $Limit) {{ throw $Exceeded }}
+        Start-Sleep -Seconds {poll_s}
+    }}
+}}
+
 function Invoke-Step {{
     [CmdletBinding(SupportsShouldProcess = $true, ConfirmImpact = 'High')]
     param(
         [int] $Number, [string] $Title, [string[]] $Told = @(), [string[]] $ByHand = @(),
-        [scriptblock] $Commands, [string] $Seen, [switch] $IsCondition
+        [scriptblock] $Commands, [string] $Seen, [switch] $IsCondition,
+        [scriptblock] $Until, [int] $Limit, [string] $Otherwise, [scriptblock] $Looks
     )
     if ($Number -lt $From) {{ return }}
     Write-Host ''
@@ -34,6 +45,7 @@ function Invoke-Step {{
     if ($ByHand.Count -gt 0) {{ Write-Host {by_hand} -ForegroundColor Yellow }}
     foreach ($Line in $ByHand) {{ Write-Host ('    ' + $Line) }}
     if ($Commands) {{ Write-Host $Commands.ToString() }}
+    foreach ($Block in $Until, $Looks) {{ if ($Block) {{ Write-Host $Block.ToString() }} }}
     if ($WhatIfPreference) {{
         [void] $PSCmdlet.ShouldProcess({cluster}, $Title)
         return
@@ -46,13 +58,13 @@ function Invoke-Step {{
             throw ({stopped} + ' -From ' + $Number)
         }}
     }}
-    if ($Commands) {{
-        Import-Module FailoverClusters
-        & $Commands | Out-Host
-    }}
+    if ($Commands -or $Until -or $Looks) {{ Import-Module FailoverClusters }}
+    if ($Commands) {{ & $Commands | Out-Host }}
+    if ($Until) {{ Wait-State $Until $Limit ({exceeded} + ' -From ' + $Number + '. ' + $Otherwise) }}
+    if ($Looks) {{ & $Looks | Out-Host }}
     if ($Seen) {{
         Write-Host $Seen -ForegroundColor Yellow
-        if (@({yes}) -notcontains (Read-Answer {question})) {{ throw $Seen }}
+        if (@({yes}) -notcontains (Read-Answer {question})) {{ throw ($Seen + ' ' + $Otherwise).Trim() }}
     }}
 }}
 
@@ -94,6 +106,7 @@ class _Writer:
         yield from self._parameters()
         yield "Set-StrictMode -Version 2.0"
         yield "$ErrorActionPreference = 'Stop'"
+        yield from self._edition_guard()
         yield from self._helpers()
         for procedure in runbook.procedures:
             yield from self._procedure(procedure)
@@ -107,10 +120,22 @@ class _Writer:
         for blank in self._runbook.blanks:
             kind = "string[]" if blank.is_list else "string"
             declared.append(f"    {self._comment(blank.about)}\r\n    [{kind}] ${blank.name}")
+        for_tests = self._comment(msg("Only for tests against mock cmdlets."))
+        declared.append(f"    {for_tests}\r\n    [switch] $AllowPowerShell7")
         yield "[CmdletBinding(SupportsShouldProcess = $true, ConfirmImpact = 'High')]"
         yield "param("
         yield ",\r\n".join(declared)
         yield ")"
+
+    def _edition_guard(self) -> Iterator[str]:
+        """PowerShell 7 gets copies of the cluster's objects, so a setting would change nothing and raise no error."""
+        refusal = msg(
+            "Run this script in Windows PowerShell (powershell.exe). In PowerShell 7, cluster settings may be lost "
+            "without an error."
+        )
+        yield "if ($PSVersionTable['PSEdition'] -eq 'Core' -and -not $AllowPowerShell7) {"
+        yield f"    throw {self._quoted(refusal)}"
+        yield "}"
 
     def _helpers(self) -> Iterator[str]:
         text = _STEP.format(
@@ -123,6 +148,8 @@ class _Writer:
             consent=self._quoted(
                 msg("Carry out this step on {cluster}? (y/n)", cluster=self._runbook.design.cluster.name)
             ),
+            poll_s=_POLL_S,
+            exceeded=self._quoted(msg("The time limit is exceeded. To resume at this step, add:")),
             stopped=self._quoted(msg("Stopped. To resume at this step, add:")),
         )
         yield from text.split("\n")
@@ -141,26 +168,45 @@ class _Writer:
     def _step(self, number: int, step: Step) -> Iterator[str]:
         if step.every_reference:
             yield self._comment(source_of(tuple(dict.fromkeys(step.every_reference))))
-        every = (*((command, "") for command in step.commands), *((look, " | Out-Host") for look in step.looks))
-        by_hand = [line for command, _ in every if self._is_by_hand(command) for line in command.text.split("\n")]
-        run = [(command, shown) for command, shown in every if not self._is_by_hand(command)]
+        commands = [(command, "") for command in step.commands if not self._is_by_hand(command)]
+        looks = [(look, " | Out-Host") for look in step.looks if not self._is_by_hand(look)]
         words = [f"Invoke-Step {number} {self._quoted(step.title)}"]
         if step.is_condition:
             words.append("-IsCondition")
         if step.seen is not None:
             words.append(f"-Seen {self._quoted(step.seen)}")
         words += self._listed("-Told", [self._quoted(line) for line in _briefing(step)])
-        words += self._listed("-ByHand", [quoted(line) for line in by_hand])
-        if run:
-            lines = [f"    {line}{shown}" for command, shown in run for line in command.text.split("\n")]
-            words.append("\n".join(("-Commands {", *self._parameter_guards(run), *lines, "}")))
+        words += self._listed("-ByHand", [quoted(line) for line in self._by_hand(step)])
+        if step.wait is not None:
+            words.append(f"-Otherwise {self._quoted(step.wait.otherwise)}")
+        if step.wait is not None and step.wait.until and not self._has_pattern(step.wait.until):
+            words += self._block("-Commands", commands)
+            words.append(f"-Limit {step.wait.limit_us // US_PER_S} -Until {{\n    {step.wait.until}\n}}")
+            words += self._block("-Looks", looks)
+        else:
+            words += self._block("-Commands", commands + looks)
         yield from " ".join(words).split("\n")
         if isinstance(step, Branch) and step.question is not None:
             question = msg("{question} (y/n)", question=step.question)
             yield f"Select-Branch {number} {step.length} {self._quoted(question)}"
 
     def _is_by_hand(self, command: Command) -> bool:
-        return command.by_hand or any(name in command.text for name in self._patterns)
+        return command.by_hand or self._has_pattern(command.text)
+
+    def _has_pattern(self, text: str) -> bool:
+        return any(name in text for name in self._patterns)
+
+    def _by_hand(self, step: Step) -> Iterator[str]:
+        """Yield the lines that the script only displays; a comment says where they run if the step has a choice."""
+        for place, commands in groupby(filter(self._is_by_hand, (*step.commands, *step.looks)), key=step.place_of):
+            if len(step.places) > 1:
+                yield self._comment(where_text(place))
+            yield from (line for command in commands for line in command.text.split("\n"))
+
+    def _block(self, option: str, run: list[tuple[Command, str]]) -> Iterator[str]:
+        if run:
+            lines = [f"    {line}{shown}" for command, shown in run for line in command.text.split("\n")]
+            yield "\n".join((f"{option} {{", *self._parameter_guards(run), *lines, "}"))
 
     def _parameter_guards(self, run: Iterable[tuple[Command, str]]) -> Iterator[str]:
         """Yield guards that throw if a required script parameter is missing."""
@@ -193,11 +239,13 @@ class _Writer:
 
 
 def _briefing(step: Step) -> Iterator[Message]:
-    """Yield the text shown before the prompt: role, expected time, notes and checklist."""
+    """Yield the text shown before the prompt: role, place, expected time, notes, checklist and time limit."""
     time = None if step.time_us is None else msg("Expected: {time}.", time=duration_text(step.time_us))
-    yield sentences(msg("{role}.", role=step.owner.label), time)
+    yield sentences(msg("{role}.", role=step.owner.label), where_text(*step.places) if step.places else None, time)
     yield from step.notes
     yield from (msg("[ ] {point}", point=point) for point in step.points)
+    if step.wait is not None:
+        yield step.wait.text
     unconfirmed = {command.source for command in (*step.commands, *step.looks) if not command.is_confirmed}
     yield from unconfirmed
 

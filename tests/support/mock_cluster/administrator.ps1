@@ -11,7 +11,8 @@ function Assert-Mocked([string] $Text) {
     if ($problems) { throw "$problems" }
     $known = @((Get-Module FailoverClusters).ExportedFunctions.Keys) + @(
         'ForEach-Object', 'Where-Object', 'Select-Object', 'New-Object', 'Format-Table', 'Format-List', 'Out-Host', 'Out-Null',
-        'Read-Host', 'Write-Host', 'Import-Module', 'Set-StrictMode', 'Invoke-Step', 'Read-Answer', 'Select-Branch'
+        'Read-Host', 'Write-Host', 'Import-Module', 'Set-StrictMode', 'Invoke-Step', 'Read-Answer', 'Select-Branch',
+        'Wait-State', 'Start-Sleep'
     )
     foreach ($command in $tree.FindAll({ $args[0] -is [Management.Automation.Language.CommandAst] }, $true)) {
         $word = $command.GetCommandName()
@@ -60,6 +61,11 @@ function Test-Result([string] $Expected) {
 
 function Write-Host { }
 function Out-Host { }
+function Start-Sleep([int] $Seconds) {
+    # In an act that is stalled, copying makes no progress.
+    Set-StrictMode -Off
+    if ($act.IsStalled) { (Get-MockState).Events.Add("slept: $Seconds") } else { Wait-MockCopy }
+}
 function Read-Host([string] $Prompt) {
     # $Title, $Told, $ByHand and $Seen are those of the script's Invoke-Step, which is the caller.
     Set-StrictMode -Off
@@ -90,7 +96,7 @@ $results = foreach ($act in $plan.Acts) {
     $failure = $null
     try {
         $values = $plan.Parameters
-        if ($act.Run) { $null = & $runbook -Procedure $act.Run @values -From ($act.From ?? 1) -WhatIf:([bool] $act.WhatIf) }
+        if ($act.Run) { $null = & $runbook -Procedure $act.Run @values -AllowPowerShell7:(-not $act.AsUser) -From ($act.From ?? 1) -WhatIf:([bool] $act.WhatIf) }
         elseif ($act.Fail) { Stop-MockSite $act.Fail ([bool] $act.IsStale) }
         elseif ($act.Repair) { Start-MockSite }
         elseif ($act.Type) { Invoke-ByHand $act.Type }
