@@ -321,6 +321,24 @@ SOURCES: dict[str, Source] = {
         "L. Manojlovic: S2D Campus Cluster, disaster scenarios, part 3",
         "luka.manojlovic.net/category/ms-windows-server/windows-server-2025/storage-spaces-direct-windows-server-2025",
     ),
+    "S140": Source(
+        "Dell: stretched cluster operations guide, Preferred sites",
+        "infohub.delltechnologies.com/en-us/l/e2e-deployment-and-operations-guide-with-stretched-cluster-integrated-"
+        "system-for-microsoft-azure-stack-hci-1/preferred-sites-11",
+    ),
+    "S141": Source(
+        "Microsoft: Virtual Machine Load Balancing Deep-Dive",
+        "github.com/MicrosoftDocs/windowsserverdocs, failover-clustering/vm-load-balancing-deep-dive.md",
+    ),
+    "S142": Source(
+        "Microsoft: Should I create a generation 1 or 2 virtual machine in Hyper-V?",
+        "learn.microsoft.com/windows-server/virtualization/hyper-v/plan/"
+        "should-i-create-a-generation-1-or-2-virtual-machine-in-hyper-v",
+    ),
+    "S143": Source(
+        "Microsoft: Failover clustering hardware requirements and storage options",
+        "learn.microsoft.com/windows-server/failover-clustering/clustering-requirements",
+    ),
 }
 
 

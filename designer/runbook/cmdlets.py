@@ -1,6 +1,6 @@
 """PowerShell commands for the failover cluster, per Windows dialect. See docs/runbook.md for their sources."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from designer.base.texts import Message, msg
 from designer.model.addresses import addresses_in
@@ -58,8 +58,15 @@ def add_features(dialect: Dialect, *, replica: bool = False) -> Command:
     return Command(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True)
 
 
-def validate(nodes: Iterable[Node]) -> Command:
-    """Validate the nodes without storage tests, which the support policy allows for a multi-site cluster."""
+def shares_disks(design: Design) -> bool:
+    """Whether all nodes see every LUN as one disk."""
+    return all(lun.r2 is None or switching_of(lun) is Switching.BOTH_ACTIVE for lun in design.luns)
+
+
+def validate(nodes: Iterable[Node], *, storage: bool = False) -> Command:
+    """Validate the nodes. The support policy waives the storage tests only for sites that share no disks."""
+    if storage:
+        return Command(f"Test-Cluster -Node {_names(nodes)}", ("S60", "S143"))
     return Command(f"Test-Cluster -Node {_names(nodes)} -Ignore Storage", ("S60", "S49"))
 
 
@@ -136,13 +143,18 @@ def set_heartbeat(design: Design, dialect: Dialect) -> Command:
     return Command(text, ("S47", "S7") if dialect is Dialect.W2016 else ("S47",))
 
 
+def stop_balancing() -> Command:
+    """Turn off VM load balancing (2016 and later)."""
+    return Command("(Get-Cluster).AutoBalancerMode = 0", ("S141",))
+
+
 def add_disks(design: Design, dialect: Dialect) -> Command:
     """Add every LUN as a cluster disk.
 
     From 2016, disks that only one site sees can be listed (S56). Earlier versions need a resource created by disk
     signature; that method is inferred from the resource's documentation (S60, S65) and appears in no guide.
     """
-    if all(lun.r2 is None or switching_of(lun) is Switching.BOTH_ACTIVE for lun in design.luns):
+    if shares_disks(design):
         return Command("Get-ClusterAvailableDisk | Add-ClusterDisk")
     if dialect is Dialect.W2016:
         return Command("Get-ClusterAvailableDisk -All | Add-ClusterDisk", ("S60", "S56"))
@@ -175,6 +187,17 @@ def disk_notes(command: Command) -> tuple[Message, ...]:
 
 def show_shared_volumes() -> Command:
     return Command("Get-ClusterSharedVolume")
+
+
+def move_volumes(owners: Mapping[str, Node]) -> Command:
+    """Move each CSV, given by name, to its node unless it is there already."""
+    text = loops.repeated(
+        [{"Volume": quoted(name), "Node": quoted(node.name)} for name, node in owners.items()],
+        "if ((Get-ClusterSharedVolume -Name $Volume).OwnerNode.Name -ne $Node) {",
+        "    Move-ClusterSharedVolume -Name $Volume -Node $Node",
+        "}",
+    )
+    return Command(text)
 
 
 def for_each(names: Iterable[str], command: str) -> str:

@@ -14,6 +14,7 @@ from designer.resilience.network.migration_options import saving_note
 from designer.resilience.storage.storage_replica import is_replica
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
+from designer.runbook.procedures.volume_owners import is_site_aware, place_volumes
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import array_steps, mirrored_volumes, multipath_step
 from designer.runbook.products.pool import pool_conditions, pool_steps, validate_with_pool
@@ -120,20 +121,29 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     yield from hosts.switch_step(design, dialect)
     yield from disks.format_step(design, dialect)
     yield from log_volumes(design)
-    yield Step(
-        msg("Validate the nodes"),
-        (validate_with_pool(design) if design.pool else cmdlets.validate(design.nodes),),
-        seen=msg("The validation report shows no failures, and any skipped tests are documented."),
-        notes=()
-        if design.pool
-        else (msg("Storage tests may be skipped if the nodes at the two sites do not share disks."),),
-    )
+    yield _validation_step(design)
     yield Step(
         msg("Create the cluster"),
         (cmdlets.create(design),),
         (cmdlets.show_nodes(),),
         msg_n("{nodes} is Up.", "{nodes} are Up.", len(design.nodes), nodes=_names(design)),
     )
+
+
+def _validation_step(design: Design) -> Step:
+    title = msg("Validate the nodes")
+    documented = msg("The validation report shows no failures, and any skipped tests are documented.")
+    if design.pool:
+        return Step(title, (validate_with_pool(design),), seen=documented)
+    if mirrored_volumes(design) or cmdlets.shares_disks(design):
+        return Step(
+            title,
+            (cmdlets.validate(design.nodes, storage=True),),
+            seen=msg("The validation report shows no failures, and includes the storage tests."),
+            notes=(msg("The storage tests interrupt access to the shared disks, so nothing may be using them."),),
+        )
+    skipped = msg("Storage tests may be skipped if the nodes at the two sites do not share disks.")
+    return Step(title, (cmdlets.validate(design.nodes),), seen=documented, notes=(skipped,))
 
 
 def _conditions(design: Design, mirrors: tuple[Mirrors, ...]) -> Iterator[Message]:
@@ -192,8 +202,14 @@ def _move_core_group(node: str) -> Command:
 
 def _configuration_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     sites = [site for site in design.sites if site.role is not SiteRole.THIRD]
-    if dialect is Dialect.W2016 and len(sites) > 1 and design.pool is None:
+    if is_site_aware(design, dialect):
         yield Step(msg("Configure site awareness"), (cmdlets.name_sites(design, sites),))
+    if dialect is Dialect.W2016 and len(sites) > 1:
+        why = msg(
+            "By default, Windows migrates VMs off busy nodes when a node joins and every 30 minutes. The procedures "
+            "and the simulation assume that it does not. Check Dynamic Optimization too if VMM manages the cluster."
+        )
+        yield Step(msg("Turn off VM load balancing"), (cmdlets.stop_balancing(),), notes=(why,))
     yield from networks.network_steps(design, dialect)
     yield Step(
         msg("Configure the heartbeat and VM resiliency")
@@ -224,6 +240,7 @@ def _quorum_exit_criteria(design: Design, non_voting: tuple[str, ...]) -> Messag
 
 def _workload_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     yield from disks.shared_volume_step(design, dialect)
+    yield from place_volumes(design, dialect)
     yield from vm_steps(design, dialect)
     yield from networks.vm_network_step(design, dialect)
     yield from role_steps(design, dialect)

@@ -16,6 +16,7 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.offline_return import offline_return, switched_manually
+from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import mirrored_volumes, preference_step
 from designer.runbook.products.pool import repair_step
@@ -40,6 +41,7 @@ def planned_migration_procedure(design: Design, ends: SitePair, dialect: Dialect
         _check(design, dialect),
         *repair_step(design),
         *volume_steps(design, design.luns, ends.home, ends.other),
+        *evacuate_volumes(design, dialect, moves.each, ends.other),
         *move_steps(design, dialect, moves.each),
         *preference_step(design, dialect, ends.home, ends.other),
         _pause(design, ends, dialect, moves.each),
@@ -222,6 +224,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
         for vm_id, node_id in offline.items()
         if design.node(node_id).site == home.id and switched_manually(design, design.vm(vm_id))
     }
+    yield from return_volumes(design, dialect, home)
     yield from move_steps(design, dialect, tuple(move for move in back.moves.each if move.vm.id not in offline))
     yield from offline_return(design, dialect, home, offline)
     if updated := _updated(design, back):

@@ -10,6 +10,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import Row, array_of, repeated
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.provisioning.disks import LABEL_LENGTH, TAKE_AVAILABLE_STORAGE, resource_name, start_disks
+from designer.runbook.provisioning.generations import generation_notes, has_generations, vm_generation
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import Command, Step
 
@@ -58,6 +59,8 @@ def _creation(design: Design, members: Sequence[_Member]) -> Step:
         msg("Create the VMs and add them as clustered roles"),
         (*commands, *_further_disks(design, members)),
         seen=msg("Every VM is listed as a role on its assigned node and is Offline."),
+        notes=tuple(generation_notes([vm for vm, _ in members])) if has_generations(design) else (),
+        references=("S142",) if has_generations(design) else (),
     )
 
 
@@ -73,6 +76,8 @@ def _create(design: Design, members: Sequence[_Member], *, is_shared: bool) -> s
     switches = {row["VSwitch"] for row in rows}
     connect = "Connect-VMNetworkAdapter -ComputerName $Node -VMName $Name -SwitchName $VSwitch"
     new = "New-VM -ComputerName $Node -Name $Name -Path $Path -NoVHD"
+    if has_generations(design):
+        new += " -Generation $Generation"
     return repeated(
         rows,
         *find,
@@ -92,6 +97,7 @@ def _creation_row(design: Design, vm: VirtualMachine, group: ResourceGroup) -> R
         "Size": f"{vm.disk_gib}GB" if _has_known_disk(vm) else "0",
         "VSwitch": quoted(node.virtual_switch),
         "Role": quoted(group.name),
+        "Generation": str(vm_generation(vm)),
     }
 
 

@@ -51,12 +51,15 @@ function diskAt([string] $Computer, [string] $Path) {
 function vmOn([string] $Computer, [string] $Name) { find @(Get-VM $Computer) $Name "On $Computer, the VM" }
 function stopped($Vm) { if ($Vm.State -ne 'Off') { throw "$($Vm.Name) is running." }; $Vm }
 
-function New-VM { [CmdletBinding()] param([string] $ComputerName, [string] $Name, [string] $Path, [switch] $NoVHD, [string] $SwitchName)
+function New-VM {
+    [CmdletBinding()]
+    param([string] $ComputerName, [string] $Name, [string] $Path, [switch] $NoVHD, [string] $SwitchName, [ValidateRange(1, 2)] [int] $Generation = 1)
+    if ($PSBoundParameters.ContainsKey('Generation') -and (server $ComputerName).Caption -match '2008|2012 D') { throw 'This version has no parameter Generation.' }
     feature Hyper-V
     if ($SwitchName) { $null = find @(Get-VMSwitch $ComputerName) $SwitchName 'The switch' }
     $script:Vms += [pscustomobject] @{
         Name = $Name; VMId = "$([guid]::NewGuid())"; ComputerName = $ComputerName; Disk = diskAt $ComputerName $Path
-        Switch = $SwitchName; State = 'Off'; IsClustered = $false; Generation = 1; ProcessorCount = 1; Files = @()
+        Switch = $SwitchName; State = 'Off'; IsClustered = $false; Generation = $Generation; ProcessorCount = 1; Files = @()
         DynamicMemoryEnabled = $false; MemoryStartup = 1GB; MemoryMinimum = 512MB; MemoryMaximum = 1TB; Buffer = 20
         CompatibilityForMigrationEnabled = $false
     }
@@ -83,6 +86,8 @@ function Get-VMMemory { [CmdletBinding()] param($VM) $VM }
 function Get-VMProcessor { [CmdletBinding()] param($VM) $VM }
 function Set-VMProcessor { [CmdletBinding()] param([string] $ComputerName, [string] $VMName, [long] $Count, [bool] $CompatibilityForMigrationEnabled)
     $vm = stopped (vmOn $ComputerName $VMName)
+    # The limits of generation 1, here and for memory, are those of S55.
+    if ($vm.Generation -eq 1 -and $Count -gt 64) { throw 'Generation 1 has at most 64 virtual processors.' }
     $vm.ProcessorCount = $Count; $vm.CompatibilityForMigrationEnabled = $CompatibilityForMigrationEnabled
 }
 function Set-VMMemory {
@@ -92,6 +97,7 @@ function Set-VMMemory {
         [long] $MaximumBytes, [ValidateRange(5, 2000)] [int] $Buffer, [ValidateRange(0, 100)] [int] $Priority
     )
     $vm = stopped (vmOn $ComputerName $VMName)
+    if ($vm.Generation -eq 1 -and [Math]::Max($StartupBytes, $MaximumBytes) -gt 1TB) { throw 'Generation 1 has at most 1 TB.' }
     if ($StartupBytes % 2MB) { throw 'Memory is a multiple of 2 MB.' }
     $vm.DynamicMemoryEnabled = $DynamicMemoryEnabled; $vm.MemoryStartup = $StartupBytes
     if ($DynamicMemoryEnabled) {

@@ -13,6 +13,7 @@ class Cluster : Named {
     [int] $CrossSiteDelay = 1000; [int] $CrossSiteThreshold = 20; [int] $LowerQuorumPriorityNodeID
     [int] $ResiliencyLevel = 2; [int] $ResiliencyDefaultPeriod = 240; [int] $QuarantineThreshold = 3
     [int] $QuarantineDuration = 7200; [int] $MaximumParallelMigrations = 1; [int] $S2DEnabled
+    [ValidateRange(0, 2)] [int] $AutoBalancerMode = 2
 }
 class Group : Named {
     [string] $GroupType; [string] $State = 'Offline'; [Node] $OwnerNode

@@ -1,0 +1,87 @@
+"""Steps that keep each active-active CSV at the site of its VMs.
+
+In a site-aware cluster, Windows migrates a VM to the site that owns its CSV, whatever the preferred site (S46, S140).
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+
+from designer.base.texts import Message, msg
+from designer.model.array import LunPair
+from designer.model.design import Design
+from designer.model.site import Site, SiteRole
+from designer.runbook import cmdlets
+from designer.runbook.dialect import Dialect
+from designer.runbook.products.active_active import mirrored_volumes
+from designer.runbook.steps import Step
+from designer.runbook.timing.rehearsal import Move
+
+_SOURCES = ("S46", "S140")
+
+
+def is_site_aware(design: Design, dialect: Dialect) -> bool:
+    """Whether Build creates a fault domain for each site; a campus cluster has racks instead."""
+    sites = sum(site.role is not SiteRole.THIRD for site in design.sites)
+    return dialect is Dialect.W2016 and sites > 1 and design.pool is None
+
+
+def place_volumes(design: Design, dialect: Dialect) -> Iterator[Step]:
+    """Yield the steps of Build that give each site the CSVs of its VMs."""
+    for site in design.sites:
+        yield from return_volumes(design, dialect, site)
+
+
+def return_volumes(design: Design, dialect: Dialect, site: Site) -> Iterator[Step]:
+    """Yield the step that moves the CSVs that belong at the site there."""
+    volumes = [lun for lun in _volumes(design) if _usual_site(design, lun) == site.id]
+    used = {lun.id for lun in volumes}
+    away = tuple(vm.name for vm in design.vms if used.intersection(vm.luns) and design.node(vm.node).site != site.id)
+    yield from _step(design, dialect, volumes, site, away=away)
+
+
+def evacuate_volumes(design: Design, dialect: Dialect, moves: Iterable[Move], to: Site) -> Iterator[Step]:
+    """Yield the step that moves the CSVs of the migrating VMs ahead of them."""
+    used = {lun_id for move in moves if move.refused is None for lun_id in move.vm.luns}
+    yield from _step(design, dialect, [lun for lun in _volumes(design) if lun.id in used], to)
+
+
+def _volumes(design: Design) -> list[LunPair]:
+    return [lun for lun in mirrored_volumes(design) if lun.csv]
+
+
+def _usual_site(design: Design, lun: LunPair) -> str:
+    """Return the site that runs most of the volume's VMs; in a tie, that of its preferred array."""
+    preferred = design.array(lun.writable_array).site
+    vms = Counter(design.node(vm.node).site for vm in design.vms if lun.id in vm.luns)
+    return max((preferred, *vms), key=lambda site_id: vms[site_id])
+
+
+def _step(
+    design: Design, dialect: Dialect, volumes: list[LunPair], site: Site, *, away: tuple[str, ...] = ()
+) -> Iterator[Step]:
+    nodes = design.nodes_in(site.id)
+    if not (volumes and nodes):
+        return
+    is_followed = is_site_aware(design, dialect)
+    yield Step(
+        msg("Move the Cluster Shared Volumes to {site}", site=site.name),
+        (cmdlets.move_volumes({lun.name: nodes[index % len(nodes)] for index, lun in enumerate(volumes)}),),
+        (cmdlets.show_shared_volumes(),),
+        msg("Nodes at {site} own these volumes.", site=site.name),
+        notes=tuple(_affinity_notes(site, away)) if is_followed else (),
+        references=_SOURCES if is_followed else (),
+        is_condition=is_followed,
+    )
+
+
+def _affinity_notes(site: Site, away: tuple[str, ...]) -> Iterator[Message]:
+    yield msg(
+        "Within minutes, Windows migrates a running VM to the site that owns its volume. Skip the move of a VM that "
+        "is already on its target node."
+    )
+    if away:
+        yield msg(
+            "Windows will also migrate {vms} to {site}. To prevent this, give each site's VMs their own volumes.",
+            vms=away,
+            site=site.name,
+        )
