@@ -35,6 +35,17 @@ _BLANKS = (
     ScriptParameter(cmdlets.DISK, msg("name of the witness disk resource")),
     ScriptParameter(cmdlets.ACCOUNT, msg("storage account of the cloud witness")),
     ScriptParameter(cmdlets.KEY, msg("access key of the storage account")),
+    ScriptParameter(
+        cmdlets.STORAGE_TESTS,
+        msg("category of the storage tests, as Test-Cluster -List names it in the language of Windows"),
+        default="'Storage'",
+    ),
+    ScriptParameter(
+        cmdlets.POOL_TESTS,
+        msg("categories of the validation tests, as Test-Cluster -List names them in the language of Windows"),
+        is_list=True,
+        default="@('Storage Spaces Direct', 'Inventory', 'Network', 'System Configuration')",
+    ),
 )
 
 

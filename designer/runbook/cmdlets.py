@@ -21,6 +21,8 @@ from designer.runbook.steps import Command
 
 ADDRESS, SHARE, DISK, ACCOUNT, KEY = "ClusterAddress", "WitnessShare", "WitnessDisk", "StorageAccount", "StorageKey"
 """Script variables for values that the design does not hold."""
+STORAGE_TESTS, POOL_TESTS = "StorageTests", "PoolTests"
+"""Script variables for categories of validation tests, whose names depend on the language of Windows."""
 
 MOST_LINES = loops.MOST_LINES
 
@@ -67,7 +69,7 @@ def validate(nodes: Iterable[Node], *, storage: bool = False) -> Command:
     """Validate the nodes. The support policy waives the storage tests only for sites that share no disks."""
     if storage:
         return Command(f"Test-Cluster -Node {_names(nodes)}", ("S60", "S143"))
-    return Command(f"Test-Cluster -Node {_names(nodes)} -Ignore Storage", ("S60", "S49"))
+    return Command(f"Test-Cluster -Node {_names(nodes)} -Ignore ${STORAGE_TESTS}", ("S60", "S49"))
 
 
 def create(design: Design) -> Command:

@@ -7,6 +7,16 @@ from designer.model.design import Design
 from designer.model.era import Era
 
 
+class BuiltInGroup(StrEnum):
+    """A group that every cluster has, by its ``GroupType``. Its name depends on the language of Windows."""
+
+    CORE = "Cluster"
+    AVAILABLE_STORAGE = "AvailableStorage"
+
+
+_ENGLISH_NAMES = {BuiltInGroup.CORE: "Cluster Group", BuiltInGroup.AVAILABLE_STORAGE: "Available Storage"}
+
+
 class Dialect(StrEnum):
     """The Windows generation that commands are written for, oldest first."""
 
@@ -32,6 +42,12 @@ class Dialect(StrEnum):
     @property
     def label(self) -> Message:
         return _LABELS[self]
+
+    def find(self, group: BuiltInGroup) -> str:
+        """Return the command that finds the group: by type, or in 2008 R2, which has no types, by its English name."""
+        if self is Dialect.W2008R2:
+            return f"Get-ClusterGroup -Name '{_ENGLISH_NAMES[group]}'"
+        return f"Get-ClusterGroup | Where-Object {{ $_.GroupType -eq '{group}' }}"
 
 
 _LABELS = {

@@ -140,11 +140,20 @@ class Procedure:
 
 @record
 class ScriptParameter:
-    """A script parameter for a value that commands need and the design does not hold."""
+    """A script parameter for a value that commands need and the design does not hold.
+
+    ``default`` is a PowerShell expression; without one, the administrator must supply the value.
+    """
 
     name: str
     about: Message
     is_list: bool = False
+    default: str = ""
+
+    @property
+    def assignment(self) -> str:
+        """The line that sets the variable in a session."""
+        return f"${self.name} = " + (self.default or "''")
 
     def is_used(self, command: Command) -> bool:
         return f"${self.name}" in command.text
@@ -173,6 +182,7 @@ class Runbook:
 
 ANY_NODE = msg("any running node")
 EVERY_NODE = msg("every node")
+EVERY_ARRAY = msg("every array")
 
 WHERE = msg(
     "Each step says where it runs. On a node, use an elevated Windows PowerShell session; the cluster cmdlets do not "

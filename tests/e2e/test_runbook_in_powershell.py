@@ -22,6 +22,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.storage_change import StorageChoice
 from designer.model.workload import MemoryKind, StartPriority, VmMemory, WorkloadKind
+from designer.runbook.assemble import assemble
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 from tests.support.sample_projects import article
@@ -211,3 +212,30 @@ def check_rolling_disaster(run: Run) -> None:
     promoted = next(number for number, event in enumerate(events) if event.endswith(" promoted"))
     assert any("the data loss" in event for event in events[:promoted])
     run.assert_as_designed("second return")
+
+
+def test_the_script_refuses_powershell_7_before_it_asks_anything(tmp_path: Path) -> None:
+    result = perform(on("srdf-ce", vms=1), {"build": {"Run": "Build", "AsUser": True}}, tmp_path)["build"]
+
+    assert "Run this script in Windows PowerShell" in result.error
+    assert result.events == []
+
+
+def test_build_works_where_windows_translates_groups_and_test_categories(tmp_path: Path) -> None:
+    design = with_settings(on("srdf-ce", vms=2), "quorum", core_group_site="site-s")
+    german = {"Core": "Clustergruppe", "Available": "Verfügbarer Speicher", "Tests": ["Speicher"]}
+    acts = {
+        "english category": {"Run": "Build"},
+        "build": {"Run": "Build", "With": {"StorageTests": "Speicher"}},
+        "english group": {"Type": "Get-ClusterGroup -Name 'Cluster Group'"},
+        "core": {"Type": "if ((Get-ClusterGroup -Name 'Clustergruppe').OwnerNode.Name -ne 'S1') { throw 'Not moved' }"},
+    }
+    titles = [str(step.title) for step in assemble(design).procedures[0].steps]
+    acts["build"]["From"] = titles.index("Validate the nodes") + 1
+
+    run = Run(design, perform(design, acts, tmp_path, german), tmp_path)
+
+    assert "no test category Storage" in run.results["english category"].error
+    run.assert_as_designed("build")
+    assert "found 0 times" in run.results["english group"].error
+    assert run.results["core"].error is None

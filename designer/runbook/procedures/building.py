@@ -13,7 +13,7 @@ from designer.resilience.failover.options import has_enabler
 from designer.resilience.network.migration_options import saving_note
 from designer.resilience.storage.storage_replica import is_replica
 from designer.runbook import cmdlets
-from designer.runbook.dialect import Dialect
+from designer.runbook.dialect import BuiltInGroup, Dialect
 from designer.runbook.procedures.volume_owners import is_site_aware, place_volumes
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import array_steps, mirrored_volumes, multipath_step
@@ -39,7 +39,7 @@ _AGENTS = {Tool.SRDF: "Solutions Enabler", Tool.MIRRORVIEW: "Navisphere Secure C
 def build(design: Design, dialect: Dialect) -> Procedure:
     about = msg("Builds and validates the cluster {cluster} as designed.", cluster=design.cluster.name)
     steps = (
-        *prerequisite_steps(design),
+        *prerequisite_steps(design, dialect),
         *hosts.domain_steps(design),
         *_cluster_steps(design, dialect),
         *pool_steps(design),
@@ -168,7 +168,7 @@ def _quorum_step(design: Design, dialect: Dialect) -> Step:
     commands = [] if quorum is None else [quorum]
     witness = design.witness
     if witness is not None and witness.array and quorum is not None and f"${cmdlets.DISK}" in quorum.text:
-        commands.insert(0, disks.start_disks(disks.node_beside(design, witness.array), f"${cmdlets.DISK}"))
+        commands.insert(0, disks.start_disks(disks.node_beside(design, witness.array), f"${cmdlets.DISK}", dialect))
     notes = []
     if quorum is None:
         notes.append(
@@ -182,7 +182,7 @@ def _quorum_step(design: Design, dialect: Dialect) -> Step:
         commands.append(cmdlets.keep_votes_static())
     core_site = design.cluster.quorum.core_group_site
     if core_site is not None and (owners := design.nodes_in(core_site)):
-        commands.append(_move_core_group(owners[0].name))
+        commands.append(_move_core_group(owners[0].name, dialect))
     return Step(
         msg("Configure quorum and votes"),
         tuple(commands),
@@ -193,10 +193,11 @@ def _quorum_step(design: Design, dialect: Dialect) -> Step:
     )
 
 
-def _move_core_group(node: str) -> Command:
+def _move_core_group(node: str, dialect: Dialect) -> Command:
     return Command(
-        f"if ((Get-ClusterGroup -Name 'Cluster Group').OwnerNode.Name -ne {quoted(node)}) {{\n"
-        f"    Move-ClusterGroup -Name 'Cluster Group' -Node {quoted(node)}\n}}"
+        f"$Core = {dialect.find(BuiltInGroup.CORE)}\n"
+        f"if ($Core.OwnerNode.Name -ne {quoted(node)}) {{\n"
+        f"    Move-ClusterGroup -Name $Core.Name -Node {quoted(node)}\n}}"
     )
 
 

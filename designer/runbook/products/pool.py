@@ -6,13 +6,13 @@ from designer.base.texts import Message, msg, msg_n
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.pool import PoolPlatform, StoragePool
+from designer.runbook.cmdlets import POOL_TESTS
 from designer.runbook.loops import repeated
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import Command, Role, Step
 from designer.topology.pool import copies_per_node
 
 _SOURCES = ("S87", "S60")
-_TESTS = ("Storage Spaces Direct", "Inventory", "Network", "System Configuration")
 _HEALTH = Command("Get-VirtualDisk\nGet-StorageJob", ("S60",))
 _NESTED = msg("Microsoft gives this command for 2+2. If 1+1 refuses it, create the volumes as a nested two-way mirror.")
 
@@ -29,7 +29,7 @@ def pool_conditions(design: Design) -> Iterator[Message]:
 
 
 def validate_with_pool(design: Design) -> Command:
-    return Command(f"Test-Cluster -Node {listed(node.name for node in design.nodes)} -Include {listed(_TESTS)}")
+    return Command(f"Test-Cluster -Node {listed(node.name for node in design.nodes)} -Include ${POOL_TESTS}")
 
 
 def pool_steps(design: Design) -> Iterator[Step]:

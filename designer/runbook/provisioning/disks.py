@@ -5,10 +5,9 @@ from collections.abc import Iterator
 from designer.base.texts import msg, msg_n
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.reference.limits import Standing
 from designer.model.witness import WitnessKind
 from designer.runbook import cmdlets
-from designer.runbook.dialect import Dialect
+from designer.runbook.dialect import BuiltInGroup, Dialect
 from designer.runbook.loops import repeated
 from designer.runbook.products.active_active import mirrored_volumes
 from designer.runbook.products.replica import has_replicas
@@ -18,13 +17,20 @@ from designer.runbook.steps import Command, Role, Step
 LABEL_LENGTH = 32
 """The longest NTFS volume label."""
 
-TAKE_AVAILABLE_STORAGE = (
-    "if ((Get-ClusterGroup -Name 'Available Storage').OwnerNode.Name -ne $Node) {",
-    "    Stop-ClusterGroup -Name 'Available Storage'",
-    "    Move-ClusterGroup -Name 'Available Storage' -Node $Node",
-    "}",
-)
-"""Unassigned disks share one group and so one owner. It moves offline, because a site sees only some of them."""
+
+def take_available_storage(dialect: Dialect) -> tuple[str, ...]:
+    """Unassigned disks share one group and so one owner. It moves offline, because a site sees only some of them."""
+    return (
+        f"$Available = {dialect.find(BuiltInGroup.AVAILABLE_STORAGE)}",
+        "if ($Available.OwnerNode.Name -ne $Node) {",
+        "    Stop-ClusterGroup -Name $Available.Name",
+        "    Move-ClusterGroup -Name $Available.Name -Node $Node",
+        "}",
+    )
+
+
+TAKE_AVAILABLE_STORAGE = take_available_storage(Dialect.W2012R2)
+"""For steps that exist only from 2012 on."""
 
 
 def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
@@ -55,6 +61,7 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
             msg("Formatting erases the LUN. Only relabel a LUN that already holds data."),
         ),
         owner=Role.STORAGE,
+        runs_on=msg("a node that can write to the LUN"),
     )
 
 
@@ -84,10 +91,10 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         )
 
 
-def start_disks(node: str, disks: str) -> Command:
+def start_disks(node: str, disks: str, dialect: Dialect) -> Command:
     """Bring unassigned disks, given as a PowerShell expression, online on a node."""
     start = "$Disks | ForEach-Object { Start-ClusterResource -Name $_ }"
-    return Command(repeated([{"Disks": disks, "Node": quoted(node)}], *TAKE_AVAILABLE_STORAGE, start))
+    return Command(repeated([{"Disks": disks, "Node": quoted(node)}], *take_available_storage(dialect), start))
 
 
 def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[Step]:
@@ -97,15 +104,18 @@ def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         return
     rows = [{"Disk": quoted(lun.name), "Node": quoted(node_beside(design, lun.writable_array))} for lun in luns]
     adding = repeated(
-        rows, *TAKE_AVAILABLE_STORAGE, "Start-ClusterResource -Name $Disk", "Add-ClusterSharedVolume -Name $Disk"
+        rows,
+        *take_available_storage(dialect),
+        "Start-ClusterResource -Name $Disk",
+        "Add-ClusterSharedVolume -Name $Disk",
     )
-    enable = Command("(Get-Cluster).EnableSharedVolumes = 'Enabled'", standing=Standing.TO_VERIFY)
-    enabling = () if dialect.knows_hyper_v_cmdlets else (enable,)
+    enable = msg("First enable Cluster Shared Volumes in Failover Cluster Manager.")
     yield Step(
         msg("Add the Cluster Shared Volumes"),
-        (*enabling, Command(adding)),
+        (Command(adding),),
         (cmdlets.show_shared_volumes(),),
         msg("Every Cluster Shared Volume is Online."),
+        points=() if dialect.knows_hyper_v_cmdlets else (enable,),
     )
 
 

@@ -11,7 +11,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, Role, Step
+from designer.runbook.steps import EVERY_NODE, Command, Role, Step
 
 
 def domain_steps(design: Design) -> Iterator[Step]:
@@ -36,6 +36,7 @@ def domain_steps(design: Design) -> Iterator[Step]:
             points=adapters,
             notes=(msg("Each adapter or team takes the name of its network; later commands rely on these names."),),
             owner=Role.NETWORK,
+            runs_on=EVERY_NODE,
         )
     joining = "Add-Computer -DomainName '<DOMAIN>' -Credential (Get-Credential)\nRestart-Computer"
     yield Step(
@@ -46,6 +47,7 @@ def domain_steps(design: Design) -> Iterator[Step]:
         if design.cluster.name_services_outside
         else (),
         notes=(msg("Give each server its name from the design first, and replace <DOMAIN> with the domain's name."),),
+        runs_on=EVERY_NODE,
     )
 
 
@@ -70,6 +72,7 @@ def switch_step(design: Design, dialect: Dialect) -> Iterator[Step]:
             seen=msg("Every node has its virtual switch and is reachable again."),
             points=tuple(merged(manual)),
             notes=(msg("A node loses this network for a few seconds."),),
+            runs_on=EVERY_NODE if manual else None,
         )
 
 
@@ -79,6 +82,7 @@ def service_step(design: Design) -> Iterator[Step]:
         yield Step(
             msg("Set the Cluster service to manual start on every node"),
             (Command("Set-Service -Name ClusSvc -StartupType Manual", by_hand=True),),
+            runs_on=EVERY_NODE,
         )
 
 

@@ -14,19 +14,42 @@ from designer.model.node import Node
 from designer.model.products import product_of
 from designer.model.witness import WitnessKind
 from designer.resilience.storage.storage_replica import is_replica
+from designer.runbook.dialect import Dialect
 from designer.runbook.products.vendor_commands import TOOLS, Tool
 from designer.runbook.provisioning.checklists import merged
-from designer.runbook.steps import Role, Step
+from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, Role, Step
 
 
-def prerequisite_steps(design: Design) -> Iterator[Step]:
+def prerequisite_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     yield Step(
-        msg("Install the servers"), points=tuple(merged((node.name, _server(design, node)) for node in design.nodes))
+        msg("Install the servers"),
+        points=tuple(merged((node.name, _server(design, node)) for node in design.nodes)),
+        notes=(_language_note(dialect),),
+        runs_on=EVERY_NODE,
     )
     if points := tuple(_network_points(design)):
-        yield Step(msg("Prepare the networks"), points=points, owner=Role.NETWORK)
+        yield Step(
+            msg("Prepare the networks"),
+            points=points,
+            owner=Role.NETWORK,
+            runs_on=msg("the switches, routers and firewalls"),
+        )
     if points := tuple(_storage_points(design)):
-        yield Step(msg("Prepare the arrays and the LUNs"), points=points, owner=Role.STORAGE)
+        yield Step(
+            msg("Prepare the arrays and the LUNs"),
+            points=points,
+            owner=Role.STORAGE,
+            runs_on=EVERY_ARRAY if design.arrays else EVERY_NODE,
+        )
+
+
+def _language_note(dialect: Dialect) -> Message:
+    if dialect is Dialect.W2008R2:
+        return msg("Install Windows in English: the commands for this version find the cluster's own groups by name.")
+    return msg(
+        "If Windows is not in English, it may translate resource names that begin with Virtual Machine or Cluster "
+        "Virtual Disk. Where a command uses such a name, rename the resource to match."
+    )
 
 
 def witness_points(design: Design) -> Iterator[Message]:

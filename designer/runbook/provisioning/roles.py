@@ -11,7 +11,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_of
 from designer.runbook.provisioning.disks import start_disks
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import Command, Step
+from designer.runbook.steps import EVERY_NODE, Command, Step
 
 
 def role_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
@@ -20,18 +20,18 @@ def role_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     if any(design.vm(group.vm).kind is WorkloadKind.FILE_SERVER for group in groups):
         verb = "Install" if dialect.knows_hyper_v_cmdlets else "Import-Module ServerManager\nAdd"
         command = Command(f"{verb}-WindowsFeature FS-FileServer", by_hand=True)
-        yield Step(msg("Install the File Server role service on every node"), (command,))
+        yield Step(msg("Install the File Server role service on every node"), (command,), runs_on=EVERY_NODE)
     for group in groups:
         role = design.vm(group.vm)
-        yield from _disk_step(design, role)
+        yield from _disk_step(design, role, dialect)
         yield (_sql_server if role.kind is WorkloadKind.SQL_SERVER else _by_cmdlet)(design, role, group)
 
 
-def _disk_step(design: Design, role: VirtualMachine) -> Iterator[Step]:
+def _disk_step(design: Design, role: VirtualMachine, dialect: Dialect) -> Iterator[Step]:
     """Yield the step that brings the role's disks online on its node, where the role is then created."""
     if disks := [lun.name for lun in map(design.lun, role.luns) if not lun.csv]:
         title = msg("Bring the disks of {name} online on {node}", name=role.name, node=design.name_of(role.node))
-        yield Step(title, (start_disks(design.name_of(role.node), array_of(disks)),))
+        yield Step(title, (start_disks(design.name_of(role.node), array_of(disks), dialect),))
 
 
 def _by_cmdlet(design: Design, role: VirtualMachine, group: ResourceGroup) -> Step:

@@ -39,7 +39,9 @@ def vm_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         yield _creation(design, scripted)
     manual = [member for member in members if not (dialect.knows_hyper_v_cmdlets and member[0].luns)]
     for node in design.nodes:
-        yield from _manual_creation(design, node.name, [member for member in manual if member[0].node == node.id])
+        yield from _manual_creation(
+            design, dialect, node.name, [member for member in manual if member[0].node == node.id]
+        )
     vms = [vm for vm, _ in members]
     yield _hardware(design, dialect, vms)
     yield Step(
@@ -137,12 +139,15 @@ def _further_disks(design: Design, members: Sequence[_Member]) -> Iterator[Comma
         yield Command(repeated(rows, *TAKE_AVAILABLE_STORAGE, *lines))
 
 
-def _manual_creation(design: Design, node: str, members: Sequence[_Member]) -> Iterator[Step]:
+def _manual_creation(design: Design, dialect: Dialect, node: str, members: Sequence[_Member]) -> Iterator[Step]:
     """Yield the steps for one node's VMs where there is no cmdlet, or no LUN to create them on."""
     if not members:
         return
     if disks := [disk for vm, _ in members for disk in _own_disks(design, vm)]:
-        yield Step(msg("Bring the disks of the VMs online on {node}", node=node), (start_disks(node, array_of(disks)),))
+        yield Step(
+            msg("Bring the disks of the VMs online on {node}", node=node),
+            (start_disks(node, array_of(disks), dialect),),
+        )
     rows = [{"Name": quoted(vm.name), "Role": quoted(group.name)} for vm, group in members]
     switch = design.node(members[0][0].node).virtual_switch
     places = ", ".join(

@@ -71,7 +71,7 @@ class _Writer:
         if procedure is self._runbook.procedures[0] and self._runbook.blanks:
             yield self._text(msg("Set these variables first:"))
             yield ""
-            blanks = (f"${blank.name} = ''  # {self._translator.render(blank.about)}" for blank in self._runbook.blanks)
+            blanks = (f"{blank.assignment}  # {self._translator.render(blank.about)}" for blank in self._runbook.blanks)
             yield from _code("\n".join(blanks))
         for place, step in enumerate(procedure.steps, start=1):
             yield from self._step(f"{number}.{place}", step)

@@ -119,7 +119,8 @@ class _Writer:
         declared = [f"    [ValidateSet({words})] [string] $Procedure", "    [int] $From = 1"]
         for blank in self._runbook.blanks:
             kind = "string[]" if blank.is_list else "string"
-            declared.append(f"    {self._comment(blank.about)}\r\n    [{kind}] ${blank.name}")
+            variable = blank.assignment if blank.default else f"${blank.name}"
+            declared.append(f"    {self._comment(blank.about)}\r\n    [{kind}] {variable}")
         for_tests = self._comment(msg("Only for tests against mock cmdlets."))
         declared.append(f"    {for_tests}\r\n    [switch] $AllowPowerShell7")
         yield "[CmdletBinding(SupportsShouldProcess = $true, ConfirmImpact = 'High')]"

@@ -23,6 +23,12 @@ _COLLECTOR = _HERE.parents[2] / "resources" / "collectors" / "hyper-v.ps1"
 _MOCKS = ("state", "failover_clusters", "hyper_v", "storage")
 _KINDS = {"srdf-ce": "srdf", "mirrorview-ce": "mirrorview", "storage-replica": "replica", "srdf-metro": "metro"}
 _VALUES = {"ClusterAddress": "192.0.2.10", "WitnessShare": r"\\files\witness", "WitnessDisk": "Quorum"}
+ENGLISH_NAMES = {
+    "Core": "Cluster Group",
+    "Available": "Available Storage",
+    "Tests": ["Storage", "Storage Spaces Direct", "Inventory", "Network", "System Configuration"],
+}
+"""The names that depend on the language of Windows."""
 
 
 @dataclass(frozen=True)
@@ -40,18 +46,20 @@ class Result:
         return [event for event in self.events if event.startswith("changed: ")]
 
 
-def perform(design: Design, acts: dict[str, dict[str, object]], folder: Path) -> dict[str, Result]:
+def perform(
+    design: Design, acts: dict[str, dict[str, object]], folder: Path, names: dict = ENGLISH_NAMES
+) -> dict[str, Result]:
     """Perform the acts in order on one mock cluster; ``administrator.ps1`` lists their kinds."""
     runbook, module = assemble(design), folder / "FailoverClusters"
     module.mkdir()
     mocks = "\n".join((_HERE / f"{name}.ps1").read_text("utf-8") for name in _MOCKS)
-    values = {blank.name: _VALUES.get(blank.name, "example") for blank in runbook.blanks}
+    values = {blank.name: _VALUES.get(blank.name, "example") for blank in runbook.blanks if not blank.default}
     plan = {"Acts": [act | {"Name": name} for name, act in acts.items()], "Parameters": values}
     (module / "FailoverClusters.psm1").write_text(mocks, "utf-8")
     (folder / "ServerManager").mkdir()
     (folder / "ServerManager" / "ServerManager.psm1").touch()
     (folder / "runbook.ps1").write_text(script(runbook, ENGLISH), "utf-8", newline="")
-    (folder / "lab.json").write_text(json.dumps(_lab(design)), "utf-8")
+    (folder / "lab.json").write_text(json.dumps(_lab(design) | {"Names": names}), "utf-8")
     (folder / "acts.json").write_text(json.dumps(plan | {"Collector": str(_COLLECTOR)}), "utf-8")
     environment = {
         "MOCK_LAB": str(folder / "lab.json"),

@@ -95,7 +95,7 @@ $results = foreach ($act in $plan.Acts) {
     (Get-MockState).Events.Clear()
     $failure = $null
     try {
-        $values = $plan.Parameters
+        $values = $plan.Parameters + ($act.With ?? @{})
         if ($act.Run) { $null = & $runbook -Procedure $act.Run @values -AllowPowerShell7:(-not $act.AsUser) -From ($act.From ?? 1) -WhatIf:([bool] $act.WhatIf) }
         elseif ($act.Fail) { Stop-MockSite $act.Fail ([bool] $act.IsStale) }
         elseif ($act.Repair) { Start-MockSite }

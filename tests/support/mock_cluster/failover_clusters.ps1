@@ -3,6 +3,9 @@
 function Test-Cluster { [CmdletBinding()] param([string[]] $Node, [string[]] $Ignore, [string[]] $Include)
     feature Failover-Clustering
     $null = $Node.ForEach({ server $_ })
+    foreach ($category in $Ignore + $Include) {
+        if ($category -and $Lab.Names.Tests -notcontains $category) { throw "There is no test category $category." }
+    }
 }
 function New-Cluster { [CmdletBinding()] param([string] $Name, [string[]] $Node, [ipaddress[]] $StaticAddress, [switch] $NoStorage)
     feature Failover-Clustering
@@ -12,8 +15,8 @@ function New-Cluster { [CmdletBinding()] param([string] $Name, [string[]] $Node,
         $script:Nodes += [Node] @{ Name = $one; Site = (server $one).Site; Id = $Nodes.Count + 1 }
         $script:Domains += [pscustomobject] @{ Name = $one; Type = 'Node'; ParentName = '' }
     }
-    $core = [Group] @{ Name = 'Cluster Group'; GroupType = 'Cluster'; OwnerNode = $Nodes[0] }
-    $script:Groups = $core, [Group] @{ Name = 'Available Storage'; GroupType = 'AvailableStorage'; OwnerNode = $Nodes[0] }
+    $core = [Group] @{ Name = $Lab.Names.Core; GroupType = 'Cluster'; OwnerNode = $Nodes[0] }
+    $script:Groups = $core, [Group] @{ Name = $Lab.Names.Available; GroupType = 'AvailableStorage'; OwnerNode = $Nodes[0] }
     $null = resource 'Cluster Name' 'Network Name' $core @{ HostRecordTTL = 1200; RegisterAllProvidersIP = 0 }
     foreach ($address in $StaticAddress) { $null = resource "Cluster IP Address $address" 'IP Address' $core @{ Address = "$address" } }
     place $core $Nodes[0] Online

@@ -40,7 +40,7 @@ def test_a_vm_is_created_where_its_disk_is_online_and_started_last() -> None:
         "Format-Volume",
         "New-Cluster ",
         "Add-ClusterDisk",
-        "Move-ClusterGroup -Name 'Available Storage' -Node 'P1'",
+        "Move-ClusterGroup -Name $Available.Name -Node 'P1'",
         "Start-ClusterResource -Name 'LUN-01'",
         "New-VM -ComputerName 'P1' -Name 'VM-01'",
         "Add-ClusterVirtualMachineRole",
