@@ -23,6 +23,7 @@ class Source:
 _VENDOR_SITES = (
     "learn.microsoft.com/azure/",
     "learn.microsoft.com/previous-versions/",
+    "learn.microsoft.com/troubleshoot/",
     "learn.microsoft.com/windows",
     "docs.microsoft.com/",
     "support.microsoft.com/",
@@ -34,6 +35,7 @@ _VENDOR_SITES = (
     "www.dell.com/support/",
     "infohub.delltechnologies.com/",
     "github.com/dell/",
+    "github.com/emc-openstack/",
     "techhub.hpe.com/",
     "github.com/NetAppDocs/",
     "support.purestorage.com/",
@@ -338,6 +340,18 @@ SOURCES: dict[str, Source] = {
     "S143": Source(
         "Microsoft: Failover clustering hardware requirements and storage options",
         "learn.microsoft.com/windows-server/failover-clustering/clustering-requirements",
+    ),
+    "S160": Source(
+        "Microsoft: Service overview and network port requirements for Windows",
+        "learn.microsoft.com/troubleshoot/windows-server/networking/service-overview-and-network-port-requirements",
+    ),
+    "S161": Source(
+        "Microsoft: Firewall requirements for Azure Local",
+        "learn.microsoft.com/azure/azure-local/concepts/firewall-requirements",
+    ),
+    "S162": Source(
+        "Dell EMC: storops, the library that drives Navisphere Secure CLI",
+        "github.com/emc-openstack/storops/blob/master/storops/vnx/block_cli.py",
     ),
 }
 

@@ -11,6 +11,7 @@ from :mod:`designer.model.reference.limits`, as the rules do.
 from collections.abc import Iterable
 from itertools import combinations
 
+from designer.analysis.ports import needed_ports
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
@@ -417,7 +418,8 @@ def _one_switch_name(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | 
 
 def _open_ports(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
     for link in subjects_of_type(steps, subjects, NetworkLink):
-        steps.set(link.id, "open_ports", tuple(PortUse))
+        allowed = {*link.open_ports, *needed_ports(steps.design, link)}
+        steps.set(link.id, "open_ports", tuple(use for use in PortUse if use in allowed))
     return msg("Open the ports on {what}", what=steps.named(subjects))
 
 

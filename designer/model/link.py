@@ -51,10 +51,14 @@ class PortUse(StrEnum):
     """Cluster traffic that a firewall between the sites must allow."""
 
     HEARTBEAT = "heartbeat"
+    JOIN = "join"
     RPC = "rpc"
     NETBIOS = "netbios"
     DYNAMIC = "dynamic"
+    DYNAMIC_UDP = "dynamic-udp"
     SMB = "smb"
+    ICMP = "icmp"
+    WINRM = "winrm"
     LIVE_MIGRATION = "live-migration"
 
 

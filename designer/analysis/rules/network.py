@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ip_between, is_stretched, networks_with, oldest_era, site_pairs
+from designer.analysis.ports import needed_ports
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import (
@@ -15,7 +16,7 @@ from designer.base.units import (
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.heartbeat import default_heartbeat, heartbeat_ranges, lowered_thresholds, tolerance_ms
-from designer.model.link import NetworkLink, NetworkRole, PortUse
+from designer.model.link import NetworkRole, PortUse
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.resilience.evaluation.name_lists import named
@@ -114,13 +115,13 @@ def ports_closed(design: Design) -> Iterator[Observation]:
     """NE01: an inter-site firewall must allow all ports that the nodes use."""
     for first, second in site_pairs(design):
         for link in ip_between(design, first.id, second.id):
-            closed = [use for use in _needed_ports(design, link) if use not in link.open_ports]
+            closed = [use for use in needed_ports(design, link) if use not in link.open_ports]
             if link.firewalled and closed:
                 yield Observation(
                     (link.id,),
                     msg(
-                        "The firewall on {line} blocks {ports}. Nodes at {first} and {second} cannot form a cluster "
-                        "over this link, or cannot migrate VMs.",
+                        "The firewall on {line} blocks {ports}. Nodes at {first} and {second} need these ports to "
+                        "form, validate and run the cluster.",
                         line=link.name,
                         ports=tuple(_port_text(use) for use in closed),
                         first=first.name,
@@ -128,13 +129,6 @@ def ports_closed(design: Design) -> Iterator[Observation]:
                     ),
                     msg("Open these ports in both directions."),
                 )
-
-
-def _needed_ports(design: Design, link: NetworkLink) -> tuple[PortUse, ...]:
-    """Return the ports that a link must allow; live migration only if the link carries such a network."""
-    moving = set(networks_with(design, NetworkRole.LIVE_MIGRATION))
-    carried = set(link.networks) or {network.id for network in design.networks}
-    return tuple(use for use in PortUse if use is not PortUse.LIVE_MIGRATION or moving & carried)
 
 
 def _port_text(use: PortUse) -> Message:
@@ -295,7 +289,7 @@ RULES: tuple[Rule, ...] = (
     Rule("MG07", _W, msg("Client network not stretched"), subnet_not_stretched, ("S12", "S49")),
     Rule("MG08", _W, msg("Long DNS TTL"), long_dns_ttl, ("S50",)),
     Rule("MG09", _I, msg("RegisterAllProvidersIP does not suit the clients"), address_registration_mismatch, ("S50",)),
-    Rule("NE01", _W, msg("Blocked ports between sites"), ports_closed, ("S49",), Standing.TO_VERIFY),
+    Rule("NE01", _W, msg("Blocked ports between sites"), ports_closed, ("S160", "S161")),
     Rule("NE02", _I, msg("Live migration unencrypted"), unencrypted_migration, (), Standing.TO_VERIFY),
     Rule("QU13", _W, msg("Heartbeat settings"), heartbeat_settings, ("S47",), _ASSUMED),
     Rule("QU14", _W, msg("Single heartbeat path"), single_heartbeat_path, (), _ASSUMED),

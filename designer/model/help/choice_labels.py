@@ -12,7 +12,7 @@ from designer.model.array import (
     ReplicationTechnology,
 )
 from designer.model.era import Era, facts
-from designer.model.link import LinkProtocol, NetworkRole, PortUse
+from designer.model.link import LinkProtocol, NetworkRole
 from designer.model.node import CpuVendor, Edition
 from designer.model.policy import (
     EnablerProduct,
@@ -24,6 +24,7 @@ from designer.model.policy import (
     Validation,
 )
 from designer.model.pool import PoolPlatform
+from designer.model.reference.limits import PORTS
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import HostPaths
@@ -98,12 +99,7 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (NetworkRole.LIVE_MIGRATION, "Live Migration"),
     (NetworkRole.CSV, "CSV"),
     (NetworkRole.MANAGEMENT, msg_in("role of a network", "Management")),
-    (PortUse.HEARTBEAT, msg("{use}, UDP {port}", use="Heartbeat", port="3343")),
-    (PortUse.RPC, msg("{use}, TCP {port}", use="RPC", port="135")),
-    (PortUse.NETBIOS, msg("{use}, UDP {port}", use="NetBIOS", port="137")),
-    (PortUse.DYNAMIC, msg("{use}, TCP {port}", use="RPC", port="49152–65535")),
-    (PortUse.SMB, msg("{use}, TCP {port}", use="SMB", port="445")),
-    (PortUse.LIVE_MIGRATION, msg("{use}, TCP {port}", use="Live Migration", port="6600")),
+    *((use, f"{service}, {port.value}") for use, (service, port) in PORTS.items()),
     (LinkProtocol.FC, "Fibre Channel"),
     (LinkProtocol.FCIP, "FCIP"),
     (LinkProtocol.ISCSI, "iSCSI"),

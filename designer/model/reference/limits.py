@@ -86,12 +86,16 @@ GROUP_NAME_LENGTH = Limit(32, ("S33",), _VERIFY)
 """Characters in the name of a MirrorView consistency group."""
 
 PORTS: dict[PortUse, tuple[str, Limit[str]]] = {
-    PortUse.HEARTBEAT: ("Heartbeat", Limit("UDP 3343", ("S49",))),
-    PortUse.RPC: ("RPC", Limit("TCP 135", ("S49",))),
-    PortUse.NETBIOS: ("NetBIOS", Limit("UDP 137", ("S49",))),
-    PortUse.DYNAMIC: ("RPC", Limit("TCP 49152–65535", ("S49",))),
-    PortUse.SMB: ("SMB", Limit("TCP 445", (), _VERIFY)),
-    PortUse.LIVE_MIGRATION: ("Live Migration", Limit("TCP 6600", (), _VERIFY)),
+    PortUse.HEARTBEAT: ("Heartbeat", Limit("UDP 3343", ("S160",))),
+    PortUse.JOIN: ("Cluster Service", Limit("TCP 3343", ("S160",))),
+    PortUse.RPC: ("RPC", Limit("TCP 135", ("S160",))),
+    PortUse.NETBIOS: ("NetBIOS", Limit("UDP 137", ("S160",))),
+    PortUse.DYNAMIC: ("RPC", Limit("TCP 49152–65535", ("S49", "S161"))),
+    PortUse.DYNAMIC_UDP: ("Cluster Service", Limit("UDP 49152–65535", ("S160",))),
+    PortUse.SMB: ("SMB", Limit("TCP 445", ("S160",))),
+    PortUse.ICMP: ("Ping", Limit("ICMP", ("S160",))),
+    PortUse.WINRM: ("WinRM", Limit("TCP 5985", ("S161",))),
+    PortUse.LIVE_MIGRATION: ("Live Migration", Limit("TCP 6600", ("S161",))),
 }
 """The name and port of each service (docs/model/migration.md)."""
 

@@ -36,7 +36,6 @@ def replica_conditions() -> Iterator[Message]:
     yield msg(
         "Data and log volumes are GPT disks of the same size at both sites, and the log volumes hold nothing else."
     )
-    yield msg("SMB (TCP 445), WS-Management (TCP 5985) and ICMP are allowed between all nodes.")
 
 
 def log_volumes(design: Design) -> Iterator[Step]:

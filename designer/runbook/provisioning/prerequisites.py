@@ -1,17 +1,19 @@
 """Checklists of what must be installed, cabled and configured before the cluster is created."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from designer.analysis.bom.licences import replication_label
+from designer.analysis.ports import needed_ports, smb_direct_note
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import exact_duration_text, memory_text, milliseconds_text, rate_text
 from designer.model.array import Array, LunPair, ReplicationMode
 from designer.model.default_names import link_text
 from designer.model.design import Design
 from designer.model.help.choice_labels import name_of_choice
-from designer.model.link import LinkProtocol, Network, NetworkLink, ReplicationLink
+from designer.model.link import LinkProtocol, Network, NetworkLink, PortUse, ReplicationLink
 from designer.model.node import Node
 from designer.model.products import product_of
+from designer.model.reference.limits import PORTS
 from designer.model.witness import WitnessKind
 from designer.resilience.storage.storage_replica import is_replica
 from designer.runbook.dialect import Dialect
@@ -102,6 +104,15 @@ def _server(design: Design, node: Node) -> Message:
 def _network_points(design: Design) -> Iterator[Message]:
     yield from merged((network.name, _network(network)) for network in design.networks)
     yield from merged((link.name, _network_link(design, link)) for link in design.network_links)
+    if len(design.nodes) > 1:
+        ports = _port_list(needed_ports(design))
+        yield sentences(
+            msg("Allow between all nodes, in both directions: {ports}.", ports=ports), smb_direct_note(design)
+        )
+
+
+def _port_list(uses: Collection[PortUse]) -> tuple[str, ...]:
+    return tuple(port.value for use, (_, port) in PORTS.items() if use in uses)
 
 
 def _network(network: Network) -> Message:
@@ -126,11 +137,12 @@ def _link(design: Design, link: NetworkLink | ReplicationLink) -> Message:
 
 
 def _network_link(design: Design, link: NetworkLink) -> Message:
-    networks, ports = tuple(map(design.name_of, link.networks)), tuple(map(name_of_choice, link.open_ports))
+    networks = tuple(map(design.name_of, link.networks))
+    ports = _port_list({*needed_ports(design, link), *link.open_ports})
     return sentences(
         _link(design, link),
         msg("It carries {networks}.", networks=networks) if networks else None,
-        msg("Open in its firewall: {ports}.", ports=ports or "–") if link.firewalled else None,
+        msg("Open in its firewall: {ports}.", ports=ports) if link.firewalled else None,
     )
 
 

@@ -166,7 +166,7 @@ MANUAL: dict[str, Change] = {
     **_on(plain, "ReplicationLink", name=renamed, a="array-s", b="array-p", rate_mbit=500, rtt_us=9000, paths=more),
     **_on(plain, "ReplicationLink", protocol="fcip", shares_host_fabric=other, route="north", carried_by="lan"),
     **_on(plain, "NetworkLink", name=renamed, a="site-s", b="site-p", networks=(), rate_mbit=500, rtt_us=9000),
-    **_on(plain, "NetworkLink", route="north", firewalled=other, open_ports=("smb",)),
+    **_on(plain, "NetworkLink", route="north", firewalled=other, open_ports=("winrm",)),
     **_on(plain, "SanLink", node="p1", array="array-p", paths=more, rate_mbit=4000, carried_by="lan"),
     **_on(plain, "WitnessPath", site="site-p", rtt_us=9000),
     **_on(plain, "Witness", name=renamed, kind="cloud", site=other_site, hosted_by="p1"),

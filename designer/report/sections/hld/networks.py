@@ -7,25 +7,17 @@ from designer.analysis.rule import eras_before
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import US_PER_MS, US_PER_S, exact_duration_text
 from designer.model.design import Design
-from designer.model.link import Network, NetworkRole, PortUse
+from designer.model.link import Network, NetworkRole
 from designer.model.reference import limits
 from designer.model.witness import WitnessKind
 from designer.model.workload import ServiceRole
-from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table
+from designer.report.content import Block, Paragraph, Section
 from designer.report.sections.hld.architecture import has_racks
 from designer.report.sections.inventory.infrastructure import network_tables
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites
 
 _CONTROLLERS = frozenset({ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DOMAIN_CONTROLLER_AND_DNS})
-_PURPOSES = {
-    PortUse.HEARTBEAT: msg("Cluster heartbeat"),
-    PortUse.RPC: msg("RPC endpoint mapper, for cluster management"),
-    PortUse.NETBIOS: msg("NetBIOS name service"),
-    PortUse.DYNAMIC: msg("Dynamic RPC ports"),
-    PortUse.SMB: msg("SMB: shared volumes, file share witness and administration"),
-    PortUse.LIVE_MIGRATION: msg("Live Migration"),
-}
 
 
 def networks_section(design: Design) -> Section | None:
@@ -36,8 +28,6 @@ def networks_section(design: Design) -> Section | None:
     said = (*_subnets(design), *_paths(design))
     blocks: list[Block] = [Paragraph(sentences(*said))] if said else []
     blocks += tables
-    if design.network_links:
-        blocks.append(_ports(design))
     return Section(msg("Networks"), tuple(blocks))
 
 
@@ -105,21 +95,6 @@ def _paths(design: Design) -> Iterator[Message]:
         yield msg(
             "Replication ({links}) shares bandwidth and failures with the cluster traffic.", links=named(design, shared)
         )
-
-
-def _ports(design: Design) -> Table:
-    rows: tuple[Row, ...] = tuple(
-        (Cell(limits.PORTS[use][1].value, strong=True), purpose) for use, purpose in _PURPOSES.items()
-    )
-    filtered = [link.id for link in design.network_links if link.firewalled]
-    note = sentences(
-        msg("A firewall filters {links} and must allow these ports in both directions.", links=named(design, filtered))
-        if filtered
-        else msg("The design has no firewall between the nodes; one added later must allow these ports both ways."),
-        msg("Domain services, management tools and the storage need further ports."),
-    )
-    columns = (Column(msg("Port")), Column(msg("Purpose"), share=3))
-    return Table(msg("Ports between the nodes"), columns, rows, note)
 
 
 def _name_services(design: Design) -> Iterator[Message]:

@@ -3,8 +3,9 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
+from designer.analysis.ports import PURPOSES, needed_ports, smb_direct_note
 from designer.assessment.settings import ChangedSetting, is_site_aware
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import (
     US_PER_S,
     exact_duration_text,
@@ -18,6 +19,7 @@ from designer.model.era import facts
 from designer.model.help.choice_labels import name_of_choice
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct
+from designer.model.reference.limits import PORTS
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
@@ -26,6 +28,7 @@ from designer.report.sections.inventory.roles import roles_table
 from designer.report.terms import EDITION, NETWORK_ROLE, PRIORITY, SITE_ROLE
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.cluster.votes import initial_votes
+from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.options import has_enabler
 from designer.resilience.network.migration_options import parallel_migrations, transport_of
 
@@ -52,9 +55,9 @@ def infrastructure_section(studied: AnalysedDesign, *, briefly: bool = False, wi
 
 
 def network_tables(design: Design) -> tuple[Table, ...]:
-    """The cluster networks and the inter-site IP links, where the design has any."""
+    """The cluster networks and the inter-site IP links with their firewall ports, where the design has any."""
     networks = (_networks(design),) if design.networks else ()
-    return (*networks, _network_links(design)) if design.network_links else networks
+    return (*networks, _network_links(design), _ports(design)) if design.network_links else networks
 
 
 def node_records_section(studied: AnalysedDesign) -> Section:
@@ -406,3 +409,19 @@ def _load(design: Design, node: Node) -> _Record:
         (msg("Hosted VMs"), msg("{vms}", vms=vms) if vms else "–"),
         *(((msg("Other roles"), msg("{items}", items=roles)),) if roles else ()),
     )
+
+
+def _ports(design: Design) -> Table:
+    rows: tuple[Row, ...] = tuple(
+        (Cell(PORTS[use][1].value, strong=True), PURPOSES[use]) for use in needed_ports(design)
+    )
+    filtered = [link.id for link in design.network_links if link.firewalled]
+    note = sentences(
+        msg("A firewall filters {links} and must allow these ports in both directions.", links=named(design, filtered))
+        if filtered
+        else msg("The design has no firewall between the nodes; one added later must allow these ports both ways."),
+        smb_direct_note(design),
+        msg("Domain services, management tools and the storage need further ports."),
+    )
+    columns = (Column(msg("Port")), Column(msg("Purpose"), share=3))
+    return Table(msg("Ports between the nodes"), columns, rows, note)

@@ -1,0 +1,38 @@
+"""The firewall ports that a design needs between its nodes, for rule NE01, its fix, the runbook and the document."""
+
+from designer.analysis.lookups import networks_with
+from designer.base.texts import Message, msg
+from designer.model.design import Design
+from designer.model.link import NetworkLink, NetworkRole, PortUse
+from designer.resilience.storage.storage_replica import is_replica
+
+PURPOSES = {
+    PortUse.HEARTBEAT: msg("Cluster heartbeat"),
+    PortUse.JOIN: msg("Cluster service, when a node joins"),
+    PortUse.RPC: msg("RPC endpoint mapper, for cluster management"),
+    PortUse.NETBIOS: msg("NetBIOS name service"),
+    PortUse.DYNAMIC: msg("Dynamic RPC ports"),
+    PortUse.DYNAMIC_UDP: msg("Dynamic ports of the Cluster service"),
+    PortUse.SMB: msg("SMB: shared volumes, file share witness and administration"),
+    PortUse.ICMP: msg("Cluster validation"),
+    PortUse.WINRM: msg("WS-Management, for managing replication or the storage pool"),
+    PortUse.LIVE_MIGRATION: msg("Live Migration"),
+}
+
+
+def needed_ports(design: Design, link: NetworkLink | None = None) -> tuple[PortUse, ...]:
+    """Return the ports that the nodes use, or those that they use over one link."""
+    migration = set(networks_with(design, NetworkRole.LIVE_MIGRATION))
+    if link is not None and link.networks:
+        migration &= set(link.networks)
+    is_used = {PortUse.LIVE_MIGRATION: bool(migration), PortUse.WINRM: _nodes_replicate(design)}
+    return tuple(use for use in PortUse if is_used.get(use, True))
+
+
+def smb_direct_note(design: Design) -> Message | None:
+    """Name the port that depends on the adapters' kind of RDMA, which a design does not record (S161)."""
+    return msg("SMB Direct on iWARP adapters also needs TCP 5445.") if _nodes_replicate(design) else None
+
+
+def _nodes_replicate(design: Design) -> bool:
+    return design.pool is not None or any(map(is_replica, design.luns))
