@@ -24,6 +24,9 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import MOST_NODE_MIB, Nic, Node
 from designer.model.site import SiteRole
+from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import Switching
+from designer.model.storage_change import StorageChoice, with_storage
 
 _MAX_NAME, _MAX_DETAIL = 120, 80
 _MIN_NODE_MIB = 512
@@ -46,17 +49,28 @@ def _as_it_is(estate: Inventory, wishes: ImportOptions) -> Draft:
     wanted = tuple(machine for machine in estate.machines if not machine.is_powered_off or wishes.switched_off)
     mapping = map_nodes(estate, wishes, wanted)
     era, is_known = _era(mapping)
-    workload = build_workload(estate, wishes, mapping, era)
+    copies = estate.cluster.pool_copies if mapping.at(SiteRole.SECONDARY) else None
+    workload = build_workload(estate, wishes, mapping, era, own_luns=copies is None)
     design = _with_nodes(_skeleton(estate, mapping, era, wishes), mapping, era, wishes).evolve(
         luns=workload.luns, vms=workload.vms, groups=workload.groups
     )
+    design = design.evolve(layout=arrange(design))
+    if copies is not None:
+        design = _on_pool(design, copies, wishes)
     assumptions = (
         *estate.assumptions,
         *mapping.assumptions,
         *_default_assumptions(era, is_known=is_known),
         *workload.assumptions,
     )
-    return Draft(estate.origin, design.evolve(layout=arrange(design)), (*mapping.lines, *workload.lines), assumptions)
+    return Draft(estate.origin, design, (*mapping.lines, *workload.lines), assumptions)
+
+
+def _on_pool(design: Design, copies: int, wishes: ImportOptions) -> Design:
+    """Replace the default arrays with a campus cluster's pool."""
+    product = next(product for product in OFFERED if product.switching is Switching.POOL)
+    pooled = with_storage(design, StorageChoice(product, copies=copies), wishes.wording)
+    return pooled.evolve(layout=arrange(pooled))
 
 
 def _era(mapping: NodeMapping) -> tuple[Era, bool]:

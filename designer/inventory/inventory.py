@@ -119,10 +119,11 @@ class Storage:
 
 @record
 class ClusterFacts:
-    """Settings of an existing Windows failover cluster."""
+    """Settings of an existing Windows failover cluster. ``pool_copies`` is set for a campus cluster's storage pool."""
 
     name: str = ""
     witness: WitnessPlace | None = None
+    pool_copies: int | None = None
 
 
 @record

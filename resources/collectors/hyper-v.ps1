@@ -4,8 +4,8 @@ Writes what Geocluster Designer reads of Hyper-V hosts and their cluster into on
 
 .DESCRIPTION
 It only reads. Run it as an administrator on a node of the cluster, or on a machine with the management tools for Hyper-V
-and failover clusters. It needs PowerShell 3 or newer, and hosts from Windows Server 2012 on. What a host does not answer
-is reported as a warning and left out. It reads no passwords or access keys.
+and failover clusters. It needs Windows PowerShell 3 to 5.1, and hosts from Windows Server 2012 on. What a host does not
+answer is reported as a warning and left out. It reads no passwords or access keys.
 
 Import the file with "File > Import", or with: geocluster import hyper-v.json -o plan.geocluster
 The as-built document compares the same file with the design.
@@ -19,6 +19,9 @@ The cluster to ask; without it, the one that this machine belongs to.
 .PARAMETER ComputerName
 The hosts to ask; without it, the nodes of the cluster, or this machine where there is none.
 
+.PARAMETER AllowPowerShell7
+For tests against mock cmdlets. PowerShell 7 gets only copies of the cluster's objects, which lack details.
+
 .EXAMPLE
 .\hyper-v.ps1 -Cluster HVCL1 -Path C:\Temp\hvcl1.json
 #>
@@ -26,8 +29,13 @@ The hosts to ask; without it, the nodes of the cluster, or this machine where th
 param(
     [string] $Path = 'hyper-v.json',
     [string] $Cluster,
-    [string[]] $ComputerName
+    [string[]] $ComputerName,
+    [switch] $AllowPowerShell7
 )
+
+if ($PSVersionTable['PSEdition'] -eq 'Core' -and -not $AllowPowerShell7) {
+    throw 'Run this script in Windows PowerShell (powershell.exe). PowerShell 7 cannot read all of the cluster settings.'
+}
 
 function Get-Answer {
     param([scriptblock] $Question)
@@ -186,23 +194,28 @@ if (-not $ComputerName) {
 $hosts = @(foreach ($computer in $ComputerName) {
     Get-Answer {
         $hyperv = Get-VMHost -ComputerName $computer
-        $processors = @(Get-CimInstance -ClassName Win32_Processor -ComputerName $computer)
-        $system = Get-CimInstance -ClassName Win32_OperatingSystem -ComputerName $computer
-        $hardware = Get-CimInstance -ClassName Win32_ComputerSystem -ComputerName $computer
-        $connected = 'PhysicalAdapter = TRUE AND NetConnectionStatus = 2'
-        $adapters = Get-CimInstance -ClassName Win32_NetworkAdapter -ComputerName $computer -Filter $connected
-        $fastest = ($adapters | Measure-Object -Property Speed -Maximum).Maximum
+        # These need WinRM. Without it, the host keeps what Hyper-V reports.
+        $processors = $system = $hardware = $adapterMbit = $null
+        try {
+            $processors = @(Get-CimInstance -ClassName Win32_Processor -ComputerName $computer)
+            $system = Get-CimInstance -ClassName Win32_OperatingSystem -ComputerName $computer
+            $hardware = Get-CimInstance -ClassName Win32_ComputerSystem -ComputerName $computer
+            $connected = 'PhysicalAdapter = TRUE AND NetConnectionStatus = 2'
+            $adapters = Get-CimInstance -ClassName Win32_NetworkAdapter -ComputerName $computer -Filter $connected
+            $adapterMbit = [math]::Floor(($adapters | Measure-Object -Property Speed -Maximum).Maximum / 1000000)
+        } catch { Write-Warning "$computer`: $($_.Exception.Message)" }
+        $cpu = $processors | Select-Object -First 1
         [pscustomobject]@{
             Name = $computer
             MemoryCapacity = $hyperv.MemoryCapacity
             LogicalProcessorCount = $hyperv.LogicalProcessorCount
-            Processor = $processors[0].Name
-            Sockets = $processors.Count
-            CoresPerSocket = $processors[0].NumberOfCores
+            Processor = $cpu.Name
+            Sockets = if ($processors) { $processors.Count } else { $null }
+            CoresPerSocket = $cpu.NumberOfCores
             OperatingSystem = $system.Caption
             Manufacturer = $hardware.Manufacturer
             Model = $hardware.Model
-            AdapterMbit = [math]::Floor($fastest / 1000000)
+            AdapterMbit = $adapterMbit
             MaximumVirtualMachineMigrations = $hyperv.MaximumVirtualMachineMigrations
             VirtualMachineMigrationPerformanceOption = "$($hyperv.VirtualMachineMigrationPerformanceOption)"
             Switches = Get-List { Get-VMSwitch -ComputerName $computer | ForEach-Object { $_.Name } }

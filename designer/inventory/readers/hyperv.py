@@ -5,10 +5,11 @@ Each list is identified by its columns, so the output of a single cmdlet can be 
 
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from enum import Enum, auto
 
-from designer.base.texts import Message, msg
-from designer.inventory.inventory import ClusterFacts, Host, Inventory, Origin
+from designer.base.texts import Message, msg, msg_n
+from designer.inventory.inventory import ClusterFacts, Host, Inventory, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
 from designer.inventory.parsing.table import Row
@@ -87,7 +88,7 @@ def read(contents: Contents) -> Inventory:
     if not hosts and not guests.machines:
         raise errors.empty(contents.name)
     cluster, assumptions = _cluster(found)
-    return Inventory(
+    inventory = Inventory(
         Origin(PRODUCT, made=_made(contents)),
         tuple(hosts.values()),
         guests.in_groups(_groups(found)),
@@ -95,6 +96,53 @@ def read(contents: Contents) -> Inventory:
         cluster=cluster,
         assumptions=(*guests.assumptions, *assumptions),
     )
+    collected = _collected(contents)
+    return inventory if collected is None else _with_pool(_with_gaps(inventory, found), found, collected)
+
+
+def _collected(contents: Contents) -> dict[str, object] | None:
+    """Return the collector's JSON; None for any other file."""
+    found = contents.json
+    return found if isinstance(found, dict) and str(found.get("Format")).startswith(COLLECTOR_FORMAT) else None
+
+
+def _with_gaps(inventory: Inventory, found: _ListsByTopic) -> Inventory:
+    """Report the nodes that did not answer the collector, and the clustered VMs that no host listed."""
+    warnings = []
+    if silent := tuple(host.name for host in inventory.hosts if host.memory_mib is None):
+        warnings.append(msg("The collector got no answer from {hosts}, so the hardware is assumed.", hosts=silent))
+    listed = {row.text(column).casefold() for row in found.rows(_Topic.GUESTS) for column in ("VMId", "Name")} - {""}
+    missing = tuple(
+        Skipped(Subject.VM, row.text("Name"), msg("its host did not answer"))
+        for row in found.rows(_Topic.GROUPS)
+        if row.text("GroupType") == "VirtualMachine" and (row.text("VMId") or row.text("Name")).casefold() not in listed
+    )
+    if missing:
+        warnings.append(
+            msg_n(
+                "{n} clustered VM is missing, because its host did not answer. Run the collector again.",
+                "{n} clustered VMs are missing, because their hosts did not answer. Run the collector again.",
+                len(missing),
+            )
+        )
+    return replace(inventory, skipped=(*inventory.skipped, *missing), warnings=tuple(warnings))
+
+
+def _with_pool(inventory: Inventory, found: _ListsByTopic, collected: dict[str, object]) -> Inventory:
+    """Keep Storage Spaces Direct if it spans the two racks of one site, the only layout that a design models."""
+    if not any(row.whole("S2DEnabled") for row in found.rows(_Topic.CLUSTER)):
+        return inventory
+    if len(set(_campus_racks(found).values())) != 2:
+        warning = msg(
+            "The cluster uses Storage Spaces Direct, but not in two racks of one site. The design gets arrays."
+        )
+        return replace(inventory, warnings=(*inventory.warnings, warning))
+    disks = collected.get("VirtualDisks")
+    counts = {row.whole("NumberOfDataCopies") for row in records(disks)} if isinstance(disks, list | dict) else set()
+    copies = 2 if 2 in counts and 4 not in counts else 4
+    assumption = msg("The pool's drives and CSVs are sized for the VMs, with {n} copies of the data.", n=copies)
+    cluster = replace(inventory.cluster, pool_copies=copies)
+    return replace(inventory, cluster=cluster, assumptions=(*inventory.assumptions, assumption))
 
 
 def _groups(found: _ListsByTopic) -> dict[str, Group]:
@@ -117,8 +165,8 @@ def _lists(contents: Contents) -> Iterator[Listing]:
         if table is not None and len(contents.sheet_names) == 1 and not table.has("VM Name"):
             yield table
         return
-    if isinstance(found, dict) and str(found.get("Format")).startswith(COLLECTOR_FORMAT):
-        found = {key: found.get(key) for key in _IMPORTED}
+    if (collected := _collected(contents)) is not None:
+        found = {key: collected.get(key) for key in _IMPORTED}
     parts = [part for part in found.values() if isinstance(part, list | dict)] if isinstance(found, dict) else []
     yield from (records(part) for part in (found, *parts))
 
@@ -131,7 +179,7 @@ def _made(contents: Contents) -> str:
 def _hosts(found: _ListsByTopic) -> dict[str, Host]:
     """Read hosts by name, including cluster nodes that did not respond and so lack details."""
     votes = {_short(row.text("Name")): row.whole("NodeWeight") for row in found.rows(_Topic.NODES)}
-    sites = _sites(found)
+    sites = _campus_racks(found) or _domains(found, "site")
     hosts = {
         name: _host(row, name, votes.get(_short(name)), sites.get(_short(name), ""))
         for row in found.rows(_Topic.HOSTS)
@@ -170,21 +218,27 @@ def _short(name: str) -> str:
     return name.split(".", maxsplit=1)[0].casefold()
 
 
-def _sites(found: _ListsByTopic) -> dict[str, str]:
-    """Map each node to its site in the fault domain tree."""
+def _campus_racks(found: _ListsByTopic) -> dict[str, str]:
+    """Map each node to its rack, if several racks and no sites separate the nodes."""
+    racks = _domains(found, "rack")
+    return racks if len(set(racks.values())) > 1 >= len(set(_domains(found, "site").values())) else {}
+
+
+def _domains(found: _ListsByTopic, kind: str) -> dict[str, str]:
+    """Map each node to the fault domain of this kind above it."""
     kinds, parents = {}, {}
     for row in found.rows(_Topic.DOMAINS):
         name = row.text("Name")
         kinds[name], parents[name] = row.text("Type").casefold(), row.text("ParentName")
-    sites = {}
+    domains = {}
     for name in kinds:
         above, seen = name, set()
-        while above and kinds.get(above) != "site" and above not in seen:
+        while above and kinds.get(above) != kind and above not in seen:
             seen.add(above)
             above = parents.get(above, "")
-        if above != name and kinds.get(above) == "site":
-            sites[_short(name)] = above
-    return sites
+        if above != name and kinds.get(above) == kind:
+            domains[_short(name)] = above
+    return domains
 
 
 def _cluster(found: _ListsByTopic) -> tuple[ClusterFacts, tuple[Message, ...]]:

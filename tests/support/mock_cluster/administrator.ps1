@@ -100,7 +100,7 @@ $results = foreach ($act in $plan.Acts) {
         elseif ($act.Fail) { Stop-MockSite $act.Fail ([bool] $act.IsStale) }
         elseif ($act.Repair) { Start-MockSite }
         elseif ($act.Type) { Invoke-ByHand $act.Type }
-        else { $null = & $plan.Collector -Path (Join-Path $Folder "$($act.Name).json") -WarningAction Stop }
+        else { $null = & $plan.Collector -Path (Join-Path $Folder "$($act.Name).json") -AllowPowerShell7:(-not $act.AsUser) -WarningAction ($act.Warnings ?? 'Stop') }
     } catch { $failure = "$($_.Exception.Message) $($_.ScriptStackTrace)" }
     $mock = Get-MockState
     $vms = @{}

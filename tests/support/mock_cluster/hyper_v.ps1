@@ -14,6 +14,7 @@ function Add-WindowsFeature { [CmdletBinding()] param([string[]] $Name)
 }
 function New-Item { [CmdletBinding()] param([string] $Path, [string] $ItemType, [switch] $Force) $Lab.Folders += @($Path) }
 function Get-CimInstance { [CmdletBinding()] param([string] $ClassName, [string] $ComputerName, [string] $Filter)
+    if ($Lab['IsWinRmClosed']) { throw 'WinRM cannot complete the operation.' }
     $server = server $ComputerName
     switch ($ClassName) {
         Win32_Processor { 1..$server.Sockets | ForEach-Object { [pscustomobject] @{ Name = 'Intel Xeon'; NumberOfCores = $server.Cores } } }

@@ -155,3 +155,54 @@ def test_a_node_that_did_not_answer_is_a_host_all_the_same():
     draft = drafted({"Nodes": [{"Name": "HV1", "NodeWeight": 1}, {"Name": "HV2", "NodeWeight": 1}]})
 
     assert [node.name for node in draft.design.nodes] == ["HV1", "HV2"]
+
+
+def campus(racks=("A", "B", "A", "B"), **more):
+    names = ("HV1", "HV2", "HV3", "HV4")
+    return COLLECTED | {
+        "Cluster": [COLLECTED["Cluster"][0] | {"S2DEnabled": 1}],
+        "Nodes": [{"Name": name, "NodeWeight": 1} for name in names],
+        "FaultDomains": [
+            {"Name": "Campus", "ParentName": "", "Type": "Site"},
+            *({"Name": rack, "ParentName": "Campus", "Type": "Rack"} for rack in dict.fromkeys(racks)),
+            *({"Name": name, "ParentName": rack, "Type": "Node"} for name, rack in zip(names, racks, strict=True)),
+        ],
+        "Hosts": [host(name, OperatingSystem="Microsoft Windows Server 2025 Datacenter") for name in names],
+        **more,
+    }
+
+
+@pytest.mark.parametrize(("disks", "copies"), [(None, 4), ([{"NumberOfDataCopies": 2}], 2)])
+def test_a_campus_cluster_keeps_its_racks_and_pool(disks, copies):
+    draft = drafted(campus(VirtualDisks=disks))
+    design = draft.design
+
+    assert {node.name: design.name_of(node.site) for node in design.nodes} == {
+        "HV1": "A",
+        "HV3": "A",
+        "HV2": "B",
+        "HV4": "B",
+    }
+    assert (design.pool.copies, design.arrays, draft.warnings) == (copies, (), ())
+
+
+def test_a_pool_in_one_rack_is_replaced_with_a_warning():
+    draft = drafted(campus(racks="AAAA"))
+
+    assert draft.design.pool is None
+    assert "not in two racks" in str(draft.warnings[0])
+
+
+def test_a_host_that_did_not_answer_is_reported_with_its_vms():
+    groups = [*COLLECTED["Groups"], {"Name": "erp", "GroupType": "VirtualMachine", "VMId": "id-erp-HV3"}]
+
+    draft = drafted(COLLECTED | {"Groups": groups})
+
+    assert [str(warning).split(",")[0] for warning in draft.warnings] == [
+        "The collector got no answer from HV3",
+        "1 clustered VM is missing",
+    ]
+    assert {line.name: str(line.reason) for line in draft.skipped} == {
+        "web": "powered off",
+        "erp": "its host did not answer",
+    }
