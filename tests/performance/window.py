@@ -119,6 +119,9 @@ class Desk:
         return sorted(times)
 
     def _drag(self, held: str, over: str, by: QPoint) -> list[float]:
+        if self.view.canvas.value.symbol_of(held) is None:  # summarised in the fitted diagram
+            self.view.zoom_to(1.0, self._on(over))
+            QTest.qWait(400)
         start, target = self._on(held), self._on(over)
         QTest.mousePress(self.view.viewport(), _LEFT, _NO_KEY, start)
         QTest.qWait(200)
