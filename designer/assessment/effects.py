@@ -5,6 +5,7 @@ from enum import StrEnum
 from math import inf
 
 from designer.analysis.design_cache import cached_per_design
+from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.outcome_words import Impact, impact_of
 from designer.base.record import record
 from designer.base.texts import Message
@@ -18,7 +19,7 @@ from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import Condition, at_start
+from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import (
     Instant,
     Loss,
@@ -111,8 +112,10 @@ class SingleEffects:
 @cached_per_design
 def single_effects(design: Design) -> SingleEffects:
     """Evaluate every single failure. This needs neither a simulation nor the availability model."""
-    start = at_start(design)
-    return SingleEffects(tuple((kind, evaluated(design, ((loss,),), start)) for kind, loss in _single_losses(design)))
+    verdict_of = verdicts_of(design)
+    return SingleEffects(
+        tuple((kind, effect_of(design, ((loss,),), verdict_of((loss,)))) for kind, loss in _single_losses(design))
+    )
 
 
 @cached_per_design

@@ -13,6 +13,7 @@ from designer.analysis.lookups import ids, specimens_of
 from designer.analysis.outage_causes import Cause, cause_of, remedy_for
 from designer.analysis.rule import FIGURES, MEMORY, VOTES, Observation, Rule
 from designer.analysis.rules import active_active, cluster, groups, links, membership, memory, pairs, products, quorum
+from designer.analysis.single_verdicts import SingleFailure, single_failures
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design, Element
@@ -22,7 +23,7 @@ from designer.model.reference.limits import Standing
 from designer.resilience.cluster.outcome import VmVerdict, affected
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
-from designer.resilience.evaluation.single_failures import SingleFailure, left_down, losing_writes, single_failures
+from designer.resilience.evaluation.single_failures import left_down, losing_writes
 from designer.resilience.evaluation.verdict import Verdict
 
 _HEEDS = VOTES | MEMORY

@@ -1,38 +1,16 @@
 """The single failures of a design, each judged by the worse ending of a race."""
 
-from collections.abc import Iterable, Iterator
-
-from designer.base.record import record
 from designer.model.design import Design, Element
 from designer.model.products import mediator_of
-from designer.resilience.cluster.condition import at_start
-from designer.resilience.cluster.fault_syntax import failing
 from designer.resilience.cluster.outcome import AUTOMATIC, RANK, VmVerdict, affected
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.storage.failover_table import LOSS_RANK, DataLoss
-
-
-@record
-class SingleFailure:
-    """The failure of one element. ``verdict`` is never a race: where ``is_race``, it is the worse ending."""
-
-    element: Element
-    verdict: Verdict
-    is_race: bool
 
 
 def failing_elements(design: Design) -> tuple[Element, ...]:
     """Return what can fail on its own: each node, site, array and link, the witness and the mediator."""
     arbiters = (arbiter for arbiter in (design.witness, mediator_of(design)) if arbiter is not None)
     return (*design.nodes, *design.sites, *design.arrays, *design.links(), *arbiters)
-
-
-def single_failures(design: Design, elements: Iterable[Element] | None = None) -> Iterator[SingleFailure]:
-    """Evaluate the failure of each of ``elements``, by default of all :func:`failing_elements`."""
-    start = at_start(design)
-    for element in failing_elements(design) if elements is None else elements:
-        verdict = evaluate(design, (failing((element,)),), start)
-        yield SingleFailure(element, worse_ending(verdict), is_race=bool(verdict.branches))
 
 
 def worse_ending(verdict: Verdict) -> Verdict:
