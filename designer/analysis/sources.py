@@ -341,6 +341,15 @@ SOURCES: dict[str, Source] = {
         "Microsoft: Failover clustering hardware requirements and storage options",
         "learn.microsoft.com/windows-server/failover-clustering/clustering-requirements",
     ),
+    "S150": Source(
+        "Microsoft: Storage Replica, frequently asked questions; Known issues",
+        "learn.microsoft.com/windows-server/storage/storage-replica/storage-replica-frequently-asked-questions; "
+        "learn.microsoft.com/windows-server/storage/storage-replica/storage-replica-known-issues",
+    ),
+    "S151": Source(
+        "Microsoft: Failover cluster maintenance procedures",
+        "github.com/MicrosoftDocs/azure-stack-docs/blob/main/azure-local/manage/maintain-servers.md",
+    ),
     "S160": Source(
         "Microsoft: Service overview and network port requirements for Windows",
         "learn.microsoft.com/troubleshoot/windows-server/networking/service-overview-and-network-port-requirements",

@@ -18,6 +18,7 @@ from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.procedures.building import PRODUCT_NAMES, build, trials_of
 from designer.runbook.procedures.incident import link_failure_procedure, take_over
 from designer.runbook.procedures.moving import failback_procedure, planned_migration_procedure
+from designer.runbook.products.replica import REPLICATION_SUBNET
 from designer.runbook.steps import AcceptanceTest, Procedure, Runbook, ScriptParameter
 from designer.runbook.timing.rehearsal import (
     SitePair,
@@ -46,6 +47,7 @@ _BLANKS = (
         is_list=True,
         default="@('Storage Spaces Direct', 'Inventory', 'Network', 'System Configuration')",
     ),
+    REPLICATION_SUBNET,
 )
 
 

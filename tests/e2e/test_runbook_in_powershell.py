@@ -23,6 +23,7 @@ from designer.model.project import Project
 from designer.model.storage_change import StorageChoice
 from designer.model.workload import MemoryKind, StartPriority, VmMemory, WorkloadKind
 from designer.runbook.assemble import assemble
+from designer.runbook.products.replica import has_replicas
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 from tests.support.sample_projects import article
@@ -184,8 +185,12 @@ def check_build(run: Run) -> None:
 
 
 def check_collector(run: Run) -> None:
-    assert run.unequal("collected") == []
-    assert [(check.item, check.found) for check in run.unequal("tampered")] == [("SameSubnetThreshold", "99")]
+    undesigned = run.unequal("collected")
+    tampered = [check for check in run.unequal("tampered") if check not in undesigned]
+
+    # A design cannot hold the network of Storage Replica, which is the fourth.
+    assert [check.subject for check in undesigned] == (["Cluster Network 4"] if has_replicas(run.design) else [])
+    assert [(check.item, check.found) for check in tampered] == [("SameSubnetThreshold", "99")]
     imported = read(run.contents("collected"))[1].drafted(ImportOptions()).design
     designed = {vm.name: vm.priority for vm in run.design.vms if vm.is_vm}
     assert {vm.name: vm.priority for vm in imported.vms} == designed

@@ -154,7 +154,7 @@ def _conditions(design: Design, mirrors: tuple[Mirrors, ...]) -> Iterator[Messag
         yield msg("Hosts can write to the copy of their own site only.")
     yield from pool_conditions(design)
     if has_replicas(design):
-        yield from replica_conditions()
+        yield from replica_conditions(design)
     for agent in dict.fromkeys(_AGENTS[mirror.tool] for mirror in mirrors if mirror.tool in _AGENTS):
         yield msg("{agent} is installed on every node and can reach the arrays.", agent=agent)
     yield msg("Drive letters and mount points are the same on every node.")

@@ -19,7 +19,7 @@ from designer.runbook.procedures.offline_return import offline_return, switched_
 from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import mirrored_volumes, preference_step
-from designer.runbook.products.pool import repair_step
+from designer.runbook.products.pool import maintenance_steps, repair_step
 from designer.runbook.products.replica import has_replicas, reverse_manually, volume_steps
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.provisioning.groups import failback_text
@@ -44,7 +44,7 @@ def planned_migration_procedure(design: Design, ends: SitePair, dialect: Dialect
         *evacuate_volumes(design, dialect, moves.each, ends.other),
         *move_steps(design, dialect, moves.each),
         *preference_step(design, dialect, ends.home, ends.other),
-        _pause(design, ends, dialect, moves.each),
+        *_maintenance(design, ends, dialect, moves.each),
     )
     return Procedure("Move", title, (sentences(about, saving_note(design)),), steps, moves.time_us or None)
 
@@ -140,6 +140,14 @@ def _role_step(move: Move, group: ResourceGroup) -> Step:
     )
 
 
+def _maintenance(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Move, ...]) -> tuple[Step, ...]:
+    """Pause the nodes of the emptied site: all at once, or one at a time if they hold the drives of a pool."""
+    if design.pool is None:
+        return (_pause(design, ends, dialect, moves),)
+    first, *others = maintenance_steps(design, dialect, ends.home)
+    return (replace(first, notes=(*_left_behind(design, ends, moves), *first.notes)), *others)
+
+
 def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Move, ...]) -> Step:
     """Pause the nodes, and check whether quorum survives their sequential shutdown (static votes may not)."""
     nodes = design.nodes_in(ends.home.id)
@@ -159,8 +167,6 @@ def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Move, 
 
 def _unprotected(design: Design) -> Iterator[Message]:
     """Yield the warning for storage whose second copy depends on the nodes."""
-    if design.pool is not None:
-        yield msg("While these nodes are down, only the copies in the other rack are written.")
     if has_replicas(design):
         yield msg("Replication stops while all of these nodes are down, because no node receives it.")
 

@@ -1,20 +1,35 @@
-"""Steps for the Storage Spaces Direct pool of a campus cluster: racks, pool, volumes and repair (S87)."""
+"""Steps for the pool of a Storage Spaces Direct campus cluster: racks, volumes, repair, maintenance (S87, S151)."""
 
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, msg_n
+from designer.base.units import MIB_PER_GIB, US_PER_H, US_PER_S
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.pool import PoolPlatform, StoragePool
-from designer.runbook.cmdlets import POOL_TESTS
+from designer.model.site import Site
+from designer.runbook import cmdlets
+from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import Command, Role, Step
+from designer.runbook.steps import Command, Role, Step, Wait
 from designer.topology.pool import copies_per_node
 
 _SOURCES = ("S87", "S60")
-_HEALTH = Command("Get-VirtualDisk\nGet-StorageJob", ("S60",))
+_HEALTH = Command("Get-VirtualDisk\nGet-StorageJob", ("S151", "S60"))
+_VERSION = Command(
+    "(Get-CimInstance -Namespace root/microsoft/windows/storage -ClassName MSFT_StoragePool "
+    "-Filter 'IsPrimordial = false').CimInstanceProperties['Version'].Value",
+    _SOURCES,
+)
 _NESTED = msg("Microsoft gives this command for 2+2. If 1+1 refuses it, create the volumes as a nested two-way mirror.")
+
+_ONE_AT_A_TIME = (
+    msg("A drain puts the node's drives into maintenance mode, so the nodes are serviced one at a time."),
+    msg(
+        "Microsoft's guides describe no way to take a whole rack down for maintenance. Ask your hardware vendor first."
+    ),
+)
 
 
 def pool_conditions(design: Design) -> Iterator[Message]:
@@ -29,7 +44,7 @@ def pool_conditions(design: Design) -> Iterator[Message]:
 
 
 def validate_with_pool(design: Design) -> Command:
-    return Command(f"Test-Cluster -Node {listed(node.name for node in design.nodes)} -Include ${POOL_TESTS}")
+    return Command(f"Test-Cluster -Node {listed(node.name for node in design.nodes)} -Include ${cmdlets.POOL_TESTS}")
 
 
 def pool_steps(design: Design) -> Iterator[Step]:
@@ -50,8 +65,8 @@ def pool_steps(design: Design) -> Iterator[Step]:
     yield Step(
         msg("Enable Storage Spaces Direct"),
         (Command(enabling, _SOURCES),),
-        (Command(f"Get-StoragePool -FriendlyName {name} | Format-List Version, FaultDomainAwarenessDefault"),),
-        msg("The fault domain awareness of the pool is StorageRack."),
+        (_VERSION, Command(f"Get-StoragePool -FriendlyName {name} | Format-List FaultDomainAwarenessDefault")),
+        msg("The pool's version is 29 or later, and its fault domain awareness is StorageRack."),
         notes=(msg("The pool claims every eligible drive of the nodes."),),
         owner=Role.STORAGE,
         is_condition=True,
@@ -78,7 +93,31 @@ def repair_step(design: Design) -> Iterator[Step]:
             notes=(msg("The pool repairs itself. Pausing or restarting a node before then can take volumes offline."),),
             owner=Role.STORAGE,
             is_condition=True,
+            wait=_repair_wait(design, design.pool),
         )
+
+
+def maintenance_steps(design: Design, dialect: Dialect, rack: Site) -> Iterator[Step]:
+    """Yield pause, resume and repair for each node in turn: a drain is refused while a volume is unhealthy (S151)."""
+    for index, node in enumerate(design.nodes_in(rack.id)):
+        yield Step(
+            msg("Pause {node}", node=node.name),
+            (cmdlets.pause((node,), dialect),),
+            (cmdlets.show_nodes(),),
+            msg("{node} is Paused.", node=node.name),
+            notes=_ONE_AT_A_TIME if index == 0 else (),
+            references=("S151",),
+            is_condition=True,
+        )
+        yield Step(
+            msg("Resume {node} after its maintenance", node=node.name),
+            (Command(f"Resume-ClusterNode -Name {quoted(node.name)}", ("S151", "S60")),),
+            (cmdlets.show_nodes(),),
+            msg("Every node is Up."),
+            points=(msg("The maintenance of {node} is complete, and the node is running.", node=node.name),),
+            is_condition=True,
+        )
+        yield from repair_step(design)
 
 
 def degraded_step(design: Design) -> Iterator[Step]:
@@ -96,6 +135,16 @@ def degraded_step(design: Design) -> Iterator[Step]:
         )
 
 
+def _repair_wait(design: Design, pool: StoragePool) -> Wait:
+    """Allow twice the time to write all copies of one rack at the pool's repair rate, and at least an hour."""
+    size_gib = sum(lun.r1.size_gib for lun in design.luns if design.is_pooled(lun)) * pool.copies // 2
+    return Wait(
+        max(US_PER_H, round(2 * size_gib * MIB_PER_GIB * US_PER_S / pool.repair_mib_s)),
+        msg("Keep waiting while the repair jobs advance. Otherwise look for failed drives, and pause no node."),
+        until="-not (Get-VirtualDisk | Where-Object { $_.HealthStatus -ne 'Healthy' })",
+    )
+
+
 def _racks(design: Design) -> Command:
     campus = quoted(f"{design.cluster.name} campus")
     lines = [f"New-ClusterFaultDomain -Name {campus} -FaultDomainType Site"]
@@ -110,9 +159,10 @@ def _racks(design: Design) -> Command:
 
 def _volumes(pool: StoragePool, luns: list[LunPair]) -> Command:
     rows = [{"Name": quoted(lun.name), "Size": f"{lun.r1.size_gib}GB", "Pool": quoted(pool.name)} for lun in luns]
+    copies = f" -NumberOfDataCopies {pool.copies}" if pool.copies > 2 else ""
     line = (
         "New-Volume -StoragePoolFriendlyName $Pool -FriendlyName $Name -Size $Size "
         "-FileSystem CSVFS_ReFS -ResiliencySettingName Mirror "
-        f"-PhysicalDiskRedundancy {pool.copies - 1} -NumberOfDataCopies {pool.copies}"
+        f"-PhysicalDiskRedundancy {pool.copies - 1}{copies}"
     )
     return Command(repeated(rows, line), _SOURCES)

@@ -1,4 +1,4 @@
-"""Storage Replica steps for a stretched cluster: the topology test and the partnerships (S56).
+"""Storage Replica steps for a stretched cluster: the topology test and the partnerships (S56, S150).
 
 The design holds no drive letters or volume paths, so the commands contain placeholders.
 """
@@ -6,32 +6,46 @@ The design holds no drive letters or volume paths, so the commands contain place
 from collections.abc import Iterable, Iterator
 
 from designer.base.texts import Message, msg, msg_n
+from designer.base.units import US_PER_H
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
-from designer.model.era import facts
+from designer.model.era import Era, facts
 from designer.model.node import Node
+from designer.model.reference.limits import REPLICA_LOG_GIB
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
+from designer.resilience.failover.resync import full_copies
 from designer.resilience.storage.storage_replica import is_replica, reverses_automatically
 from designer.runbook.cmdlets import show_shared_volumes
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import Row, array_of, repeated
 from designer.runbook.products.storage import copy_of, mirrors_of, reverse_replica
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, Role, Step
+from designer.runbook.steps import Command, Role, ScriptParameter, Step, Wait
 
+REPLICATION_SUBNET = ScriptParameter(
+    "ReplicationSubnet", msg("network address of each replication subnet, such as 10.0.9.0"), is_list=True
+)
 _SOURCES = ("S56", "S60")
 _STATUS = Command("(Get-SRGroup).Replicas | Select-Object ReplicationStatus, NumOfBytesRemaining", _SOURCES)
+_CONTINUOUS = array_of(("ContinuouslyReplicating", "ContinuouslyReplicating_InRPO"))
 _TEST_MIN = 30
 """The test duration in minutes, as in Microsoft's example."""
+_PLACEHOLDERS = msg(
+    "Replace <SOURCE …> and <DESTINATION …> with the drive letter or path of that data or log volume on the "
+    "source and the destination node."
+)
 
 
 def has_replicas(design: Design) -> bool:
     return any(is_replica(lun) for lun in design.luns)
 
 
-def replica_conditions() -> Iterator[Message]:
+def replica_conditions(design: Design) -> Iterator[Message]:
     """Yield the prerequisites for creating the cluster."""
+    yield msg("Every node runs Windows Server 2016 Datacenter or later; Standard edition needs 2019 or later.")
+    if _has_own_link(design):
+        yield msg("Every node has an adapter for replication, in a subnet that uses only the replication link.")
     yield msg("Each array is presented to the nodes of its own site only.")
     yield msg(
         "Data and log volumes are GPT disks of the same size at both sites, and the log volumes hold nothing else."
@@ -44,15 +58,18 @@ def log_volumes(design: Design) -> Iterator[Step]:
         yield Step(
             msg("Prepare the data and log volumes at both sites"),
             seen=msg_n(
-                "Each site has {n} log volume of at least 9\u00a0GB.",
-                "Each site has {n} log volumes of at least 9\u00a0GB.",
+                "Each site has {n} log volume of at least {size}\u00a0GB.",
+                "Each site has {n} log volumes of at least {size}\u00a0GB.",
                 len(groups),
+                size=REPLICA_LOG_GIB.value,
             ),
             points=(
                 msg("Create one log volume for each replication group at each site, on the fastest storage."),
                 msg("Format the data and log volumes, with the same sector size at both sites."),
+                msg("Note the drive letter of each volume. If the letters run out, note its path from Get-Volume."),
             ),
             references=("S56",),
+            runs_on=msg("one node at each site"),
             owner=Role.STORAGE,
         )
 
@@ -61,13 +78,10 @@ def volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site) 
     """Yield the wait for continuous replication, then move each CSV whose usual source is ``home`` to ``to``."""
     if not has_replicas(design):
         return
-    yield Step(
-        msg("Wait until replication is continuous"),
-        looks=(_STATUS,),
-        seen=msg("Every replica is ContinuouslyReplicating."),
-        notes=(msg("Replication resumes automatically, and its direction cannot be reversed until it has caught up."),),
-        owner=Role.STORAGE,
-        is_condition=True,
+    if to == home and Era.W2016 in design.eras:
+        yield _return_destination_disks(home)
+    yield _continuous_step(
+        design, msg("Replication resumes automatically, and its direction cannot be reversed until it has caught up.")
     )
     shared = (lun for lun in luns if lun.csv and reverses_automatically(design, lun))
     volumes = list({lun.id: lun for lun in shared if design.array(lun.writable_array).site == home.id}.values())
@@ -78,6 +92,7 @@ def volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site) 
             tuple(move_volumes(volumes[index :: len(nodes)], node) for index, node in enumerate(nodes)),
             (show_shared_volumes(), _STATUS),
             msg("Nodes at {site} own these volumes, and replication is continuous again.", site=to.name),
+            wait=_replication_wait(design),
             notes=(msg("Moving a volume reverses its replication. Until a VM follows, its I/O crosses the link."),),
             owner=Role.STORAGE,
         )
@@ -90,34 +105,29 @@ def partnerships(design: Design, dialect: Dialect) -> Iterator[Step]:
     groups = _groups(design)
     if not groups:
         return
-    placeholders = msg(
-        "Replace <SOURCE …> and <DESTINATION …> with the drive letter or path of that data or log volume on the "
-        "source and the destination node."
-    )
+    yield from _topology_test(design, groups[0])
     yield Step(
-        msg("Test the replication topology"),
-        (Command(_test(design, groups[0]), _SOURCES, by_hand=True),),
-        seen=msg("The report shows that all requirements are met and gives the required log size."),
-        notes=(
-            msg("Run the command on the source node under a typical VM write load."),
-            msg("Volumes in Available Storage cannot be tested; move them temporarily to an empty role at their site."),
-            placeholders,
-        ),
-        owner=Role.STORAGE,
-    )
-    lines = _create(design, groups)
-    yield Step(
-        msg_n("Create {n} replication partnership", "Create {n} replication partnerships", len(groups)),
-        (Command(lines, _SOURCES, by_hand=True),),
-        (_STATUS,),
-        msg("Every replica is ContinuouslyReplicating."),
-        notes=(
-            msg("All data on the destination volumes is overwritten."),
-            msg("Failover to the other site is not possible until the initial synchronization is complete."),
-            placeholders,
-        ),
+        msg("Return the disks to Available Storage"),
+        _move_to_sources(design, groups),
+        seen=msg("The log disks and the destination data disks are in Available Storage."),
+        points=(msg("Remove the disks from both temporary roles, then remove the roles and any test files."),),
+        references=("S56",),
         owner=Role.STORAGE,
         is_condition=True,
+    )
+    yield Step(
+        msg_n("Create {n} replication partnership", "Create {n} replication partnerships", len(groups)),
+        (Command(_create(design, groups), _SOURCES, by_hand=True),),
+        (Command("Get-SRPartnership", _SOURCES),),
+        msg("Every partnership is listed."),
+        notes=(msg("All data on the destination volumes is overwritten."), _PLACEHOLDERS),
+        owner=Role.STORAGE,
+        is_condition=True,
+    )
+    if _has_own_link(design):
+        yield _constraint_step(design, groups)
+    yield _continuous_step(
+        design, msg("Failover to the other site is not possible until the initial synchronization is complete.")
     )
 
 
@@ -143,6 +153,133 @@ def reverse_manually(design: Design, vm: VirtualMachine, node: Node) -> tuple[Co
     mirrors = mirrors_of(design, (lun.id for lun in stuck))
     text = "\n".join(reverse_replica(mirror, design.cluster.name, home=at_home) for mirror in mirrors)
     return (Command(text, _SOURCES, by_hand=True),)
+
+
+def _has_own_link(design: Design) -> bool:
+    """Whether a replication link is separate from the links that carry the cluster's networks."""
+    return any(link.carried_by is None for link in design.replication_links)
+
+
+def _continuous_step(design: Design, note: Message) -> Step:
+    seen = msg("Every replica is ContinuouslyReplicating.")
+    if any(is_replica(lun) and lun.mode is ReplicationMode.ASYNC for lun in design.luns):
+        seen = msg("Every replica is ContinuouslyReplicating or, if asynchronous, ContinuouslyReplicating_InRPO.")
+    return Step(
+        msg("Wait until replication is continuous"),
+        looks=(_STATUS,),
+        seen=seen,
+        notes=(note,),
+        owner=Role.STORAGE,
+        is_condition=True,
+        wait=_replication_wait(design),
+    )
+
+
+def _replication_wait(design: Design) -> Wait:
+    """Allow twice the time of a full copy under load, and at least an hour."""
+    copies = full_copies(design, [lun.id for lun in design.luns if is_replica(lun)])
+    return Wait(
+        max([US_PER_H, *(2 * copy.loaded_us for copy in copies)]),
+        msg(
+            "Keep waiting while NumOfBytesRemaining falls. Otherwise check the replication network and the "
+            "StorageReplica event log on the destination node, and move no volume."
+        ),
+        until=f"-not ((Get-SRGroup).Replicas | Where-Object {{ {_CONTINUOUS} -notcontains $_.ReplicationStatus }})",
+    )
+
+
+def _return_destination_disks(site: Site) -> Step:
+    """Windows Server 2016 can leave the disks of a site that was down with the nodes of the other site (S56)."""
+    return Step(
+        msg("Check that the destination disks are at {site}", site=site.name),
+        looks=(Command("Get-ClusterGroup"),),
+        points=(
+            msg(
+                "If a node at the other site owns a group with disks of {site}, move the group to a node at {site} "
+                "with Move-ClusterGroup.",
+                site=site.name,
+            ),
+        ),
+        notes=(msg("After a failure, Windows Server 2016 may not move these disks back by itself."),),
+        references=("S56",),
+        owner=Role.STORAGE,
+    )
+
+
+def _topology_test(design: Design, luns: tuple[LunPair, ...]) -> Iterator[Step]:
+    """Yield the steps that test one partnership. The test cannot reach disks in Available Storage (S150)."""
+    source, target = _ends(design, luns)
+    yield Step(
+        msg("Put the disks to be tested into temporary roles"),
+        _move_to_sources(design, (luns,)),
+        points=(
+            msg(
+                "Move Available Storage to {node}. Create an empty role there and add the source log disk of {name}.",
+                node=source,
+                name=_name(design, luns),
+            ),
+            msg(
+                "Move Available Storage to {node}. Create another empty role there and add the destination data and "
+                "log disks.",
+                node=target,
+            ),
+        ),
+        references=("S56",),
+        owner=Role.STORAGE,
+    )
+    yield Step(
+        msg("Test the replication topology"),
+        (Command(_test(design, luns), _SOURCES, by_hand=True),),
+        seen=msg("The report shows that all requirements are met and gives the required log size."),
+        notes=(
+            msg(
+                "The VMs are not running yet. During the test, write to the source volume at the expected rate, for "
+                "example with DiskSpd."
+            ),
+            msg("If the report asks for a log above the default of 8\u00a0GB, create the partnerships with that size."),
+            _PLACEHOLDERS,
+        ),
+        owner=Role.STORAGE,
+        runs_on=msg("{node}", node=source),
+    )
+
+
+def _move_to_sources(design: Design, groups: Iterable[tuple[LunPair, ...]]) -> tuple[Command, ...]:
+    """Make the node that the next command names as the source the owner of its CSVs (S150)."""
+    rows = [
+        {"Disk": quoted(lun.name), "Node": quoted(_ends(design, luns)[0])} for luns in groups for lun in luns if lun.csv
+    ]
+    line = (
+        "if ((Get-ClusterSharedVolume -Name $Disk).OwnerNode.Name -ne $Node) "
+        "{ Move-ClusterSharedVolume -Name $Disk -Node $Node }"
+    )
+    return (Command(repeated(rows, line), ("S56", "S150")),) if rows else ()
+
+
+def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) -> Step:
+    """Confine each partnership to the cluster networks of the replication subnets (S150)."""
+    subnets, cluster = f"${REPLICATION_SUBNET.name}", quoted(design.cluster.name)
+    rows = [_row(design, luns) | {"Cluster": cluster} for luns in groups]
+    ends = (
+        "-SourceComputerName $Cluster -SourceRGName $Group -DestinationComputerName $Cluster -DestinationRGName $Copy"
+    )
+    networks = f"Get-ClusterNetwork | Where-Object {{ {subnets} -contains $_.Address }}"
+    lines = (
+        f"$Found = @({networks} | ForEach-Object {{ $_.Name }})",
+        f"if ($Found.Count -ne @({subnets}).Count) {{ throw 'A replication subnet is not a cluster network.' }}",
+        repeated(rows, f"Set-SRNetworkConstraint {ends} -SourceNWInterface $Found -DestinationNWInterface $Found"),
+    )
+    return Step(
+        msg("Restrict replication to its network"),
+        (Command("\n".join(lines), ("S150", "S60")),),
+        (Command(repeated(rows, f"Get-SRNetworkConstraint {ends}"), ("S150", "S60")),),
+        msg("Every partnership uses only the replication network."),
+        notes=(
+            msg("Without this constraint, replication can use any network between the nodes."),
+            msg("The failure analysis assumes that the replication network carries no heartbeats."),
+        ),
+        owner=Role.NETWORK,
+    )
 
 
 def _groups(design: Design) -> tuple[tuple[LunPair, ...], ...]:
@@ -174,10 +311,14 @@ def _volumes(kind: str, luns: tuple[LunPair, ...]) -> str:
     return array_of(names) if len(names) > 1 else quoted(names[0])
 
 
+def _name(design: Design, luns: tuple[LunPair, ...]) -> str:
+    group = luns[0].consistency_group
+    return luns[0].name if group is None else design.name_of(group)
+
+
 def _row(design: Design, luns: tuple[LunPair, ...]) -> Row:
     source, target = _ends(design, luns)
-    group = luns[0].consistency_group
-    name = luns[0].name if group is None else design.name_of(group)
+    name = _name(design, luns)
     return {
         "Group": quoted(name),
         "Source": quoted(source),

@@ -34,6 +34,13 @@ class Mirrors:
     here: str
     there: str
     product_id: str = ""
+    is_destination: bool = False
+    """Whether ``here`` holds the copy that the design does not write to."""
+
+    @property
+    def replication_group(self) -> str:
+        """The name of the Storage Replica group on ``here``."""
+        return copy_of(self.name) if self.is_destination else self.name
 
 
 _NAMES = msg("The commands assume that the pairs on the arrays are named after their LUNs or consistency groups.")
@@ -89,6 +96,7 @@ def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] 
                 here=design.name_of(here),
                 there=design.name_of(there),
                 product_id=product_of(design, lun).id,
+                is_destination=here != lun.writable_array,
             )
     return tuple(found.values())
 
@@ -132,7 +140,10 @@ def show(mirrors: Iterable[Mirrors], dialect: Dialect) -> StorageCommands:
         dialect,
         srdf=lambda mirror: f"symrdf -g {quoted(mirror.name)} query",
         mirrorview=lambda mirror: _list(mirror, mirror.here),
-        replica=lambda mirror: f"(Get-SRGroup -Name {quoted(mirror.name)}).Replicas",
+        replica=lambda mirror: (
+            f"Get-SRGroup -Name {quoted(mirror.replication_group)} | "
+            "Select-Object Name, ReplicationStatus, LastInSyncTime"
+        ),
         listed=lambda known: known.show,
     )
 
@@ -174,7 +185,7 @@ def catch_up(mirrors: Iterable[Mirrors], dialect: Dialect, state: PairState) -> 
         dialect,
         srdf=lambda mirror: f"symrdf -g {quoted(mirror.name)} {word}",
         mirrorview=lambda mirror: _change(mirror, "sync", image_on=mirror.there),
-        replica=lambda mirror: f"Sync-SRGroup -Name {quoted(mirror.name)}",
+        replica=lambda mirror: f"Sync-SRGroup -Name {quoted(mirror.replication_group)}",
         listed=lambda known: known.resume,
     )
 

@@ -39,10 +39,11 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         return
     commands: tuple[Command, ...] = ()
     if dialect.knows_hyper_v_cmdlets:
+        letter = " -AssignDriveLetter" if has_replicas(design) else ""
         lines = (
             "Set-Disk -Number '<NUMBER>' -IsOffline $false",
             "Initialize-Disk -Number '<NUMBER>' -PartitionStyle GPT",
-            "$Partition = New-Partition -DiskNumber '<NUMBER>' -UseMaximumSize",
+            f"$Partition = New-Partition -DiskNumber '<NUMBER>' -UseMaximumSize{letter}",
             "$Partition | Format-Volume -FileSystem NTFS -NewFileSystemLabel '<LUN>'",
         )
         commands = (Command("\n".join(lines), by_hand=True),)

@@ -15,6 +15,7 @@ from designer.model.design import Design
 from designer.model.products import product_of
 from designer.model.witness import WitnessKind
 from designer.runbook.assemble import assemble
+from designer.runbook.products.replica import has_replicas
 from designer.runbook.writers.script import script
 
 POWERSHELL = os.environ.get("GEOCLUSTER_PWSH") or shutil.which("pwsh")
@@ -22,7 +23,13 @@ _HERE = Path(__file__).parent
 _COLLECTOR = _HERE.parents[2] / "resources" / "collectors" / "hyper-v.ps1"
 _MOCKS = ("state", "failover_clusters", "hyper_v", "storage")
 _KINDS = {"srdf-ce": "srdf", "mirrorview-ce": "mirrorview", "storage-replica": "replica", "srdf-metro": "metro"}
-_VALUES = {"ClusterAddress": "192.0.2.10", "WitnessShare": r"\\files\witness", "WitnessDisk": "Quorum"}
+REPLICATION_SUBNET = "198.19.0.0"
+_VALUES = {
+    "ClusterAddress": "192.0.2.10",
+    "WitnessShare": r"\\files\witness",
+    "WitnessDisk": "Quorum",
+    "ReplicationSubnet": REPLICATION_SUBNET,
+}
 ENGLISH_NAMES = {
     "Core": "Cluster Group",
     "Available": "Available Storage",
@@ -101,6 +108,8 @@ def _lab(design: Design) -> dict[str, object]:
         for number, network in enumerate(design.networks)
         for subnet in subnets_in(network.subnet) or [ip_network(f"198.18.{number}.0/24")]
     ]
+    if has_replicas(design):
+        subnets.append({"Name": "Replication", "Address": REPLICATION_SUBNET, "Mask": "255.255.255.0"})
     luns = [_lun(design, lun) for lun in design.luns if not design.is_pooled(lun)]
     if design.witness is not None and design.witness.kind is WitnessKind.DISK:
         luns.append({"Name": _VALUES["WitnessDisk"], "Kind": "single", "Writable": "*"})

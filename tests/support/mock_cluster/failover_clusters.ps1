@@ -199,8 +199,9 @@ function Suspend-ClusterNode { [CmdletBinding()] param([string] $Name, [switch] 
     if ($Nodes.Where({ $_.State -eq 'Draining' })) { throw 'Another node is still being drained.' }
     $node = target $Name
     if (@(roles).Where({ $_.OwnerNode -eq $node })) { throw "Roles were left on $Name." }
+    if ($Drain) { drainPool }
     $node.State = $Drain -and -not $Wait ? 'Draining' : 'Paused'
 }
-function Resume-ClusterNode { [CmdletBinding()] param([Parameter(ValueFromPipeline)] [Node] $InputObject)
-    process { $InputObject.State = 'Up' }
+function Resume-ClusterNode { [CmdletBinding()] param([string] $Name, [Parameter(ValueFromPipeline)] [Node] $InputObject)
+    process { if ($node = $Name ? (find $Nodes $Name 'The node') : $InputObject) { $node.State = 'Up'; repairPool } }
 }

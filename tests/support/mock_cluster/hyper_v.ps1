@@ -13,7 +13,8 @@ function Add-WindowsFeature { [CmdletBinding()] param([string[]] $Name)
     Install-WindowsFeature $Name
 }
 function New-Item { [CmdletBinding()] param([string] $Path, [string] $ItemType, [switch] $Force) $Lab.Folders += @($Path) }
-function Get-CimInstance { [CmdletBinding()] param([string] $ClassName, [string] $ComputerName, [string] $Filter)
+function Get-CimInstance { [CmdletBinding()] param([string] $ClassName, [string] $ComputerName, [string] $Filter, [string] $Namespace)
+    if ($ClassName -eq 'MSFT_StoragePool') { return @{ CimInstanceProperties = @{ Version = @{ Value = 29 } } } }
     if ($Lab['IsWinRmClosed']) { throw 'WinRM cannot complete the operation.' }
     $server = server $ComputerName
     switch ($ClassName) {

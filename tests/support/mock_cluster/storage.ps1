@@ -5,7 +5,10 @@ function Set-Disk { [CmdletBinding()] param([int] $Number, [bool] $IsOffline) (n
 function Initialize-Disk { [CmdletBinding()] param([int] $Number, [ValidateSet('GPT', 'MBR')] [string] $PartitionStyle)
     if (-not (numbered $Number).IsOnline) { throw "Disk $Number is offline." }
 }
-function New-Partition { [CmdletBinding()] param([int] $DiskNumber, [switch] $UseMaximumSize) numbered $DiskNumber }
+function New-Partition { [CmdletBinding()] param([int] $DiskNumber, [switch] $UseMaximumSize, [switch] $AssignDriveLetter)
+    (numbered $DiskNumber).HasLetter = [bool] $AssignDriveLetter
+    numbered $DiskNumber
+}
 function Format-Volume {
     [CmdletBinding()] param([ValidateSet('NTFS', 'ReFS')] [string] $FileSystem, [string] $NewFileSystemLabel, [Parameter(ValueFromPipeline)] $Partition)
     process { $Partition.Label = $NewFileSystemLabel }
@@ -33,11 +36,20 @@ function New-Volume {
     )
     $null = Get-StoragePool $StoragePoolFriendlyName
     $disk = resource "Cluster Virtual Disk ($FriendlyName)" 'Physical Disk' $Groups[1]
-    $disk.Lun = @{ Name = $FriendlyName; Kind = 'pool'; Size = $Size; Copies = $NumberOfDataCopies; Writable = '*'; Away = '*'; State = 'Synchronized' }
+    $disk.Lun = @{ Name = $FriendlyName; Kind = 'pool'; Size = $Size; Copies = $PhysicalDiskRedundancy + 1; Writable = '*'; Away = '*'; State = 'Synchronized' }
     $disk.State = 'Online'
     $script:Luns += $disk.Lun
     Add-ClusterSharedVolume $disk.Name
 }
+function drainPool {
+    # A drain needs healthy volumes, and puts the node's drives into maintenance mode until it is resumed
+    # (github.com/MicrosoftDocs/azure-stack-docs, azure-local/manage/maintain-servers.md).
+    foreach ($lun in $Luns.Where({ $_.Kind -eq 'pool' })) {
+        if ($lun.State -ne 'Synchronized') { throw "It is not safe to drain: $($lun.Name) is not healthy." }
+        $lun.State = 'Suspended'
+    }
+}
+function repairPool { foreach ($lun in $Luns.Where({ $_.Kind -eq 'pool' -and $_.State -eq 'Suspended' })) { $lun.State = 'SyncInProg' } }
 function Get-VirtualDisk { [CmdletBinding()] param()
     foreach ($lun in $Luns) {
         $health = $lun.State -eq 'Synchronized' ? 'Healthy' : 'Warning'
@@ -65,6 +77,10 @@ function copyOver($Lun, [string[]] $From, [string] $State) {
     $Events.Add("changed: $($Lun.Name) overwritten")
 }
 
+function owns([string] $Node, $Lun) {
+    # The source node must own its CSV (storage-replica-known-issues on learn.microsoft.com).
+    if ($Volumes.Where({ $_.Lun -eq $Lun -and $_.OwnerNode.Name -ne $Node })) { throw "$($Lun.Name) cannot be found on $Node." }
+}
 function Test-SRTopology {
     [CmdletBinding()]
     param(
@@ -72,6 +88,10 @@ function Test-SRTopology {
         [string[]] $DestinationVolumeName, [string] $DestinationLogVolumeName, [int] $DurationInMinutes, [string] $ResultPath
     )
     feature Storage-Replica
+    foreach ($lun in $Luns.Where({ "<SOURCE DATA $($_.Name)>" -in $SourceVolumeName })) {
+        owns $SourceComputerName $lun
+        if (-not $lun.HasLetter) { throw "$($lun.Name) has no drive letter." }
+    }
     if ($Lab.Folders -notcontains $ResultPath) { throw "$ResultPath does not exist." }
 }
 function New-SRPartnership {
@@ -85,8 +105,30 @@ function New-SRPartnership {
     foreach ($lun in unit $SourceRGName) {
         if ((server $SourceComputerName).Site -ne $lun.Home -or (server $DestinationComputerName).Site -ne $lun.Away) { throw "$SourceRGName is not at these sites." }
         if ($Resources.Where({ $_.Lun -eq $lun -and $_.OwnerGroup -eq $Groups[1] })) { throw 'The source must be a CSV or belong to a role.' }
+        owns $SourceComputerName $lun
         $lun.IsPaired = $true; $lun.Mode = $ReplicationMode; $lun.State = 'SyncInProg'; $lun.Copy = $DestinationRGName
     }
+}
+function Get-SRPartnership { [CmdletBinding()] param()
+    $Luns.Where({ $_.IsPaired }).ForEach({ [pscustomobject] @{ SourceRGName = $_.Unit; DestinationRGName = $_.Copy } })
+}
+function Set-SRNetworkConstraint {
+    # In a stretch cluster, the interfaces are cluster networks (storage-replica-frequently-asked-questions).
+    [CmdletBinding()]
+    param(
+        [string] $SourceComputerName, [string] $SourceRGName, [Parameter(Mandatory)] [string[]] $SourceNWInterface,
+        [string] $DestinationComputerName, [string] $DestinationRGName, [Parameter(Mandatory)] [string[]] $DestinationNWInterface
+    )
+    $addresses = (Get-ClusterNetwork ($SourceNWInterface + $DestinationNWInterface)).ForEach({ $_.Address }) | Select-Object -Unique
+    foreach ($lun in unit $SourceRGName) {
+        if ($lun.Copy -ne $DestinationRGName) { throw "$SourceRGName has no such partnership." }
+        $lun.Constraint = $SourceNWInterface
+    }
+    $Events.Add("constrained: $SourceRGName to $addresses")
+}
+function Get-SRNetworkConstraint {
+    [CmdletBinding()] param([string] $SourceComputerName, [string] $SourceRGName, [string] $DestinationComputerName, [string] $DestinationRGName)
+    (unit $SourceRGName).Constraint
 }
 function Set-SRPartnership {
     [CmdletBinding()] param([string] $NewSourceComputerName, [string] $SourceRGName, [string] $DestinationComputerName, [string] $DestinationRGName)
@@ -94,10 +136,12 @@ function Set-SRPartnership {
     else { (unit $SourceRGName).ForEach({ giveBack $_ Synchronized }) }
 }
 function Get-SRGroup { [CmdletBinding()] param([string[]] $Name)
+    # What the group of a lost site reports is not documented, so nothing may rely on it.
+    if ($LostSite -and $Luns.Where({ $_.Unit -in $Name -and $_.Home -eq $LostSite })) { throw "$Name is at the lost site." }
     $groups = foreach ($lun in $Luns.Where({ $_.IsPaired })) {
         $status = $lun.State -eq 'Synchronized' ? 'ContinuouslyReplicating' : 'RecoveringFromReplicationLog'
         $replica = [pscustomobject] @{ ReplicationStatus = $status; NumOfBytesRemaining = 0 }
-        [pscustomobject] @{ Name = $lun.Unit; IsPrimary = $true; ReplicationMode = $lun.Mode; ReplicationStatus = $status; Replicas = @($replica) }
+        [pscustomobject] @{ Name = $lun.Copy -in $Name ? $lun.Copy : $lun.Unit; IsPrimary = $lun.Copy -notin $Name; ReplicationMode = $lun.Mode; ReplicationStatus = $status; Replicas = @($replica) }
     }
     find $groups $Name 'The replication group'
 }

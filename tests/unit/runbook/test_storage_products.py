@@ -45,6 +45,30 @@ def test_a_campus_cluster_waits_for_its_repair_before_anything_moves() -> None:
     assert is_in_order(text("s2d-campus", "Return"), "Get-StorageJob", "Move-ClusterVirtualMachineRole")
 
 
+def test_a_campus_cluster_is_repaired_between_two_drains() -> None:
+    lines = text("s2d-campus", "Move").splitlines()
+    verbs = [line.split()[0] for line in lines if line.startswith(("Suspend-", "Resume-", "Get-StorageJob"))]
+
+    assert verbs == ["Get-StorageJob", *["Suspend-ClusterNode", "Resume-ClusterNode", "Get-StorageJob"] * 2]
+
+
+def test_the_decision_on_data_loss_reads_the_surviving_replication_group() -> None:
+    loss = text("storage-replica", "Loss")
+
+    assert "Get-SRGroup -Name 'CSV-01 copy' | Select-Object Name, ReplicationStatus, LastInSyncTime" in loss
+    assert "Get-SRGroup -Name 'CSV-01' " not in loss
+
+
+def test_only_windows_server_2016_may_leave_the_destination_disks_behind() -> None:
+    def failback_titles(era: Era) -> str:
+        choice = StorageChoice(product_named("storage-replica"))
+        design = build(Blueprint(2, 2, era=era, witness=WitnessPlace.THIRD, vms=2, storage=choice))
+        return "\n".join(str(step.title) for step in assemble(design).procedures[-1].steps)
+
+    assert is_in_order(failback_titles(Era.W2016), "destination disks", "Wait until replication is continuous")
+    assert "destination disks" not in failback_titles(Era.W2019)
+
+
 def test_storage_replica_moves_each_volume_once_when_replication_is_continuous() -> None:
     for word in ("Move", "Return"):
         moving = text("storage-replica", word)
