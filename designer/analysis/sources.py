@@ -362,6 +362,7 @@ SOURCES: dict[str, Source] = {
         "Dell EMC: storops, the library that drives Navisphere Secure CLI",
         "github.com/emc-openstack/storops/blob/master/storops/vnx/block_cli.py",
     ),
+    "S170": Source("Dell EMC: storops, the library for VNX arrays", "github.com/emc-openstack/storops"),
 }
 
 

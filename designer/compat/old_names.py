@@ -873,7 +873,9 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "turns_with_owner": "resilience.storage.storage_replica:reverses_automatically",
     },
     "runbook.cmdlets": {
+        "add_disks": "compat.runbook_commands:add_disks",
         "add_roles": "compat.runbook_commands:add_roles",
+        "disk_notes": "compat.runbook_commands:disk_notes",
         "set_memory": "compat.runbook_commands:set_memory",
         "set_owners": "compat.runbook_commands:set_owners",
     },

@@ -1,9 +1,14 @@
 """Released runbook commands that the Build procedure no longer uses; reached only through the table of old names."""
 
+from designer.base.texts import Message
 from designer.model.design import Design
+from designer.model.reference.limits import Standing
+from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.runbook.cmdlets import for_each
-from designer.runbook.loops import MOST_LINES
+from designer.runbook.cmdlets import add_listed_disks, for_each
+from designer.runbook.dialect import Dialect
+from designer.runbook.loops import MOST_LINES, repeated
+from designer.runbook.provisioning.disks import BY_SIGNATURE
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import Command
 
@@ -48,3 +53,20 @@ def set_memory(vm: VirtualMachine) -> Command:
         f"-Buffer {min(max(memory.buffer_percent, 5), 2000)} -Priority {min(memory.weight // 100, 100)}",
     ]
     return Command(" ".join(words), ("S13",), by_hand=True)
+
+
+def add_disks(design: Design, dialect: Dialect) -> Command:
+    """Add every LUN as a cluster disk. The method by signature appears in no guide, so it is marked as unverified."""
+    names = [lun.name for lun in design.luns]
+    if design.witness is not None and design.witness.kind is WitnessKind.DISK:
+        names.append(design.witness.name)
+    text = repeated(
+        [{"Disk": quoted(name), "Signature": quoted(f"<SIGNATURE of {name}>")} for name in names],
+        "Add-ClusterResource -Name $Disk -ResourceType 'Physical Disk' -Group 'Available Storage'",
+        "Get-ClusterResource -Name $Disk | Set-ClusterParameter -Name DiskSignature -Value $Signature",
+    )
+    return add_listed_disks(design, dialect) or Command(text, ("S60", "S65"), Standing.TO_VERIFY, by_hand=True)
+
+
+def disk_notes(command: Command) -> tuple[Message, ...]:
+    return () if command.is_confirmed else BY_SIGNATURE

@@ -8,10 +8,8 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.policy import Isolation, QuorumMode
 from designer.model.products import switching_of
-from designer.model.reference.limits import Standing
 from designer.model.site import Site
 from designer.model.storage.product import Switching
-from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup
 from designer.resilience.cluster.votes import lower_priority_node
 from designer.runbook import loops
@@ -150,41 +148,13 @@ def stop_balancing() -> Command:
     return Command("(Get-Cluster).AutoBalancerMode = 0", ("S141",))
 
 
-def add_disks(design: Design, dialect: Dialect) -> Command:
-    """Add every LUN as a cluster disk.
-
-    From 2016, disks that only one site sees can be listed (S56). Earlier versions need a resource created by disk
-    signature; that method is inferred from the resource's documentation (S60, S65) and appears in no guide.
-    """
+def add_listed_disks(design: Design, dialect: Dialect) -> Command | None:
+    """Add every LUN as a cluster disk; None before 2016 if only one site sees a disk, which no cmdlet lists (S56)."""
     if shares_disks(design):
         return Command("Get-ClusterAvailableDisk | Add-ClusterDisk")
     if dialect is Dialect.W2016:
         return Command("Get-ClusterAvailableDisk -All | Add-ClusterDisk", ("S60", "S56"))
-    names = [lun.name for lun in design.luns]
-    if design.witness is not None and design.witness.kind is WitnessKind.DISK:
-        names.append(design.witness.name)
-    text = loops.repeated(
-        [{"Disk": quoted(name), "Signature": quoted(f"<SIGNATURE of {name}>")} for name in names],
-        "Add-ClusterResource -Name $Disk -ResourceType 'Physical Disk' -Group 'Available Storage'",
-        "Get-ClusterResource -Name $Disk | Set-ClusterParameter -Name DiskSignature -Value $Signature",
-    )
-    return Command(text, ("S60", "S65"), Standing.TO_VERIFY, by_hand=True)
-
-
-def disk_notes(command: Command) -> tuple[Message, ...]:
-    """Return the notes for :func:`add_disks` when it adds disks by signature."""
-    if command.is_confirmed:
-        return ()
-    return (
-        msg(
-            "Get-ClusterAvailableDisk does not find these disks: in this version it lists only disks that all nodes "
-            "can see."
-        ),
-        msg(
-            "Replace <SIGNATURE of …> with the output of “uniqueid disk” in diskpart; a GPT disk needs DiskIdGuid "
-            "instead."
-        ),
-    )
+    return None
 
 
 def show_shared_volumes() -> Command:

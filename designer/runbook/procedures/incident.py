@@ -25,6 +25,9 @@ _LOST = {
     DataLoss.SINCE_SUSPEND: msg("Everything written since replication stopped is lost."),
     DataLoss.POSSIBLE: msg("Data that has no copy at the other site may be lost permanently."),
 }
+_FORCING = msg(
+    "If the product refuses because the other copy is unreachable, force it as the vendor's guide describes."
+)
 
 
 def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) -> Procedure:
@@ -212,7 +215,7 @@ def _fail_over(design: Design, dialect: Dialect, loss: Loss, lun_ids: tuple[str,
         words.commands,
         seen=msg("Hosts at {site} can write to them.", site=loss.site.name),
         points=words.points,
-        notes=(msg("Skip copies that are already writable."), *words.notes),
+        notes=(msg("Skip copies that are already writable."), _FORCING, *words.notes),
         owner=Role.STORAGE,
         is_condition=True,
     )

@@ -172,7 +172,7 @@ def take_over(mirrors: Iterable[Mirrors], dialect: Dialect, cluster: str) -> Sto
         mirrors,
         dialect,
         srdf=lambda mirror: f"symrdf -g {quoted(mirror.name)} failover -force",
-        mirrorview=lambda mirror: f"{_change(mirror, 'promote', image_on=mirror.here)} -type force",
+        mirrorview=lambda mirror: _change(mirror, "promote", image_on=mirror.here),
         replica=lambda mirror: reverse_replica(mirror, cluster),
     )
 
@@ -196,7 +196,7 @@ def fail_back(mirrors: Iterable[Mirrors], dialect: Dialect, cluster: str) -> Sto
         mirrors,
         dialect,
         srdf=lambda mirror: f"symrdf -g {quoted(mirror.name)} failback",
-        mirrorview=lambda mirror: f"{_change(mirror, 'promote', image_on=mirror.here)} -type normal",
+        mirrorview=lambda mirror: _change(mirror, "promote", image_on=mirror.here),
         replica=lambda mirror: reverse_replica(mirror, cluster, home=True),
     )
 
@@ -249,7 +249,7 @@ _Line = Callable[[Mirrors], str]
 _Template = Callable[[ArrayCommands], str]
 _SOURCES = {
     Tool.SRDF: (("S30", "S31"), Standing.PUBLISHED),
-    Tool.MIRRORVIEW: (("S33",), Standing.TO_VERIFY),
+    Tool.MIRRORVIEW: (("S170",), Standing.PUBLISHED),
     Tool.STORAGE_REPLICA: (("S56", "S60"), Standing.PUBLISHED),
 }
 

@@ -12,10 +12,22 @@ from designer.runbook.loops import repeated
 from designer.runbook.products.active_active import mirrored_volumes
 from designer.runbook.products.replica import has_replicas
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, Role, Step
+from designer.runbook.steps import ANY_NODE, Command, Role, Step
 
 LABEL_LENGTH = 32
 """The longest NTFS volume label."""
+
+BY_SIGNATURE = (
+    msg(
+        "Get-ClusterAvailableDisk does not find these disks: in this version it lists only disks that all nodes "
+        "can see."
+    ),
+    msg(
+        "Following the array vendor's guide, add each LUN and any witness disk to Available Storage as a Physical Disk "
+        "resource of the same name. Its DiskSignature (MBR) or DiskIdGuid (GPT) is the output of “uniqueid disk” in "
+        "diskpart."
+    ),
+)
 
 
 def take_available_storage(dialect: Dialect) -> tuple[str, ...]:
@@ -70,16 +82,18 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     """Yield the steps after which each LUN is a cluster disk of the same name."""
     if not (count := _disk_count(design)):
         return
-    adding = cmdlets.add_disks(design, dialect)
+    adding = cmdlets.add_listed_disks(design, dialect)
     yield Step(
         msg("Add the LUNs as cluster disks"),
-        (adding,),
+        () if adding is None else (adding,),
         seen=msg("All disks are listed. Those of the other site are Offline until a node at that site owns them.")
         if has_replicas(design)
         else msg_n("Available Storage has {n} disk.", "Available Storage has {n} disks.", count),
-        notes=cmdlets.disk_notes(adding),
+        notes=() if adding else BY_SIGNATURE,
+        references=() if adding else ("S65",),
+        runs_on=ANY_NODE,
     )
-    if adding.is_confirmed:
+    if adding is not None:
         yield Step(
             msg("Name the cluster disks after their LUNs"),
             (Command("(Get-ClusterResource -Name '<DISK>').Name = '<LUN>'", by_hand=True),),
@@ -89,6 +103,7 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
                 *((msg("With Storage Replica, the source data disk takes the name."),) if has_replicas(design) else ()),
             ),
             is_condition=True,
+            runs_on=ANY_NODE,
         )
 
 

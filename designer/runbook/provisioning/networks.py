@@ -2,17 +2,16 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.model.addresses import subnets_in
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
-from designer.model.reference.limits import Standing
 from designer.resilience.network.migration_path import migration_order
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_of, repeated
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, Role, Step
+from designer.runbook.steps import ANY_NODE, Command, Role, Step
 
 _CLUSTER_ONLY, _CLUSTER_AND_CLIENT = 1, 3
 _ROLES = {
@@ -41,12 +40,14 @@ def network_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         msg("The cluster networks are named {names}.", names=tuple(name for _, name, _ in subnets)),
         notes=(msg("Replace <SUBNET of …> with the network's address, such as 10.0.1.0."),) if is_unknown else (),
         owner=Role.NETWORK,
+        runs_on=ANY_NODE,
     )
     migration = _migration_networks(design) if dialect.knows_hyper_v_cmdlets else ()
     roles = [{"Name": quoted(name), "Role": str(_role(network))} for network, name, _ in subnets]
     yield Step(
         msg("Assign the roles of the cluster networks"),
         (Command(repeated(roles, "(Get-ClusterNetwork -Name $Name).Role = $Role")), *migration),
+        points=tuple(_migration_order(design)) if dialect.knows_hyper_v_cmdlets else (),
         notes=tuple(
             msg("{network}: {roles}", network=network.name, roles=tuple(_ROLES[role] for role in network.roles))
             for network in design.networks
@@ -112,7 +113,7 @@ def _role(network: Network) -> int:
 
 
 def _migration_networks(design: Design) -> Iterator[Command]:
-    """Exclude all other networks from live migration, and set the order if there is a choice."""
+    """Exclude all other networks from live migration."""
     order = migration_order(design, None)
     if not order:
         return
@@ -121,9 +122,11 @@ def _migration_networks(design: Design) -> Iterator[Command]:
         f"$Others = Get-ClusterNetwork | Where-Object {{ {names} -notcontains $_.Name }} | ForEach-Object {{ $_.Id }}\n"
         f"{_VM_TYPE} -Name MigrationExcludeNetworks -Value ($Others -join ';')"
     )
-    if len(order) > 1:
-        yield Command(
-            f"$Order = {names} | ForEach-Object {{ (Get-ClusterNetwork -Name $_).Id }}\n"
-            f"{_VM_TYPE} -Name MigrationNetworkOrder -Value ($Order -join ';')",
-            standing=Standing.TO_VERIFY,
+
+
+def _migration_order(design: Design) -> Iterator[Message]:
+    if len(order := migration_order(design, None)) > 1:
+        yield msg(
+            "In Failover Cluster Manager, order the networks for live migration: {names}.",
+            names=", ".join(name for network in order for name, _ in _cluster_networks(design, network)),
         )

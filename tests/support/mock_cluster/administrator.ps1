@@ -24,7 +24,6 @@ function Invoke-ByHand([string] $Text) {
     Assert-Mocked $Text
     $mock = Get-MockState
     foreach ($subnet in $mock.Lab.Subnets) { $Text = $Text.Replace("<SUBNET of $($subnet.Name)>", $subnet.Address) }
-    $Text = $Text -replace '<SIGNATURE of ([^>]+)>', '$1'
     $texts = $Text -notmatch '<LUN>' ? $Text : $mock.Luns.ForEach({
         $Text.Replace('<NUMBER>', "$($_.Number)").Replace('<DISK>', "Cluster Disk $($_.Number)").Replace('<LUN>', $_.Name)
     })
@@ -35,6 +34,11 @@ function Invoke-Checklist([string] $Title, [string[]] $Told) {
     # The steps that have no command, done as their text says.
     if ($Title -like 'Install*enable the groups') { Enable-MockEnabler }
     switch -Regex ($Told) {
+        'as a Physical Disk resource of the same name' {
+            foreach ($lun in (Get-MockState).Luns) {
+                Add-ClusterResource $lun.Name 'Physical Disk' 'Available Storage' | Set-ClusterParameter DiskSignature $lun.Name
+            }
+        }
         '^\[ \] (.+): in Hyper-V Manager, create the external virtual switch (\S+)' { New-MockSwitch ($Matches[1] -split ', ') $Matches[2] }
         'First create or import these VMs in Hyper-V Manager.*?: (.+)' {
             $node = $Title -replace '^Create the VMs on (\S+).*', '$1'

@@ -160,8 +160,8 @@ function symrdf {
     }
 }
 function naviseccli {
-    if ("$args" -notmatch '^-h <SP of (.+)> mirror -a?sync -(list|promote|sync)\w* -name (.+?)( -imageuid <.+>)?( -type (\w+))?$') { throw "naviseccli $args" }
-    $site, $action, $type = $Lab.Arrays[$Matches[1]], $Matches[2], $Matches[6]
+    if ("$args" -notmatch '^-h <SP of (.+)> mirror -a?sync -(list|promote|sync)\w* -name (.+?)( -imageuid <.+>)?$') { throw "naviseccli $args" }
+    $site, $action = $Lab.Arrays[$Matches[1]], $Matches[2]
     if ($site -eq $LostSite) { throw 'The array does not answer.' }
     foreach ($lun in unit $Matches[3]) {
         if ($action -eq 'list') { $lun.State }
@@ -170,7 +170,7 @@ function naviseccli {
             copyOver $lun 'Failed Over', 'Suspended' SyncInProg
         }
         elseif ($site -eq $lun.Writable) { throw 'Only a secondary image can be promoted.' }
-        elseif ($type -eq 'force') { promote $lun }
+        elseif ($LostSite) { promote $lun }
         else { giveBack $lun Synchronized }
     }
 }

@@ -95,7 +95,7 @@ def test_microsoft_s_documented_cmdlets_are_not_marked_as_unverified(era: Era) -
     subject = design(1, 1, vms=1, era=era)
     steps = building.build(subject, dialect_of(subject)).steps
 
-    assert all(one.is_confirmed or "DiskSignature" in one.text for step in steps for one in step.commands)
+    assert all(one.is_confirmed for step in steps for one in step.commands)
 
 
 def test_the_topology_test_has_its_folder_and_separate_placeholders() -> None:

@@ -195,8 +195,7 @@ def test_disks_that_one_site_sees_are_added_as_their_windows_can() -> None:
     newer = commands(assemble(design(2, 1, era=Era.W2019)), "Build", "Add the LUNs")
     shared = commands(assemble(changed_all(design(2, 1), "luns", r2=None)), "Build", "Add the LUNs")
 
-    assert "('LUN-01', '<SIGNATURE of LUN-01>')" in older
-    assert "Add-ClusterResource -Name $Disk -ResourceType 'Physical Disk'" in older
+    assert older == ""
     assert newer == "Get-ClusterAvailableDisk -All | Add-ClusterDisk"
     assert shared == "Get-ClusterAvailableDisk | Add-ClusterDisk"
 
