@@ -51,4 +51,4 @@ def test_an_array_needs_the_size_of_its_copies(usable_gib, is_short):
 
 
 def test_storage_replica_needs_a_log_for_each_volume_on_each_array():
-    assert [need.log_gib for need in demand_of(replicated(2, 2, vms=4, volumes=2)).storage] == [18, 18]
+    assert [need.log_gib for need in demand_of(replicated(2, 2, vms=4, volumes=2)).storage] == [20, 20]
