@@ -358,10 +358,6 @@ SOURCES: dict[str, Source] = {
         "Microsoft: Firewall requirements for Azure Local",
         "learn.microsoft.com/azure/azure-local/concepts/firewall-requirements",
     ),
-    "S162": Source(
-        "Dell EMC: storops, the library that drives Navisphere Secure CLI",
-        "github.com/emc-openstack/storops/blob/master/storops/vnx/block_cli.py",
-    ),
     "S170": Source("Dell EMC: storops, the library for VNX arrays", "github.com/emc-openstack/storops"),
 }
 

@@ -242,7 +242,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
             notes=(
                 msg(
                     "A pair that is still R1 Updated is not protected. Cluster Enabler fails it back when its group "
-                    "moves; otherwise take its VMs offline and run symrdf failback."
+                    "moves; otherwise take its VMs offline and run an SRDF failback."
                 ),
             ),
             owner=Role.STORAGE,

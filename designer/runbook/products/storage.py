@@ -12,7 +12,6 @@ from designer.base.texts import Message, msg, sentences
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.products import product_for, product_of
-from designer.model.reference.limits import Standing
 from designer.runbook.cmdlets import MOST_LINES, for_each
 from designer.runbook.dialect import Dialect
 from designer.runbook.products.vendor_commands import TOOLS, ArrayCommands, Tool, commands_of, filled
@@ -57,24 +56,24 @@ _PLACEHOLDERS = {
 
 @record
 class StorageCommands:
-    """Commands by product, and the names of the mirrors for which none is known."""
+    """Commands by product, the names of the mirrors for which none is known, and the vendor's checklist items."""
 
     commands: tuple[Command, ...]
     unsaid: tuple[str, ...]
+    told: tuple[Message, ...] = ()
 
     @property
     def notes(self) -> tuple[Message, ...]:
         """The commands' assumptions and the explanations of their placeholders."""
         text = "\n".join(command.text for command in self.commands)
         placeholders = dict.fromkeys(about for mark, about in _PLACEHOLDERS.items() if mark in text)
-        is_named_elsewhere = "symrdf -g " in text or "naviseccli -h " in text
-        return (_NAMES, *placeholders) if is_named_elsewhere else tuple(placeholders)
+        return (_NAMES, *placeholders) if "naviseccli -h " in text else tuple(placeholders)
 
     @property
     def points(self) -> tuple[Message, ...]:
         """Checklist items for mirrors that must be handled in the product's own console."""
         names = (", ".join(self.unsaid),) if len(self.unsaid) > MOST_LINES else self.unsaid
-        return tuple(msg("{name}: use the console of the replication product.", name=name) for name in names)
+        return (*self.told, *(msg("{name}: use the console of the replication product.", name=name) for name in names))
 
 
 def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] | None = None) -> tuple[Mirrors, ...]:
@@ -138,7 +137,7 @@ def show(mirrors: Iterable[Mirrors], dialect: Dialect) -> StorageCommands:
     return _build_commands(
         mirrors,
         dialect,
-        srdf=lambda mirror: f"symrdf -g {quoted(mirror.name)} query",
+        srdf=_SRDF_QUERY,
         mirrorview=lambda mirror: _list(mirror, mirror.here),
         replica=lambda mirror: (
             f"Get-SRGroup -Name {quoted(mirror.replication_group)} | "
@@ -153,7 +152,7 @@ def show_direction(mirrors: Iterable[Mirrors], dialect: Dialect) -> StorageComma
     return _build_commands(
         mirrors,
         dialect,
-        srdf=lambda mirror: f"symrdf -g {quoted(mirror.name)} query",
+        srdf=_SRDF_QUERY,
         mirrorview=lambda mirror: f"{_list(mirror, mirror.here)}\n{_list(mirror, mirror.there)}",
         replica=lambda _: "Get-SRPartnership",
         listed=lambda known: known.show,
@@ -171,19 +170,20 @@ def take_over(mirrors: Iterable[Mirrors], dialect: Dialect, cluster: str) -> Sto
     return _build_commands(
         mirrors,
         dialect,
-        srdf=lambda mirror: f"symrdf -g {quoted(mirror.name)} failover -force",
-        mirrorview=lambda mirror: _change(mirror, "promote", image_on=mirror.here),
+        srdf=msg("force an SRDF failover, which makes this copy writable (SRDF Family CLI User Guide)."),
+        mirrorview=msg("force the promotion of the secondary image (Unisphere help for MirrorView)."),
         replica=lambda mirror: reverse_replica(mirror, cluster),
     )
 
 
 def catch_up(mirrors: Iterable[Mirrors], dialect: Dialect, state: PairState) -> StorageCommands:
     """Resume replication of pairs in ``state``, from the writable side."""
-    word = "update" if state is PairState.FAILED_OVER else "resume"
+    update = msg("start an SRDF update of R1, while the hosts keep using R2 (SRDF Family CLI User Guide).")
+    resume = msg("resume SRDF replication from this copy (SRDF Family CLI User Guide).")
     return _build_commands(
         mirrors,
         dialect,
-        srdf=lambda mirror: f"symrdf -g {quoted(mirror.name)} {word}",
+        srdf=update if state is PairState.FAILED_OVER else resume,
         mirrorview=lambda mirror: _change(mirror, "sync", image_on=mirror.there),
         replica=lambda mirror: f"Sync-SRGroup -Name {quoted(mirror.replication_group)}",
         listed=lambda known: known.resume,
@@ -195,7 +195,7 @@ def fail_back(mirrors: Iterable[Mirrors], dialect: Dialect, cluster: str) -> Sto
     return _build_commands(
         mirrors,
         dialect,
-        srdf=lambda mirror: f"symrdf -g {quoted(mirror.name)} failback",
+        srdf=msg("run an SRDF failback, which makes R1 writable again (SRDF Family CLI User Guide)."),
         mirrorview=lambda mirror: _change(mirror, "promote", image_on=mirror.here),
         replica=lambda mirror: reverse_replica(mirror, cluster, home=True),
     )
@@ -247,39 +247,48 @@ _DIRECTIONS: dict[Tool, Callable[[str, str], Message]] = {
 _ANY = "{name}"
 _Line = Callable[[Mirrors], str]
 _Template = Callable[[ArrayCommands], str]
-_SOURCES = {
-    Tool.SRDF: (("S30", "S31"), Standing.PUBLISHED),
-    Tool.MIRRORVIEW: (("S170",), Standing.PUBLISHED),
-    Tool.STORAGE_REPLICA: (("S56", "S60"), Standing.PUBLISHED),
-}
+_SOURCES = {Tool.MIRRORVIEW: ("S170",), Tool.STORAGE_REPLICA: ("S56", "S60")}
+_RUNS_ON = {Tool.MIRRORVIEW: msg("a host with Navisphere Secure CLI")}
+_SRDF_QUERY = msg("query the state of the SRDF pairs, in Unisphere or Solutions Enabler.")
 
 
 def _build_commands(
     mirrors: Iterable[Mirrors],
     dialect: Dialect,
     *,
-    srdf: _Line,
-    mirrorview: _Line,
+    srdf: Message,
+    mirrorview: _Line | Message,
     replica: _Line,
     listed: _Template = lambda _: "",
 ) -> StorageCommands:
-    """Build one command per product, with one line per mirror, or loops for many."""
-    known = {Tool.SRDF: srdf, Tool.MIRRORVIEW: mirrorview}
+    """Build one command per product, with one line per mirror, or loops for many.
+
+    A message stands for a command that no vendor's document at hand shows; it becomes one checklist item per array.
+    """
+    known: dict[Tool, _Line | Message] = {Tool.SRDF: srdf, Tool.MIRRORVIEW: mirrorview}
     if dialect is Dialect.W2016:
         known[Tool.STORAGE_REPLICA] = replica
-    by_tool: dict[Tool, list[Mirrors]] = {}
+    typed: dict[tuple[Tool, _Line], list[Mirrors]] = {}
+    worded: dict[tuple[str, Message], list[str]] = {}
     others = []
     for mirror in mirrors:
-        if mirror.tool in known and all(is_plain(name) for name in (mirror.name, mirror.here, mirror.there)):
-            by_tool.setdefault(mirror.tool, []).append(mirror)
+        action = known.get(mirror.tool)
+        if isinstance(action, Message):
+            worded.setdefault((mirror.here, action), []).append(mirror.name)
+        elif action is not None and all(is_plain(name) for name in (mirror.name, mirror.here, mirror.there)):
+            typed.setdefault((mirror.tool, action), []).append(mirror)
         else:
             others.append(mirror)
     commands = (
-        Command("\n".join(dict.fromkeys(_lines(own, known[tool]))), *_SOURCES[tool], by_hand=True)
-        for tool, own in by_tool.items()
+        Command("\n".join(dict.fromkeys(_lines(own, line))), _SOURCES[tool], by_hand=True, runs_on=_RUNS_ON.get(tool))
+        for (tool, line), own in typed.items()
+    )
+    told = (
+        msg("{names}, on {array}: {action}", names=", ".join(names), array=array, action=action)
+        for (array, action), names in worded.items()
     )
     rest = from_table(others, listed)
-    return StorageCommands((*commands, *rest.commands), rest.unsaid)
+    return StorageCommands((*commands, *rest.commands), rest.unsaid, (*told, *rest.told))
 
 
 def _lines(mirrors: list[Mirrors], line: _Line) -> Iterator[str]:

@@ -39,6 +39,9 @@ function Invoke-Checklist([string] $Title, [string[]] $Told) {
                 Add-ClusterResource $lun.Name 'Physical Disk' 'Available Storage' | Set-ClusterParameter DiskSignature $lun.Name
             }
         }
+        '^\[ \] (.+), on (.+?): (?:\w+ an SRDF (failover|update|failback)|(resume) SRDF|force the (promotion))' {
+            Invoke-MockPairAction ($Matches[1] -split ', ') $Matches[2] "$($Matches[3])$($Matches[4])$($Matches[5])"
+        }
         '^\[ \] (.+): in Hyper-V Manager, create the external virtual switch (\S+)' { New-MockSwitch ($Matches[1] -split ', ') $Matches[2] }
         'First create or import these VMs in Hyper-V Manager.*?: (.+)' {
             $node = $Title -replace '^Create the VMs on (\S+).*', '$1'

@@ -146,12 +146,18 @@ function Get-SRGroup { [CmdletBinding()] param([string[]] $Name)
     find $groups $Name 'The replication group'
 }
 
+function Invoke-MockPairAction([string[]] $Names, [string] $Array, [string] $Action) {
+    # What the checklist asks for in words, on the array that it names.
+    if ($Lab.Arrays[$Array] -eq $LostSite) { throw 'The array does not answer.' }
+    foreach ($name in $Names) {
+        if ($Action -in 'failover', 'promotion') { unit $name | ForEach-Object { promote $_ } } else { symrdf -g $name $Action }
+    }
+}
 function symrdf {
     if ($args[0] -ne '-g') { throw "symrdf $args" }
     foreach ($lun in unit $args[1]) {
         switch ("$($args | Select-Object -Skip 2)") {
             'query' { $lun.State }
-            'failover -force' { promote $lun }
             'update' { copyOver $lun 'Failed Over', 'R1 Updated' 'R1 UpdInProg' }
             'failback' { giveBack $lun 'R1 Updated' }
             { $_ -in 'resume', 'establish' } { copyOver $lun Suspended SyncInProg }
@@ -170,7 +176,6 @@ function naviseccli {
             copyOver $lun 'Failed Over', 'Suspended' SyncInProg
         }
         elseif ($site -eq $lun.Writable) { throw 'Only a secondary image can be promoted.' }
-        elseif ($LostSite) { promote $lun }
         else { giveBack $lun Synchronized }
     }
 }
