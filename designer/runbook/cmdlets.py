@@ -212,7 +212,8 @@ def resume() -> Command:
 def force_quorum(node: Node, dialect: Dialect) -> Command:
     """Start the cluster on one node without a majority; up to 2012 the switch is ``-FixQuorum``, later an alias."""
     word = "-ForceQuorum" if dialect is Dialect.W2016 else "-FixQuorum"
-    return Command(f"Start-ClusterNode -Name {quoted(node.name)} {word}", ("S60", "S42"))
+    text = f"Start-ClusterNode -Name {quoted(node.name)} {word}"
+    return Command(text, ("S60", "S42"), runs_on=msg("node {node}", node=node.name))
 
 
 def join(nodes: Iterable[Node], dialect: Dialect) -> Command:
@@ -221,7 +222,7 @@ def join(nodes: Iterable[Node], dialect: Dialect) -> Command:
     2008 R2 has no cmdlet for this: a hotfix (S45) adds a service switch, which must be run on each node.
     """
     if not dialect.knows_hyper_v_cmdlets:
-        return Command("net start clussvc /pq", ("S45",), by_hand=True)
+        return Command("net start clussvc /pq", ("S45",), by_hand=True, runs_on=msg("each node that joins"))
     text = "\n".join(f"Start-ClusterNode -Name {quoted(node.name)} -PreventQuorum" for node in nodes)
     return Command(text, ("S60", "S42"))
 

@@ -11,6 +11,7 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.moving import catch_up, health_check_step, mirror_wait, return_steps
+from designer.runbook.procedures.waits import NODES_UP
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import arbitration_step
 from designer.runbook.products.pool import degraded_step, repair_step
@@ -58,6 +59,7 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
         seen=msg("Every node is Up."),
         points=tuple(msg("{line} is up.", line=line) for line in links),
         owner=Role.NETWORK,
+        wait=NODES_UP,
     )
     stopped = ends.other if loss.site.id == ends.home.id else ends.home
     moved = [lun for move in back.moves.each for lun in shared_volumes(design, move.vm)]
@@ -185,6 +187,7 @@ def _force(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
             (cmdlets.show_nodes(),),
             msg_n("{nodes} is Up.", "{nodes} are Up.", len(names), nodes=names),
             notes=cmdlets.joining_notes(dialect),
+            wait=NODES_UP,
         )
 
 

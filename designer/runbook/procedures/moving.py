@@ -17,6 +17,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.offline_return import offline_return, switched_manually
 from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
+from designer.runbook.procedures.waits import NODES_UP, resync_wait
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import mirrored_volumes, preference_step
 from designer.runbook.products.pool import maintenance_steps, repair_step
@@ -215,6 +216,7 @@ def mirror_wait(design: Design, dialect: Dialect) -> Iterator[Step]:
             msg("Wait until the arrays are in sync"),
             looks=words.commands,
             seen=storage.in_sync(design, luns),
+            wait=resync_wait(design, [lun.id for lun in luns]),
             owner=Role.STORAGE,
             is_condition=True,
         )
@@ -294,6 +296,7 @@ def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> Step:
             ),
             *cmdlets.joining_notes(dialect),
         ),
+        wait=NODES_UP,
         is_condition=True,
     )
 
@@ -325,6 +328,7 @@ def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[Step]:
         every.commands,
         _caught_up(design, back),
         expected.time_us,
+        wait=resync_wait(design, written),
         points=tuple(point for words in instructions for point in words.points),
         notes=(*notes, *dict.fromkeys(note for words in (*instructions, every) for note in words.notes)),
         owner=Role.STORAGE,

@@ -21,7 +21,7 @@ from designer.runbook.writers.script import script
 POWERSHELL = os.environ.get("GEOCLUSTER_PWSH") or shutil.which("pwsh")
 _HERE = Path(__file__).parent
 _COLLECTOR = _HERE.parents[2] / "resources" / "collectors" / "hyper-v.ps1"
-_MOCKS = ("state", "failover_clusters", "hyper_v", "storage")
+_MOCKS = ("state", "failover_clusters", "hyper_v", "placement", "storage")
 _KINDS = {"srdf-ce": "srdf", "mirrorview-ce": "mirrorview", "storage-replica": "replica", "srdf-metro": "metro"}
 REPLICATION_SUBNET = "198.19.0.0"
 _VALUES = {

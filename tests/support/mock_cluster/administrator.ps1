@@ -33,6 +33,11 @@ function Invoke-ByHand([string] $Text) {
 function Invoke-Checklist([string] $Title, [string[]] $Told) {
     # The steps that have no command, done as their text says.
     if ($Title -like 'Install*enable the groups') { Enable-MockEnabler }
+    if ($Title -like 'Install the SQL Server instance*') { Install-MockSqlServer ($Told -join "`n") }
+    if ($Title -like 'Restore the inter-site links*') { Restore-MockLinks }
+    if ($Title -like 'Mirror the volumes*' -and -not $ByHand) {
+        foreach ($lun in (Get-MockState).Luns.Where({ $_.State -eq 'Unpaired' })) { $lun.State = 'SyncInProg' }
+    }
     switch -Regex ($Told) {
         'as a Physical Disk resource of the same name' {
             foreach ($lun in (Get-MockState).Luns) {
@@ -108,6 +113,7 @@ $results = foreach ($act in $plan.Acts) {
         elseif ($act.Repair) { Start-MockSite }
         elseif ($act.Type) { Invoke-ByHand $act.Type }
         else { $null = & $plan.Collector -Path (Join-Path $Folder "$($act.Name).json") -AllowPowerShell7:(-not $act.AsUser) -WarningAction ($act.Warnings ?? 'Stop') }
+        Wait-MockPlacement
     } catch { $failure = "$($_.Exception.Message) $($_.ScriptStackTrace)" }
     $mock = Get-MockState
     $vms = @{}

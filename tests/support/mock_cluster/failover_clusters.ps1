@@ -6,6 +6,8 @@ function Test-Cluster { [CmdletBinding()] param([string[]] $Node, [string[]] $Ig
     foreach ($category in $Ignore + $Include) {
         if ($category -and $Lab.Names.Tests -notcontains $category) { throw "There is no test category $category." }
     }
+    # A cluster is supported only if its shared storage has passed the tests too (S143).
+    if ($Ignore -and $Luns.Where({ $_.Kind -in 'active', 'metro' })) { throw 'The shared disks were not tested.' }
 }
 function New-Cluster { [CmdletBinding()] param([string] $Name, [string[]] $Node, [ipaddress[]] $StaticAddress, [switch] $NoStorage)
     feature Failover-Clustering
@@ -145,19 +147,6 @@ function Add-ClusterVirtualMachineRole { [CmdletBinding()] param([Alias('Virtual
     $null = resource "Virtual Machine $VMName" 'Virtual Machine' $group @{ VmID = $vm.VMId }
     $null = resource "Virtual Machine Configuration $VMName" 'Virtual Machine Configuration' $group
 }
-function Add-ClusterFileServerRole { [CmdletBinding()] param([string] $Name, [Parameter(Mandatory)] [string[]] $Storage, [ipaddress[]] $StaticAddress)
-    feature FS-FileServer
-    $group = [Group] @{ Name = $Name; GroupType = 'FileServer'; OwnerNode = $Groups[1].OwnerNode }
-    foreach ($disk in Get-ClusterResource $Storage) {
-        if ($disk.OwnerGroup -ne $Groups[1] -or $disk.State -ne 'Online') { throw "$disk is not online in Available Storage." }
-        $disk.OwnerGroup = $group
-    }
-    $script:Groups += $group
-    $null = resource $Name 'Network Name' $group @{ HostRecordTTL = 1200; RegisterAllProvidersIP = 0 }
-    foreach ($address in $StaticAddress) { $null = resource "IP Address $address" 'IP Address' $group @{ Address = "$address" } }
-    $null = resource "File Server (\\$Name)" 'File Server' $group
-    place $group $group.OwnerNode Online
-}
 function Start-ClusterGroup { [CmdletBinding()] param([string] $Name)
     $group = Get-ClusterGroup $Name
     place $group $group.OwnerNode Online
@@ -187,7 +176,7 @@ function Start-ClusterNode { [CmdletBinding()] param([string] $Name, [Alias('Fix
     if ($node.State -ne 'Down') { throw "$Name is already $($node.State)." }
     if ($ForceQuorum -eq $HasQuorum) { throw ($HasQuorum ? 'A cluster is already running.' : 'There is no cluster to join.') }
     $node.State = 'Up'
-    if ($ForceQuorum) { $script:HasQuorum = $true; $Events.Add('changed: quorum forced'); regroup }
+    if ($ForceQuorum) { $script:HasQuorum = $true; $Events.Add('changed: quorum forced'); regroup } else { balance $node }
 }
 function net {
     # The administrator runs it on each node that is down.
