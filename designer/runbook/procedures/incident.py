@@ -146,7 +146,7 @@ def _confirm_partition(design: Design, ends: SitePair, loss: Loss) -> Step:
         ]
     return Step(
         msg("Confirm that only the links have failed"),
-        looks=(cmdlets.show_nodes(),),
+        looks=(cmdlets.show_nodes(),) if loss.forced_on is None else (),  # without quorum, the cmdlet fails
         seen=msg("Staff at each site confirm that its nodes and arrays are healthy.")
         if design.arrays
         else msg("Staff at each site confirm that its nodes are healthy."),
