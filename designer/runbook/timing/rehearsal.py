@@ -160,6 +160,10 @@ def simulate_failback(design: Design, loss: Loss) -> Return:
         if design.lun(pair.id).r2 is not None and pair.state not in {PairState.SYNCHRONIZED, PairState.CONSISTENT}
     )
     resumed_ms = max(repaired_ms, before.total_us // US_PER_MS) + 1
+    # Diverged copies resync only after one has been chosen: the runbook keeps the one that the VMs write to.
+    if kept := [f"promote:{pair.lun}/{pair.writable}" for pair in behind if pair.state is PairState.SPLIT]:
+        actions += tuple(Action(kind=ActionKind.REPAIR, target=target, at_ms=resumed_ms) for target in kept)
+        resumed_ms = max(resumed_ms, run(design, _scenario(actions)).total_us // US_PER_MS) + 1
     actions += tuple(Action(kind=ActionKind.REPAIR, target=f"pair:{pair.lun}", at_ms=resumed_ms) for pair in behind)
     steps = iterate(design, _scenario(actions, MovementKind.FAILBACK))
     watch = Stopwatch(steps, frozenset(pair.lun for pair in behind), resumed_ms * US_PER_MS)
