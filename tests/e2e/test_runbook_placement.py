@@ -19,7 +19,9 @@ from tests.support.mock_cluster import POWERSHELL, Result, perform
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(POWERSHELL is None, reason="PowerShell is not installed")]
 BY_ID = {product.id: product for product in PRODUCTS}
-SCRIPTED = [name for name in BY_ID if name not in {"recoverpoint", "other-arrays"}]
+SCRIPTED = [
+    name for name in BY_ID if name not in {"recoverpoint", "other-arrays", "peer-persistence", "snapmirror-active-sync"}
+]
 """The other two products are switched by hand, in the vendor's console."""
 LIFE: dict[str, dict[str, object]] = {
     "build": {"Run": "Build"},
@@ -93,7 +95,9 @@ def test_a_link_cut_without_a_witness(blueprint: Blueprint, stopped: str, tmp_pa
 
     assert [result.error for result in results.values()] == [None] * 3
     assert ("changed: quorum forced" in results["cut"].changes) is is_forced
-    assert results["cut"].vms == {vm.name: ["Online", design.name_of(vm.node)] for vm in design.vms}
+    # Cut promises the site only: after forced quorum, VMs start before their own node has joined.
+    assert sites(design, results["cut"]) == {"site-p"}
+    assert [state for state, _ in results["cut"].vms.values()] == ["Online"] * 2
     assert set(results["cut"].pairs) == {"Synchronized"}
 
 

@@ -179,9 +179,9 @@ function Start-ClusterNode { [CmdletBinding()] param([string] $Name, [Alias('Fix
     if ($ForceQuorum) { $script:HasQuorum = $true; $Events.Add('changed: quorum forced'); regroup } else { balance $node }
 }
 function net {
-    # The administrator runs it on each node that is down.
+    # The administrator runs it on each node that is down and within reach.
     if ("$args" -ne 'start clussvc /pq') { throw "net $args" }
-    foreach ($node in $Nodes.Where({ $_.State -eq 'Down' })) { Start-ClusterNode $node.Name }
+    foreach ($node in $Nodes.Where({ $_.State -eq 'Down' -and $_.Site -ne $LostSite })) { Start-ClusterNode $node.Name }
 }
 function Suspend-ClusterNode { [CmdletBinding()] param([string] $Name, [switch] $Drain, [switch] $Wait)
     since 2012 $PSBoundParameters Drain, Wait
