@@ -259,7 +259,7 @@ def _move_to_sources(design: Design, groups: Iterable[tuple[LunPair, ...]]) -> t
 def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) -> Step:
     """Confine each partnership to the cluster networks of the replication subnets (S150)."""
     subnets, cluster = f"${REPLICATION_SUBNET.name}", quoted(design.cluster.name)
-    rows = [_row(design, luns) | {"Cluster": cluster} for luns in groups]
+    rows = [{**_row(design, luns), "Cluster": cluster} for luns in groups]
     ends = (
         "-SourceComputerName $Cluster -SourceRGName $Group -DestinationComputerName $Cluster -DestinationRGName $Copy"
     )

@@ -71,7 +71,7 @@ def test_a_majority_of_nodes_outweighs_the_preferred_site():
 
 
 @pytest.mark.parametrize(("size_gib", "findings"), [(9, 2), (10, 0)])
-def test_log_volume_of_9_gib_holds_the_default_log(size_gib, findings):
+def test_a_log_volume_needs_the_10_gib_that_microsoft_asks_for(size_gib, findings):
     design = on("storage-replica")
     logs = (LunPair(id=f"log-{a.id}", name=a.id, r1=LunCopy(array=a.id, size_gib=size_gib)) for a in design.arrays)
 
