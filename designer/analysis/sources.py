@@ -359,6 +359,39 @@ SOURCES: dict[str, Source] = {
         "learn.microsoft.com/azure/azure-local/concepts/firewall-requirements",
     ),
     "S170": Source("Dell EMC: storops, the library for VNX arrays", "github.com/emc-openstack/storops"),
+    "S180": Source(
+        "NetApp: SnapMirror active sync; mediator, cloud mediator, protection, planned and unplanned failover",
+        "github.com/NetAppDocs/ontap/tree/main/snapmirror-active-sync",
+    ),
+    "S181": Source(
+        "HPE: PowerShell Toolkit, Remote Copy commands; Volume Plugin for Docker, Peer Persistence",
+        "github.com/HewlettPackard/hpe3par_pstoolkit/blob/master/CLI/Replication.psm1; "
+        "github.com/hpe-storage/python-hpedockerplugin/blob/master/docs/peer-persistence-based-replication.md",
+    ),
+    "S182": Source(
+        "HPE: Primera Remote Copy, failsafe; 3PAR CIM API Programming Reference, transitions during disaster recovery",
+        "techhub.hpe.com/eginfolib/storage/docs/Primera/RemoteCopy/RCrecovery/"
+        "GUID-D69A93AC-1A7A-4639-AA22-B6D9591C1A31.html; HP QL226-97722, page 141",
+    ),
+    "S183": Source(
+        "Pure Storage: Ansible collection for FlashArray, purefa_pod",
+        "github.com/Pure-Storage-Ansible/FlashArray-Collection",
+    ),
+    "S184": Source(
+        "Dell: SRDF Introduction, SRDF/Metro configuration setup; Solutions Enabler 10.0, SRDF pair states",
+        "www.dell.com/support/manuals/en-us/powermax-os-10/esd_p_srdf_intro/"
+        "initial-provisioning-and-configuration-setup?guid=guid-63011c7a-ddea-433a-a45a-da93277c0212; "
+        "www.dell.com/support/manuals/en-us/solutions-enabler/esd_p_se_tf_cli_user_guide_legacy_clone_10/"
+        "srdf-pair-states?guid=guid-b2c5e333-15bd-4af1-8fe4-2519c75d7aa2",
+    ),
+    "S185": Source("Dell: Ansible modules for PowerStore, remotesystem", "github.com/dell/ansible-powerstore"),
+    "S186": Source(
+        "Dell: metro node Administrator Guide, Detach-rule and Auto-resume-at-loser",
+        "www.dell.com/support/manuals/en-us/dell-emc-metro-node/mn_p_admin_guide_7.1/"
+        "detach-rule?guid=guid-89929bc8-4b2e-4326-9b7c-656ef3a9b8f1; "
+        "www.dell.com/support/manuals/en-us/dell-emc-metro-node/vplex_pub_admin_guide_metro_node/"
+        "auto-resume-at-loser?guid=guid-b060eb86-d9cc-456a-ad6c-6ce479020059",
+    ),
 }
 
 

@@ -12,7 +12,7 @@ from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.operations.pool_repair import pool_health
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
-from designer.model.products import product_of
+from designer.model.products import words_of
 
 FORMAT = "geocluster/run/1"
 
@@ -70,7 +70,7 @@ def _state_names(step: Step, design: Design | None) -> dict[str, str]:
     if design is None or step.before not in _PAIR_STATES or step.after not in _PAIR_STATES:
         return {}
     lun = design.find(step.subject)
-    if not isinstance(lun, LunPair) or not (words := product_of(design, lun).words).states:
+    if not isinstance(lun, LunPair) or not (words := words_of(design, lun)).states:
         return {}
     return {"from_name": words.state(PairState(step.before)), "to_name": words.state(PairState(step.after))}
 

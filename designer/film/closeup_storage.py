@@ -39,7 +39,7 @@ from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH, LunLook, lun_box,
 from designer.film.closeup_surroundings import FAILED, card_marks
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
-from designer.model.products import product_of, switching_of
+from designer.model.products import product_of, switching_of, words_of
 from designer.model.storage.product import Switching
 from designer.resilience.storage.active_active import is_active_active
 from designer.topology.mediation import lacks_preference
@@ -236,7 +236,7 @@ class Storage:
 
     def _pair_label(self, luns: Sequence[LunPair], state: ClusterState) -> SceneItem:
         products = [product_of(self._design, lun) for lun in luns]
-        names = {product.words.state(state.pair(lun.id).state) for product, lun in zip(products, luns, strict=True)}
+        names = {words_of(self._design, lun).state(state.pair(lun.id).state) for lun in luns}
         words = names.pop() if len(names) == 1 else PairState.MIXED.value
         top = (
             self._layout.gap.bottom - _ABOVE_BOTTOM - 12 - LUN_TOP

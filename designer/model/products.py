@@ -1,12 +1,14 @@
 """Find the storage product of a LUN or a design."""
 
+from dataclasses import replace
+
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.model.array import ArrayFamily, LunPair, ReplicationLicence, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.mediator import Mediator
 from designer.model.storage.catalogue import OFFERED, OTHER_ARRAYS, PRODUCTS
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct, Switching, Vocabulary
 
 _BY_TECHNOLOGY = {product.technology: product for product in PRODUCTS}
 _BY_FAMILY = {
@@ -62,6 +64,14 @@ def product_named(product_id: str) -> StorageProduct:
     known = tuple(product.id for product in OFFERED)
     message = msg("There is no storage product “{id}”; the products are {known}.", id=product_id, known=known)
     raise DesignerError("product-unknown", message)
+
+
+def words_of(design: Design, lun: LunPair) -> Vocabulary:
+    """Return the product's words for a volume, with the states that it has in this design."""
+    words = product_of(design, lun).words
+    if words.unmediated and mediator_of(design) is None:
+        return replace(words, states=(*words.states, *words.unmediated))
+    return words
 
 
 def mediator_of(design: Design) -> Mediator | None:

@@ -71,6 +71,8 @@ DESIGNS = {
     "mirrorview-ce-forced": lambda: build(Blueprint(2, 1, era=Era.W2012R2, vms=2)),
     "srdf-manual": lambda: with_settings(on("srdf-ce"), "enabler", product=EnablerProduct.NONE),
     "activecluster": lambda: on("activecluster", witness=WitnessPlace.CLOUD),
+    "peer-persistence": lambda: on("peer-persistence"),
+    "snapmirror-active-sync": lambda: on("snapmirror-active-sync"),
     "srdf-metro": lambda: on("srdf-metro", witness=WitnessPlace.DISK),
     "storage-replica": lambda: tuned(on("storage-replica")),
     "s2d-campus": lambda: on("s2d-campus"),
@@ -105,7 +107,7 @@ def acts_for(name: str) -> dict[str, dict[str, object]]:
         "fail": {"Fail": "site-p"},
         "loss": {"Run": "Loss"},
         "repair": {"Repair": True},
-        "no resync": {"Run": "Return", "At": "^(Resume replication|Wait until)", "Answer": "no"},
+        "no resync": {"Run": "Return", "At": "^(Resume replication|Recover replication|Wait until)", "Answer": "no"},
         "return": {"Run": "Return", "From": 3},
     }
     if name == "article":
@@ -177,6 +179,29 @@ def test_the_life_of_a_cluster(name: str, tmp_path: Path) -> None:
         assert run.results["planned return"].changes == []
     else:
         assert run.not_refused(REFUSED) == []
+
+
+def test_hpe_replication_stays_stopped_until_it_is_recovered(tmp_path: Path) -> None:
+    design = on("peer-persistence", vms=2)
+    on_array = "Connect-MockArray 'Array {}'; setrcopygroup {} 'CSV-01'".format
+    acts: dict[str, dict[str, object]] = {
+        "build": {"Run": "Build"},
+        "fail": {"Fail": "site-p"},
+        "loss": {"Run": "Loss"},
+        "repair": {"Repair": True},
+        "wrong array": {"Type": on_array("P", "recover")},
+        "too early": {"Type": on_array("S", "restore")},
+        "no recovery": {"Run": "Return", "At": "^Recover", "Answer": "no"},
+        "only waiting": {"Run": "Return", "From": 5},
+        "return": {"Run": "Return", "From": 3},
+    }
+
+    run = Run(design, perform(design, acts, tmp_path), tmp_path)
+
+    assert run.sites("loss") == {"site-s"}
+    assert run.not_refused({"wrong array": "is Secondary", "too early": "is Stopped", "only waiting": "Synced"}) == []
+    assert set(run.results["only waiting"].pairs) == {"Stopped"}
+    run.assert_as_designed("return")
 
 
 def check_build(run: Run) -> None:

@@ -17,8 +17,8 @@ from designer.model.array import (
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.products import (
-    product_of,
     switching_of,
+    words_of,
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
@@ -400,7 +400,7 @@ def _moves_with_group(lun: LunPair) -> bool:
 
 
 def _states(design: Design, luns: list[LunPair]) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(product_of(design, lun).words.state(lun.state) for lun in luns))
+    return tuple(dict.fromkeys(words_of(design, lun).state(lun.state) for lun in luns))
 
 
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO

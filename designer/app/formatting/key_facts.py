@@ -9,7 +9,7 @@ from designer.model.help.role_texts import role_counts
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.pool import StoragePool
-from designer.model.products import product_of
+from designer.model.products import words_of
 from designer.model.site import Site
 from designer.model.sizing.usage import volume_usage
 from designer.model.witness import Witness
@@ -54,7 +54,7 @@ def _of_lun(design: Design, lun: LunPair) -> _Facts:
         return size, _copies(design.pool)
     if lun.r2 is None:
         return size, msg("not replicated")
-    state = dict(product_of(design, lun).words.states).get(lun.state) or name_of_choice(lun.state)
+    state = dict(words_of(design, lun).states).get(lun.state) or name_of_choice(lun.state)
     return size, name_of_choice(lun.mode), state
 
 

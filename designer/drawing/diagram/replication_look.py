@@ -9,7 +9,7 @@ from designer.drawing.symbols.display_state import Condition
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
-from designer.model.products import product_of
+from designer.model.products import product_of, words_of
 from designer.model.storage.product import StorageProduct, Switching
 from designer.resilience.storage.active_active import is_active_active
 
@@ -92,7 +92,7 @@ class ReplicationLook:
         moved = [lun for lun in self.luns if self.condition.pair_of(lun).state not in _IN_SYNC]
         if not moved:
             return ()
-        states = {product_of(self.design, lun).words.state(self.condition.pair_of(lun).state) for lun in moved}
+        states = {words_of(self.design, lun).state(self.condition.pair_of(lun).state) for lun in moved}
         state = states.pop() if len(states) == 1 else PairState.MIXED.value
         short: Message | str = state
         if len(moved) < len(self.luns):

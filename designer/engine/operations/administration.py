@@ -24,7 +24,7 @@ from designer.engine.narration.pair import (
 )
 from designer.engine.transfer.resync import is_changing, lacks_changes, start_copying
 from designer.model.array import PairState
-from designer.model.products import product_of
+from designer.model.products import words_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe
 from designer.resilience.storage.failover_table import CopyAge
 
@@ -78,7 +78,7 @@ def resume_pair(turn: EventContext, loss: Loss) -> None:
 
 
 def _state_name(turn: EventContext, pair: PairCondition) -> str:
-    return product_of(turn.plan.design, turn.plan.luns[pair.id]).words.state(pair.state)
+    return words_of(turn.plan.design, turn.plan.luns[pair.id]).state(pair.state)
 
 
 def _resume(turn: EventContext, loss: Loss) -> None:

@@ -63,13 +63,15 @@ class Arbitration:
 class Vocabulary:
     """The product's own words: for the unit that is replicated, for the two roles, and for the pair states.
 
-    States that ``states`` does not list keep their SRDF names.
+    States that ``states`` does not list keep their SRDF names. ``unmediated`` lists those whose name differs if the
+    arrays have no mediator.
     """
 
     unit: Message | str
     source: Message | str
     target: Message | str
     states: tuple[tuple[PairState, str], ...] = ()
+    unmediated: tuple[tuple[PairState, str], ...] = ()
 
     def state(self, state: PairState) -> str:
         return dict(self.states).get(state, state.value)

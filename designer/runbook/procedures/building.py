@@ -109,7 +109,7 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         owner=Role.STORAGE,
         is_condition=True,
     )
-    yield from array_steps(design, dialect)
+    yield from array_steps(design)
     yield from multipath_step(design, dialect)
     yield Step(
         msg("Install Hyper-V, failover clustering and Storage Replica on every node")

@@ -10,10 +10,10 @@ from designer.resilience.storage.failover_table import DataLoss
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
-from designer.runbook.procedures.moving import catch_up, health_check_step, mirror_wait, return_steps
+from designer.runbook.procedures.moving import catch_up, health_check_step, return_steps
 from designer.runbook.procedures.waits import NODES_UP
 from designer.runbook.products import storage
-from designer.runbook.products.active_active import arbitration_step
+from designer.runbook.products.active_active import arbitration_step, mirror_wait, recovery_steps
 from designer.runbook.products.pool import degraded_step, repair_step
 from designer.runbook.products.replica import shared_volumes, volume_steps
 from designer.runbook.steps import Command, Procedure, Role, Step
@@ -42,7 +42,7 @@ def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) -> P
         (
             *steps,
             *_stale_copies(design, ends, dialect, loss),
-            *_storage_checks(design, dialect, loss),
+            *_storage_checks(design, loss),
             _verify_running(design, loss),
         ),
         loss.verdict.outage_us or None,
@@ -67,12 +67,13 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
         _confirm_partition(design, ends, loss),
         *_force(design, dialect, loss),
         *_promote(design, dialect, loss),
-        *_storage_checks(design, dialect, loss),
+        *_storage_checks(design, loss),
         _verify_running(design, loss),
         repaired,
         *catch_up(design, dialect, back),
+        *recovery_steps(design, map(design.lun, back.loss.promoted)),
         *repair_step(design),
-        *mirror_wait(design, dialect),
+        *mirror_wait(design),
         *volume_steps(design, moved, stopped, stopped),
         *return_steps(design, dialect, stopped, back),
         health_check_step(design),
@@ -81,10 +82,10 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
     return Procedure("Cut", title, (loss.verdict.reason,), steps, loss.verdict.outage_us or None)
 
 
-def _storage_checks(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
+def _storage_checks(design: Design, loss: Loss) -> Iterator[Step]:
     """Yield the checks of storage that continues without a failover command."""
     if not _is_unrecoverable(design, loss):
-        yield from arbitration_step(design, dialect, loss)
+        yield from arbitration_step(design, loss)
         yield from degraded_step(design)
 
 
@@ -220,6 +221,7 @@ def _fail_over(design: Design, dialect: Dialect, loss: Loss, lun_ids: tuple[str,
         points=words.points,
         notes=(msg("Skip copies that are already writable."), _FORCING, *words.notes),
         owner=Role.STORAGE,
+        runs_on=storage.consoles_of(mirrors),
         is_condition=True,
     )
     promoted = frozenset(lun_ids)

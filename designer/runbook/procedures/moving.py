@@ -19,7 +19,12 @@ from designer.runbook.procedures.offline_return import offline_return, switched_
 from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
 from designer.runbook.procedures.waits import NODES_UP, resync_wait
 from designer.runbook.products import storage
-from designer.runbook.products.active_active import mirrored_volumes, preference_step
+from designer.runbook.products.active_active import (
+    mirror_wait,
+    preference_step,
+    recovery_steps,
+    volumes_preferring,
+)
 from designer.runbook.products.pool import maintenance_steps, repair_step
 from designer.runbook.products.replica import has_replicas, reverse_manually, volume_steps
 from designer.runbook.products.storage import Mirrors
@@ -44,7 +49,7 @@ def planned_migration_procedure(design: Design, ends: SitePair, dialect: Dialect
         *volume_steps(design, design.luns, ends.home, ends.other),
         *evacuate_volumes(design, dialect, moves.each, ends.other),
         *move_steps(design, dialect, moves.each),
-        *preference_step(design, dialect, ends.home, ends.other),
+        *preference_step(design, ends.home, ends.other),
         *_maintenance(design, ends, dialect, moves.each),
     )
     return Procedure("Move", title, (sentences(about, saving_note(design)),), steps, moves.time_us or None)
@@ -190,13 +195,17 @@ def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: R
             msg("Check why the VMs left {site}", site=ends.home.name),
             cmdlets.show_nodes(),
             msg("Did the site fail, as opposed to a planned move?"),
-            (_join_again(design, ends, dialect), *catch_up(design, dialect, back)),
+            (
+                _join_again(design, ends, dialect),
+                *catch_up(design, dialect, back),
+                *recovery_steps(design, volumes_preferring(design, ends.home)),
+            ),
         ),
         Step(msg("Resume paused nodes"), (cmdlets.resume(),), (cmdlets.show_nodes(),), msg("Every node is Up.")),
         *repair_step(design),
-        *mirror_wait(design, dialect),
+        *mirror_wait(design),
         *volume_steps(design, design.luns, ends.home, ends.home),
-        *preference_step(design, dialect, ends.home, ends.home),
+        *preference_step(design, ends.home, ends.home),
         *return_steps(design, dialect, ends.home, back),
         health_check_step(design),
     )
@@ -206,20 +215,6 @@ def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: R
     )
     time_us = 0 if is_unknown else back.resync_us + back.moves.time_us
     return Procedure("Return", msg("Failback to {site}", site=ends.home.name), (about,), steps, time_us or None)
-
-
-def mirror_wait(design: Design, dialect: Dialect) -> Iterator[Step]:
-    """Yield the wait for active-active volumes, whose returning array serves no I/O until it has caught up."""
-    if luns := mirrored_volumes(design):
-        words = storage.show(storage.mirrors_of(design, (lun.id for lun in luns)), dialect)
-        yield Step(
-            msg("Wait until the arrays are in sync"),
-            looks=words.commands,
-            seen=storage.in_sync(design, luns),
-            wait=resync_wait(design, [lun.id for lun in luns]),
-            owner=Role.STORAGE,
-            is_condition=True,
-        )
 
 
 def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> Iterator[Step]:
@@ -333,6 +328,7 @@ def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[Step]:
         notes=(*notes, *dict.fromkeys(note for words in (*instructions, every) for note in words.notes)),
         owner=Role.STORAGE,
         is_condition=True,
+        runs_on=storage.consoles_of(behind),
     )
 
 
@@ -354,4 +350,5 @@ def _check_direction(mirrors: tuple[Mirrors, ...], dialect: Dialect) -> Step:
         ),
         owner=Role.STORAGE,
         is_condition=True,
+        runs_on=storage.consoles_of(mirrors),
     )

@@ -1,18 +1,28 @@
 """Steps for active-active arrays: mirrors, mediator, host paths and the preferred side."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from designer.base.texts import Message, msg
+from designer.base.units import US_PER_MIN
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.help.choice_labels import name_of_choice
+from designer.model.link import PLAIN_IP_PROTOCOLS
+from designer.model.mediator import Mediator
 from designer.model.products import mediator_of, product_of, switching_of
 from designer.model.site import Site
 from designer.model.storage.product import Switching
+from designer.resilience.failover.resync import full_copies
 from designer.runbook.dialect import Dialect
 from designer.runbook.products import storage
-from designer.runbook.steps import Command, Role, Step
+from designer.runbook.products.storage import Mirrors
+from designer.runbook.products.vendor_commands import ArrayCommands, Instruction, Side, commands_of
+from designer.runbook.steps import Command, Role, Step, Wait
 from designer.runbook.timing.rehearsal import Loss, copies_at
 from designer.topology.mediation import arbitration_of, lacks_preference
+
+_LEAST_WAIT_US = 10 * US_PER_MIN
 
 
 def mirrored_volumes(design: Design) -> tuple[LunPair, ...]:
@@ -20,38 +30,17 @@ def mirrored_volumes(design: Design) -> tuple[LunPair, ...]:
     return tuple(lun for lun in design.luns if lun.r2 is not None and switching_of(lun) is Switching.BOTH_ACTIVE)
 
 
-def array_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def array_steps(design: Design) -> Iterator[Step]:
     """Yield the steps that connect the arrays, register the mediator, and mirror the volumes."""
-    luns = mirrored_volumes(design)
-    if not luns:
-        return
-    product = product_of(design, luns[0]).label
-    mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
-    connecting = storage.from_table(mirrors[:1], lambda known: known.connect)
-    registering = storage.from_table(mirrors[:1] if mediator_of(design) else (), lambda known: known.mediator)
-    yield Step(
-        msg("Connect the arrays for {product}", product=product),
-        (*connecting.commands, *registering.commands),
-        seen=msg("Each array reports its partner as connected."),
-        points=(*_port_points(design, luns[0]), *_mediator_points(design)),
-        notes=tuple(dict.fromkeys((*connecting.notes, *registering.notes))),
-        owner=Role.STORAGE,
-    )
-    creating, showing = storage.from_table(mirrors, lambda known: known.mirror), storage.show(mirrors, dialect)
-    preferring = storage.from_table(
-        storage.mirrors_of(design, (lun.id for lun in luns if _is_preference_set(design, lun))),
-        lambda known: known.prefer,
-    )
-    yield Step(
-        msg("Mirror the volumes and set their preferred side"),
-        (*creating.commands, *preferring.commands),
-        showing.commands,
-        storage.in_sync(design, luns),
-        points=(*creating.points, *_preferences(design, luns), *_witness_disk(design)),
-        notes=creating.notes,
-        owner=Role.STORAGE,
-        is_condition=True,
-    )
+    batches = _batches(design, mirrored_volumes(design))
+    for lun in {product_of(design, luns[0]).id: luns[0] for luns in reversed(batches)}.values():
+        yield _connection_step(design, lun)
+        yield from _mediator_step(design, lun)
+    for luns in batches:
+        mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
+        step = _step(msg("Mirror the volumes and set their preferred side"), mirrors, _known(mirrors).mirror)
+        step = replace(step, points=(*step.points, *_preferences(design, luns), *_witness_disk(design)))
+        yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True)
 
 
 def multipath_step(design: Design, dialect: Dialect) -> Iterator[Step]:
@@ -73,46 +62,172 @@ def multipath_step(design: Design, dialect: Dialect) -> Iterator[Step]:
     )
 
 
-def preference_step(design: Design, dialect: Dialect, home: Site, to: Site) -> Iterator[Step]:
+def preference_step(design: Design, home: Site, to: Site) -> Iterator[Step]:
     """Yield the step that makes ``to`` the preferred side of the volumes that normally prefer ``home``."""
-    luns = [lun for lun in mirrored_volumes(design) if design.array(lun.writable_array).site == home.id]
-    luns = [lun for lun in luns if not lacks_preference(lun)]
-    arrays = copies_at(design, (lun.id for lun in luns), to)
-    if not arrays:
-        return
-    mirrors = storage.mirrors_of(design, arrays, arrays)
-    switching, showing = storage.from_table(mirrors, lambda known: known.prefer), storage.show(mirrors, dialect)
-    arbitration = product_of(design, luns[0]).arbitration
-    if to.id == home.id:
-        why = msg("Skip this step if the arrays already report this side.")
-    elif arbitration is None or arbitration.serves_both:
-        why = msg("The VMs do not need this step. It keeps their volumes online if the link fails in the meantime.")
-    else:
-        why = msg("Only one array serves a volume, so until this step the I/O of the moved VMs crosses the link.")
-    yield Step(
-        msg("Make {site} the preferred side of the volumes", site=to.name),
-        switching.commands,
-        showing.commands,
-        storage.in_sync(design, luns),
-        points=switching.points,
-        notes=(why, *switching.notes),
-        owner=Role.STORAGE,
-    )
+    for luns in _batches(design, (lun for lun in volumes_preferring(design, home) if not lacks_preference(lun))):
+        arrays = copies_at(design, (lun.id for lun in luns), to)
+        mirrors = storage.mirrors_of(design, arrays, arrays)
+        if not mirrors:
+            continue
+        product = product_of(design, luns[0])
+        if _known(mirrors).prefer_needs_mediator and mediator_of(design) is None:
+            if to.id != home.id:
+                yield _fixed_preference_step(product.label, home, mirrors)
+            continue
+        if to.id == home.id:
+            why = msg("Skip this step if the arrays already report this side.")
+        elif arbitration_of(design, luns[0]).serves_both:
+            why = msg("The VMs do not need this step. It keeps their volumes online if the link fails in the meantime.")
+        else:
+            why = msg("Only one array serves a volume, so until this step the I/O of the moved VMs crosses the link.")
+        title = msg("Make {site} the preferred side of the volumes", site=to.name)
+        step = _step(title, mirrors, _known(mirrors).prefer)
+        yield _until_in_sync(replace(step, notes=(why, *step.notes)), design, luns, mirrors)
 
 
-def arbitration_step(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
+def arbitration_step(design: Design, loss: Loss) -> Iterator[Step]:
     """Yield the check that the arrays have kept the volumes online, if they do so without an administrator."""
     luns = mirrored_volumes(design)
     arrays = copies_at(design, (lun.id for lun in luns), loss.site)
     if not arrays or loss.promoted or loss.down:
         return
-    showing = storage.show(storage.mirrors_of(design, arrays, arrays), dialect)
+    mirrors = storage.mirrors_of(design, arrays, arrays)
+    showing = storage.from_table(mirrors, lambda known: known.survive or known.show)
     yield Step(
         msg("Check that the arrays have kept the volumes online"),
         looks=showing.commands,
         seen=msg("Every volume is online on one array."),
+        points=showing.told,
         notes=(msg("{product} needs no failover command.", product=product_of(design, luns[0]).label),),
         owner=Role.STORAGE,
+        runs_on=Side.HERE.named(mirrors[0].here, mirrors[0].there),
+    )
+
+
+def recovery_steps(design: Design, failed_over: Iterable[LunPair]) -> Iterator[Step]:
+    """Yield the steps that a product needs before volumes that have failed over replicate again."""
+    for luns in _batches(design, (lun for lun in failed_over if lun in mirrored_volumes(design))):
+        mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
+        known = _known(mirrors)
+        for title, instruction in (
+            (msg("Recover replication after the failover"), known.recover),
+            (msg("Restore the arrays' original roles"), known.restore),
+        ):
+            if instruction is not None:
+                step = _until_in_sync(_step(title, mirrors, instruction), design, luns, mirrors)
+                yield replace(step, is_condition=True)
+
+
+def mirror_wait(design: Design) -> Iterator[Step]:
+    """Yield the wait for active-active volumes, whose returning array serves no I/O until it has caught up."""
+    if luns := mirrored_volumes(design):
+        mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
+        step = Step(
+            msg("Wait until the arrays are in sync"),
+            owner=Role.STORAGE,
+            is_condition=True,
+            runs_on=Side.BOTH.named(mirrors[0].here, mirrors[0].there),
+        )
+        yield _until_in_sync(step, design, luns, mirrors)
+
+
+def volumes_preferring(design: Design, site: Site) -> Iterator[LunPair]:
+    return (lun for lun in mirrored_volumes(design) if design.array(lun.writable_array).site == site.id)
+
+
+def _batches(design: Design, luns: Iterable[LunPair]) -> list[tuple[LunPair, ...]]:
+    """Group the volumes by product and preferred array, so that each step has one procedure and one direction."""
+    found: dict[tuple[str, str], list[LunPair]] = {}
+    for lun in luns:
+        found.setdefault((product_of(design, lun).id, lun.writable_array), []).append(lun)
+    return list(map(tuple, found.values()))
+
+
+def _known(mirrors: tuple[Mirrors, ...]) -> ArrayCommands:
+    return commands_of(mirrors[0].product_id)
+
+
+def _step(title: Message, mirrors: tuple[Mirrors, ...], *instructions: Instruction | None) -> Step:
+    """Build a step from a vendor's instructions. None stands for one that is not known."""
+    parts = [storage.instructed((mirror, chosen) for mirror in mirrors) for chosen in instructions]
+    known = [instruction for instruction in instructions if instruction is not None]
+    sides = {instruction.on for instruction in known}
+    return Step(
+        title,
+        tuple(command for part in parts for command in part.commands),
+        points=tuple(point for part in parts for point in part.points),
+        notes=tuple(dict.fromkeys(note for part in parts for note in part.notes)),
+        references=tuple(dict.fromkeys(number for instruction in known for number in instruction.references)),
+        owner=Role.STORAGE,
+        runs_on=(sides.pop() if len(sides) == 1 else Side.BOTH).named(mirrors[0].here, mirrors[0].there),
+    )
+
+
+def _until_in_sync(step: Step, design: Design, luns: tuple[LunPair, ...], mirrors: tuple[Mirrors, ...]) -> Step:
+    """Make a step wait for the mirrors, for at most twice the time of a full copy."""
+    copies = full_copies(design, [lun.id for lun in luns])
+    longest_us = max((copy.idle_us if copy.is_saturated else copy.loaded_us for copy in copies), default=0)
+    otherwise = msg("Do not continue. Check the replication links and the arrays' alerts, then call the vendor.")
+    show, looks = _known(mirrors).show, storage.from_table(mirrors, lambda known: known.show).commands
+    if show is not None and show.on is Side.HERE:  # either array reports the state, so stay in the step's console
+        looks = tuple(replace(look, runs_on=None) for look in looks)
+    return replace(
+        step,
+        looks=looks,
+        seen=storage.in_sync(design, luns),
+        wait=Wait(max(_LEAST_WAIT_US, 2 * longest_us), otherwise),
+    )
+
+
+def _connection_step(design: Design, lun: LunPair) -> Step:
+    mirrors, ends = storage.mirrors_of(design, (lun.id,)), {copy.array for copy in lun.copies}
+    protocols = dict.fromkeys(link.protocol for link in design.replication_links if {link.a, link.b} == ends)
+    known = _known(mirrors)
+    wanted = (known.connect, None if protocols.keys() <= PLAIN_IP_PROTOCOLS else known.over_fibre_channel)
+    title = msg("Connect the arrays for {product}", product=product_of(design, lun).label)
+    step = _step(title, mirrors, *filter(None, wanted))
+    points = [*_port_points(design, lun), *step.points]
+    if protocols:
+        points.append(msg("The connection uses {protocols}.", protocols=tuple(map(name_of_choice, protocols))))
+    if mediator_of(design) is None:
+        points.append(msg("The design has no mediator: if the preferred array fails, its volumes go offline."))
+    return replace(
+        step,
+        seen=msg("Each array reports its partner as connected."),
+        points=tuple(points),
+        runs_on=Side.BOTH.named(mirrors[0].here, mirrors[0].there),
+    )
+
+
+def _mediator_step(design: Design, lun: LunPair) -> Iterator[Step]:
+    mediator = mediator_of(design)
+    if mediator is None:
+        return
+    mirrors = storage.mirrors_of(design, (lun.id,))
+    known = _known(mirrors)
+    instructions = (known.cloud_mediator if mediator.site is None else ()) or known.mediator
+    registering = Instruction((msg("Register the mediator with both arrays, as the vendor's guide describes."),))
+    step = _step(msg("Set up {mediator}", mediator=mediator.name), mirrors, *(instructions or (registering,)))
+    yield replace(
+        step,
+        seen=msg("Both arrays reach the mediator."),
+        points=(*_mediator_points(design, mediator), *step.points),
+        runs_on=Side.BOTH.named(mirrors[0].here, mirrors[0].there),
+    )
+
+
+def _fixed_preference_step(product: str, home: Site, mirrors: tuple[Mirrors, ...]) -> Step:
+    return Step(
+        msg("Keep the array of {site} running", site=home.name),
+        notes=(
+            msg(
+                "Without a mediator, {product} cannot change the preferred side. If that array stops or the link "
+                "fails, the moved VMs lose their volumes.",
+                product=product,
+            ),
+        ),
+        owner=Role.STORAGE,
+        runs_on=Side.THERE.named(mirrors[0].here, mirrors[0].there),
     )
 
 
@@ -124,24 +239,14 @@ def _port_points(design: Design, lun: LunPair) -> Iterator[Message]:
         yield msg("Both arrays reach the mediator on TCP port {port}.", port=str(port))
 
 
-def _mediator_points(design: Design) -> Iterator[Message]:
-    mediator = mediator_of(design)
-    if mediator is None:
-        yield msg("The design has no mediator: if the preferred array fails, its volumes go offline.")
-        return
+def _mediator_points(design: Design, mediator: Mediator) -> Iterator[Message]:
     if mediator.site is None:
-        yield msg("Register {mediator}, which runs outside both sites, with both arrays.", mediator=mediator.name)
+        yield msg("{mediator} runs outside both sites.", mediator=mediator.name)
     else:
-        site = design.name_of(mediator.site)
-        yield msg("Install {mediator} at {site} and register it with both arrays.", mediator=mediator.name, site=site)
+        yield msg("Install {mediator} at {site}.", mediator=mediator.name, site=design.name_of(mediator.site))
     if mediator.hosted_by is not None:
         yield msg("{mediator} runs on {host}.", mediator=mediator.name, host=design.name_of(mediator.hosted_by))
     yield msg("The mediator does not run on the volumes that it arbitrates.")
-
-
-def _is_preference_set(design: Design, lun: LunPair) -> bool:
-    """Whether the preference takes a command of its own, instead of being the side on which the mirror is created."""
-    return arbitration_of(design, lun).keeps_preference and not lacks_preference(lun)
 
 
 def _preferences(design: Design, luns: tuple[LunPair, ...]) -> Iterator[Message]:

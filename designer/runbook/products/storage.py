@@ -11,10 +11,10 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
-from designer.model.products import product_for, product_of
+from designer.model.products import product_for, product_of, words_of
 from designer.runbook.cmdlets import MOST_LINES, for_each
 from designer.runbook.dialect import Dialect
-from designer.runbook.products.vendor_commands import TOOLS, ArrayCommands, Tool, commands_of, filled
+from designer.runbook.products.vendor_commands import TOOLS, ArrayCommands, Instruction, Tool, commands_of, filled
 from designer.runbook.quoting import comment, is_plain, quoted
 from designer.runbook.steps import Command
 
@@ -46,7 +46,7 @@ _NAMES = msg("The commands assume that the pairs on the arrays are named after t
 _PLACEHOLDERS = {
     "<SP of ": msg("Replace <SP of …> with the address of a storage processor of the named array."),
     **dict.fromkeys(
-        ("<ADDRESS-of-", "<SVM-of-", "<VOLUME>"),
+        ("<ADDRESS-of-", "<NAME-of-", "<SVM-of-", "<VOLUME>"),
         msg("Enter each command as one line in the array's own console, and replace each <…> with its value."),
     ),
     "<NAME>": msg("Repeat the commands for each name that is listed as <NAME>."),
@@ -108,10 +108,16 @@ def tool_of(design: Design, lun: LunPair) -> Tool:
     return TOOLS.get(ids.pop(), Tool.OTHER) if len(ids) == 1 else Tool.OTHER
 
 
+def consoles_of(mirrors: Iterable[Mirrors]) -> Message | None:
+    """Name the arrays of the mirrors that are managed in their own console; None if there is no such mirror."""
+    names = tuple(dict.fromkeys(mirror.here for mirror in mirrors if mirror.tool is Tool.OTHER))
+    return msg("{names}", names=names) if names else None
+
+
 def in_sync(design: Design, luns: Iterable[LunPair]) -> Message:
     """Say, in each product's words, that the copies of these volumes are as current as their mode allows."""
     protected = (lun for lun in luns if lun.r2 is not None or design.is_pooled(lun))
-    kinds = dict.fromkeys((product_of(design, lun).words, lun.mode is ReplicationMode.ASYNC) for lun in protected)
+    kinds = dict.fromkeys((words_of(design, lun), lun.mode is ReplicationMode.ASYNC) for lun in protected)
     texts = []
     for words, is_async in kinds:
         if words.states:
@@ -246,7 +252,7 @@ _DIRECTIONS: dict[Tool, Callable[[str, str], Message]] = {
 
 _ANY = "{name}"
 _Line = Callable[[Mirrors], str]
-_Template = Callable[[ArrayCommands], str]
+_Template = Callable[[ArrayCommands], Instruction | None]
 _SOURCES = {Tool.MIRRORVIEW: ("S170",), Tool.STORAGE_REPLICA: ("S56", "S60")}
 _RUNS_ON = {Tool.MIRRORVIEW: msg("a host with Navisphere Secure CLI")}
 _SRDF_QUERY = msg("query the state of the SRDF pairs, in Unisphere or Solutions Enabler.")
@@ -259,7 +265,7 @@ def _build_commands(
     srdf: Message,
     mirrorview: _Line | Message,
     replica: _Line,
-    listed: _Template = lambda _: "",
+    listed: _Template = lambda _: None,
 ) -> StorageCommands:
     """Build one command per product, with one line per mirror, or loops for many.
 
@@ -313,28 +319,33 @@ def _name_list(names: Iterable[str]) -> str:
     return comment(f"<NAME> = {', '.join(names)}")
 
 
-def from_table(mirrors: Iterable[Mirrors], template_of: _Template) -> StorageCommands:
-    """Build one command per product from the chosen template of its entry in the table of array commands."""
-    alike: dict[tuple[ArrayCommands, str, str], list[str]] = {}
+def from_table(mirrors: Iterable[Mirrors], instruction_of: _Template) -> StorageCommands:
+    """Fill in the chosen instruction of each mirror's product."""
+    return instructed((mirror, instruction_of(commands_of(mirror.product_id))) for mirror in mirrors)
+
+
+def instructed(instructions: Iterable[tuple[Mirrors, Instruction | None]]) -> StorageCommands:
+    """Fill in each mirror's instruction, with one command for those that share it and their arrays."""
+    alike: dict[tuple[Instruction, str, str], list[str]] = {}
     unsaid = []
-    for mirror in mirrors:
-        known = commands_of(mirror.product_id)
-        names = {"name": mirror.name, "here": mirror.here, "there": mirror.there}
-        if template_of(known) and all(map(is_plain, names.values())):
-            alike.setdefault((known, mirror.here, mirror.there), []).append(mirror.name)
+    for mirror, instruction in instructions:
+        if instruction is not None and all(map(is_plain, (mirror.name, mirror.here, mirror.there))):
+            alike.setdefault((instruction, mirror.here, mirror.there), []).append(mirror.name)
         else:
             unsaid.append(mirror.name)
-    lines: dict[ArrayCommands, dict[str, None]] = {}
-    for (known, here, there), units in alike.items():
-        # An array's console has no loops: for many units, the commands are given once, below the list of names.
-        is_many = len(units) > MOST_LINES and "{name}" in template_of(known)
-        head = f"{_name_list(units)}\n" if is_many else ""
-        for unit in ["<NAME>"] if is_many else units:
-            lines.setdefault(known, {})[head + filled(template_of(known), name=unit, here=here, there=there)] = None
-    commands = (
-        Command("\n".join(texts), known.references, known.standing, by_hand=True) for known, texts in lines.items()
+    commands = (_command(it, here, there, units) for (it, here, there), units in alike.items() if it.command)
+    told = dict.fromkeys(point for instruction, _, _ in alike for point in instruction.points)
+    return StorageCommands(tuple(commands), tuple(unsaid), tuple(told))
+
+
+def _command(instruction: Instruction, here: str, there: str, units: list[str]) -> Command:
+    """An array's console has no loops: for many units, the commands are given once, below the list of names."""
+    is_many = len(units) > MOST_LINES and "{name}" in instruction.command
+    texts = (
+        filled(instruction.command, name=unit, here=here, there=there) for unit in (["<NAME>"] if is_many else units)
     )
-    return StorageCommands(tuple(commands), tuple(unsaid))
+    text = "\n".join((*([_name_list(units)] if is_many else []), *dict.fromkeys(texts)))
+    return Command(text, instruction.references, by_hand=True, runs_on=instruction.on.named(here, there))
 
 
 def _list(mirror: Mirrors, array: str) -> str:

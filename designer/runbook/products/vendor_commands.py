@@ -1,9 +1,12 @@
-"""The runbook's table of array commands, by product id. A product without an entry gets checklist items instead."""
+"""The vendors' procedures for active-active arrays, by product id. See docs/storage/active-active.md.
 
-from enum import StrEnum
+A command is listed only if the vendor's documentation or source shows it. Everything else is a checklist item.
+"""
+
+from enum import Enum, StrEnum, auto
 
 from designer.base.record import record
-from designer.model.reference.limits import Standing
+from designer.base.texts import Message, msg
 from designer.runbook.quoting import quoted
 
 
@@ -19,56 +22,233 @@ class Tool(StrEnum):
 TOOLS = {"mirrorview-ce": Tool.MIRRORVIEW, "srdf-ce": Tool.SRDF, "storage-replica": Tool.STORAGE_REPLICA}
 
 
-@record
-class ArrayCommands:
-    """Command templates of an active-active product, one command per line; empty where none is known.
+class Side(Enum):
+    """The array that takes an instruction. ``HERE`` is or becomes the preferred side, and ``THERE`` is the other."""
 
-    ``{name}`` is the replicated unit, ``{here}`` the array that is or becomes the preferred side, and ``{there}`` the
-    other. ``<…>`` is a value that the design does not hold.
+    HERE = auto()
+    THERE = auto()
+    BOTH = auto()
+    DESTINATION = auto()
+
+    def named(self, here: str, there: str) -> Message:
+        if self is Side.DESTINATION:
+            return msg("{here} or {there}, whichever is the destination", here=here, there=there)
+        names = {Side.HERE: (here,), Side.THERE: (there,), Side.BOTH: (here, there)}
+        return msg("{names}", names=names[self])
+
+
+@record
+class Instruction:
+    """One step of a vendor's procedure: checklist items, then a command template with one command per line.
+
+    In the template, ``{name}`` is the replicated unit, ``{here}`` and ``{there}`` are the arrays, and ``<…>`` is a
+    value that the design does not hold.
     """
 
-    connect: str = ""
-    mediator: str = ""
-    mirror: str = ""
-    prefer: str = ""
-    show: str = ""
-    resume: str = ""
+    points: tuple[Message, ...] = ()
+    command: str = ""
+    on: Side = Side.HERE
     references: tuple[str, ...] = ()
-    standing: Standing = Standing.TO_VERIFY
 
 
-ARRAY_COMMANDS = {
-    "activecluster": ArrayCommands(
-        connect="purearray connect --type sync-replication --management-address <ADDRESS-of-{there}> --connection-key",
-        mirror="purepod create {name}\n"
-        "purevol create --size <SIZE> {name}::<VOLUME>\n"
-        "purepod add --array {there} {name}",
-        prefer="purepod setattr --failover-preference {here} {name}",
-        show="purepod list {name}",
+@record
+class ArrayCommands:
+    """The instructions of one product; None where it needs none or none is known.
+
+    ``over_fibre_channel`` adds to ``connect`` on such a link. ``cloud_mediator`` replaces ``mediator`` for the vendor's
+    cloud service. ``survive`` follows a failover. ``resume`` restarts pairs that the simulation leaves stopped, whereas
+    ``recover`` and ``restore`` are due after every failover: the first resynchronises, the second returns the roles.
+    """
+
+    connect: Instruction | None = None
+    over_fibre_channel: Instruction | None = None
+    mediator: tuple[Instruction, ...] = ()
+    cloud_mediator: tuple[Instruction, ...] = ()
+    mirror: Instruction | None = None
+    prefer: Instruction | None = None
+    prefer_needs_mediator: bool = False
+    show: Instruction | None = None
+    survive: Instruction | None = None
+    resume: Instruction | None = None
+    recover: Instruction | None = None
+    restore: Instruction | None = None
+
+
+_PURE = ArrayCommands(
+    connect=Instruction((msg("Connect the arrays for synchronous replication."),), references=("S183",)),
+    mediator=(
+        Instruction(
+            (msg("Note the mediator's address. A pod uses Pure's cloud service unless this address is set on it."),),
+            references=("S183",),
+        ),
     ),
-    "peer-persistence": ArrayCommands(
-        mediator="setrcopytarget witness create <ADDRESS-of-witness> {there}",
-        mirror="creatercopygroup {name} {there}:sync\n"
-        "admitrcopyvv <VOLUME> {name} {there}:<VOLUME>\n"
-        "setrcopygroup pol auto_failover,path_management {name}\n"
-        "startrcopygroup {name}",
-        prefer="setrcopygroup switchover {name}",
-        show="showrcopy groups {name}",
-        resume="startrcopygroup {name}",
+    cloud_mediator=(
+        Instruction((msg("Both arrays reach Pure's cloud service, which pods use by default."),), references=("S183",)),
     ),
-    "snapmirror-active-sync": ArrayCommands(
-        mediator="snapmirror mediator add -mediator-address <ADDRESS-of-mediator> -peer-cluster {there} "
-        "-username <USER>",
-        mirror="snapmirror create -source-path <SVM-of-{here}>:/cg/{name} "
-        "-destination-path <SVM-of-{there}>:/cg/{name} "
+    mirror=Instruction(
+        (
+            msg("Create each pod with its volumes, and set its mediator and its failover preference."),
+            msg("Then stretch the pod to the other array."),
+        ),
+        references=("S80", "S183"),
+    ),
+    prefer=Instruction((msg("Set the failover preference of each pod to this array."),), references=("S80",)),
+)
+
+_LOCAL_NAME = msg("Use each group's name as this array shows it; it can differ between the arrays.")
+_HPE = ArrayCommands(
+    connect=Instruction(
+        (msg("Start Remote Copy on each array, and create a target for the other array with all of its links."),),
+        references=("S181",),
+    ),
+    mediator=(
+        Instruction((msg("Add the Quorum Witness to the Remote Copy targets, and start it."),), references=("S82",)),
+    ),
+    mirror=Instruction(
+        (
+            msg("Create each Remote Copy group in synchronous mode, add its volumes, and start it."),
+            msg("Both copies of a volume must have the same WWN; otherwise the nodes see two disks."),
+            msg("Set the policies. Without auto_recover, a group stays stopped after a link failure."),
+        ),
+        "setrcopygroup pol path_management {name}\n"
+        "setrcopygroup pol auto_failover {name}\n"
+        "setrcopygroup pol auto_recover {name}",
+        references=("S181", "S182"),
+    ),
+    prefer=Instruction(
+        (msg("Switch over only the groups whose role on this array is Primary."), _LOCAL_NAME),
+        "setrcopygroup switchover {name}",
+        Side.THERE,
+        ("S181",),
+    ),
+    show=Instruction(command="showrcopy", references=("S182",)),
+    recover=Instruction(
+        (msg("Recover the groups that are Primary-Rev and Stopped. Until then, they do not replicate."), _LOCAL_NAME),
+        "setrcopygroup recover {name}",
+        Side.THERE,
+        ("S182",),
+    ),
+    restore=Instruction(
+        (msg("Restore the groups that are Primary-Rev and Synced. They become Secondary on this array."), _LOCAL_NAME),
+        "setrcopygroup restore {name}",
+        Side.THERE,
+        ("S182",),
+    ),
+)
+
+_NETAPP = ArrayCommands(
+    connect=Instruction(
+        (
+            msg("Both arrays run ONTAP 9.15.1 or later and have the SnapMirror synchronous licence."),
+            msg("Peer the ONTAP clusters in the default IPspace, and then peer their SVMs."),
+        ),
+        references=("S180",),
+    ),
+    mediator=(
+        Instruction(
+            (msg("Install the mediator's CA certificate on both arrays before you add the mediator."),),
+            "security certificate install -type server-ca -vserver <CLUSTER-NAME>",
+            Side.BOTH,
+            ("S180",),
+        ),
+        Instruction(
+            command="snapmirror mediator add -mediator-address <ADDRESS-of-mediator> -peer-cluster <NAME-of-{there}> "
+            "-username <USER>\nsnapmirror mediator show",
+            references=("S180",),
+        ),
+    ),
+    cloud_mediator=(
+        Instruction(
+            (
+                msg("The cloud mediator needs ONTAP 9.17.1 or later."),
+                msg("In the NetApp Console, create a service account with the ONTAP Mediator Setup Role."),
+            ),
+            "snapmirror mediator add -peer-cluster <NAME-of-{there}> -type cloud -bluexp-org-id <ORGANIZATION-ID> "
+            "-service-account-client-id <CLIENT-ID> -use-http-proxy-local <true|false> "
+            "-use-http-proxy-remote <true|false>\nsnapmirror mediator show",
+            references=("S180",),
+        ),
+    ),
+    mirror=Instruction(
+        (msg("For each source volume, first create a volume of type DP on the destination array."),),
+        "snapmirror create -source-path <SVM-of-{here}>:/cg/{name} -destination-path <SVM-of-{there}>:/cg/{name} "
         "-cg-item-mappings <VOLUME>:@<VOLUME> -policy AutomatedFailOverDuplex\n"
         "snapmirror initialize -destination-path <SVM-of-{there}>:/cg/{name}",
-        prefer="snapmirror failover start -destination-path <SVM-of-{here}>:/cg/{name}",
-        show="snapmirror show",
-        references=("S84",),
-        standing=Standing.PUBLISHED,
+        Side.THERE,
+        ("S180",),
     ),
-    "srdf-metro": ArrayCommands(show="symrdf -g {name} query", resume="symrdf -g {name} establish"),
+    prefer=Instruction(
+        (msg("The mediator is connected and in quorum, and no volume move or storage failover is running."),),
+        "snapmirror failover start -destination-path <SVM-of-{here}>:/cg/{name}\nsnapmirror failover show",
+        references=("S180",),
+    ),
+    prefer_needs_mediator=True,
+    show=Instruction(command="snapmirror show", on=Side.DESTINATION, references=("S180",)),
+    survive=Instruction(
+        (msg("After a failover, rescan the storage paths on the nodes."),),
+        "snapmirror failover show",
+        references=("S180",),
+    ),
+)
+
+_SRDF_METRO = ArrayCommands(
+    connect=Instruction(
+        (msg("Check that both arrays are licensed for SRDF/Metro, and create an empty SRDF group on each."),),
+        references=("S184",),
+    ),
+    mirror=Instruction(
+        (
+            msg("Create the device pairs as SRDF/Metro pairs with R1 on this array, and establish them."),
+            msg("Without a witness, specify Device Bias whenever you establish the pairs."),
+        ),
+        references=("S184",),
+    ),
+    resume=Instruction(
+        (
+            msg("Resynchronise the pairs from the array that stayed online, as Dell's guide describes."),
+            msg("Without a witness, specify Device Bias whenever you establish the pairs."),
+        ),
+        references=("S184",),
+    ),
+)
+
+_POWERSTORE = ArrayCommands(
+    connect=Instruction((msg("Add the other array as a remote system."),), references=("S185",)),
+    over_fibre_channel=Instruction(
+        (msg("Replication over Fibre Channel needs PowerStoreOS 4.4 or later; zone the arrays to each other first."),),
+        references=("S185",),
+    ),
+    mirror=Instruction(
+        (msg("Configure each volume as a metro volume from this array, which makes it the preferred side."),),
+        references=("S86",),
+    ),
+    prefer=Instruction(
+        (msg("Modify the role of each metro session so that this array is preferred."),), references=("S86",)
+    ),
+)
+
+_DETACH_RULE = "set-detach-rule winner --cluster <NAME-of-{here}> --delay <SECONDS>s"
+_IN_CONTEXT = msg("Set the detach rule in the context of each consistency group; by default, no side wins.")
+_VPLEX = ArrayCommands(
+    mirror=Instruction(
+        (msg("Create the distributed volumes, and add them to consistency groups that both arrays see."), _IN_CONTEXT),
+        _DETACH_RULE,
+        references=("S186",),
+    ),
+    prefer=Instruction((_IN_CONTEXT,), _DETACH_RULE, references=("S186",)),
+    recover=Instruction(
+        (msg("If a consistency group reports requires-resume-at-loser, resume it as Dell's guide describes."),),
+        references=("S186",),
+    ),
+)
+
+ARRAY_COMMANDS = {
+    "activecluster": _PURE,
+    "peer-persistence": _HPE,
+    "snapmirror-active-sync": _NETAPP,
+    "srdf-metro": _SRDF_METRO,
+    "powerstore-metro": _POWERSTORE,
+    "vplex-metro": _VPLEX,
 }
 
 

@@ -21,8 +21,15 @@ from designer.runbook.writers.script import script
 POWERSHELL = os.environ.get("GEOCLUSTER_PWSH") or shutil.which("pwsh")
 _HERE = Path(__file__).parent
 _COLLECTOR = _HERE.parents[2] / "resources" / "collectors" / "hyper-v.ps1"
-_MOCKS = ("state", "failover_clusters", "hyper_v", "placement", "storage")
-_KINDS = {"srdf-ce": "srdf", "mirrorview-ce": "mirrorview", "storage-replica": "replica", "srdf-metro": "metro"}
+_MOCKS = ("state", "failover_clusters", "hyper_v", "placement", "arrays", "storage")
+_KINDS = {
+    "srdf-ce": "srdf",
+    "mirrorview-ce": "mirrorview",
+    "storage-replica": "replica",
+    "srdf-metro": "metro",
+    "peer-persistence": "peer",
+    "snapmirror-active-sync": "ontap",
+}
 REPLICATION_SUBNET = "198.19.0.0"
 _VALUES = {
     "ClusterAddress": "192.0.2.10",
@@ -134,6 +141,6 @@ def _lun(design: Design, lun: LunPair) -> dict[str, object]:
         "Size": lun.r1.size_gib * 2**30,
         "Home": home,
         "Away": design.array(lun.r2.array).site if lun.r2 else None,
-        "Writable": "*" if kind in {"active", "metro"} else home,
+        "Writable": "*" if kind in {"active", "metro", "peer", "ontap"} else home,
         "State": "Synchronized" if kind in {"srdf", "mirrorview", "metro"} else "Unpaired",
     }

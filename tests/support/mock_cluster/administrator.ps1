@@ -21,6 +21,7 @@ function Assert-Mocked([string] $Text) {
 }
 
 function Invoke-ByHand([string] $Text) {
+    $Text = $Text -replace '(?m)^# Where: ([^'']+)\.$', 'Connect-MockArray ''$1'''
     Assert-Mocked $Text
     $mock = Get-MockState
     foreach ($subnet in $mock.Lab.Subnets) { $Text = $Text.Replace("<SUBNET of $($subnet.Name)>", $subnet.Address) }
@@ -35,9 +36,7 @@ function Invoke-Checklist([string] $Title, [string[]] $Told) {
     if ($Title -like 'Install*enable the groups') { Enable-MockEnabler }
     if ($Title -like 'Install the SQL Server instance*') { Install-MockSqlServer ($Told -join "`n") }
     if ($Title -like 'Restore the inter-site links*') { Restore-MockLinks }
-    if ($Title -like 'Mirror the volumes*' -and -not $ByHand) {
-        foreach ($lun in (Get-MockState).Luns.Where({ $_.State -eq 'Unpaired' })) { $lun.State = 'SyncInProg' }
-    }
+    if ($Title -like 'Mirror the volumes*') { Start-MockMirror }
     switch -Regex ($Told) {
         'as a Physical Disk resource of the same name' {
             foreach ($lun in (Get-MockState).Luns) {
@@ -47,6 +46,7 @@ function Invoke-Checklist([string] $Title, [string[]] $Told) {
         '^\[ \] (.+), on (.+?): (?:\w+ an SRDF (failover|update|failback)|(resume) SRDF|force the (promotion))' {
             Invoke-MockPairAction ($Matches[1] -split ', ') $Matches[2] "$($Matches[3])$($Matches[4])$($Matches[5])"
         }
+        'Resynchronise the pairs' { Resume-MockMirror }
         '^\[ \] (.+): in Hyper-V Manager, create the external virtual switch (\S+)' { New-MockSwitch ($Matches[1] -split ', ') $Matches[2] }
         'First create or import these VMs in Hyper-V Manager.*?: (.+)' {
             $node = $Title -replace '^Create the VMs on (\S+).*', '$1'
@@ -86,6 +86,8 @@ function Read-Host([string] $Prompt) {
     $mock.Events.Add("asked: $topic")
     if ($act.At -and $topic -match $act.At) { return $act.Answer }
     if ($Prompt -like 'Carry out*') {
+        if ($Told -like 'Skip this step if the arrays already*' -and (Test-MockPreferred)) { return 'n' }
+        if ($Told[0] -match 'Where: (.+?)\.') { Connect-MockArray $Matches[1] }
         if ($ByHand) { Invoke-ByHand ($ByHand -join "`n") }
         Invoke-Checklist $Title $Told
         return 'y'

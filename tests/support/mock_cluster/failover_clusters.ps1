@@ -7,7 +7,7 @@ function Test-Cluster { [CmdletBinding()] param([string[]] $Node, [string[]] $Ig
         if ($category -and $Lab.Names.Tests -notcontains $category) { throw "There is no test category $category." }
     }
     # A cluster is supported only if its shared storage has passed the tests too (S143).
-    if ($Ignore -and $Luns.Where({ $_.Kind -in 'active', 'metro' })) { throw 'The shared disks were not tested.' }
+    if ($Ignore -and $Luns.Where({ $_.Kind -in 'active', 'metro', 'peer', 'ontap' })) { throw 'The shared disks were not tested.' }
 }
 function New-Cluster { [CmdletBinding()] param([string] $Name, [string[]] $Node, [ipaddress[]] $StaticAddress, [switch] $NoStorage)
     feature Failover-Clustering

@@ -138,7 +138,8 @@ function Start-MockSite {
     # The arrays and links return; the nodes wait to be started. EMC's pairs do not resume by themselves.
     $script:LostSite = ''
     foreach ($lun in $Luns.Where({ $_.State -in 'Partitioned', 'Failed Over' })) {
-        if ($lun.Kind -notin 'srdf', 'mirrorview', 'metro') { $lun.State = 'SyncInProg' }
+        if ($lun.Kind -in 'peer', 'ontap') { relink $lun }
+        elseif ($lun.Kind -notin 'srdf', 'mirrorview', 'metro') { $lun.State = 'SyncInProg' }
         elseif ($lun.State -eq 'Partitioned' -or $lun.Kind -eq 'metro') { $lun.State = 'Suspended' }
     }
 }
@@ -147,7 +148,7 @@ function Wait-MockCopy {
         if ($lun.State -eq 'R1 UpdInProg') { $lun.State = 'R1 Updated' }
         if ($lun.State -eq 'SyncInProg') {
             $lun.State = 'Synchronized'
-            if ($lun.Kind -in 'active', 'metro', 'pool') { $lun.Writable = '*' }
+            if ($lun.Kind -in 'active', 'metro', 'peer', 'ontap', 'pool') { $lun.Writable = '*' }
         }
     }
 }

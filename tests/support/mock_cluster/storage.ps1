@@ -160,7 +160,7 @@ function symrdf {
             'query' { $lun.State }
             'update' { copyOver $lun 'Failed Over', 'R1 Updated' 'R1 UpdInProg' }
             'failback' { giveBack $lun 'R1 Updated' }
-            { $_ -in 'resume', 'establish' } { copyOver $lun Suspended SyncInProg }
+            'resume' { copyOver $lun Suspended SyncInProg }
             default { throw "symrdf has no action $_." }
         }
     }
@@ -179,21 +179,8 @@ function naviseccli {
         else { giveBack $lun Synchronized }
     }
 }
-function purearray { if ($args[0] -ne 'connect') { throw "purearray $args" }; $Lab.IsConnected = $true }
-function purevol { if ($args[0] -ne 'create' -or -not @(unit $args[-1].Split('::')[0])[0].HasPod) { throw "purevol $args" } }
-function purepod {
-    foreach ($lun in unit $args[-1]) {
-        switch ($args[0]) {
-            'create' { $lun.HasPod = $true }
-            'add' { if (-not $Lab.IsConnected) { throw 'The arrays are not connected.' }; $lun.State = 'SyncInProg' }
-            'setattr' { $lun.Preferred = $Lab.Arrays[$args[2]] ?? $(throw "There is no array $($args[2]).") }
-            'list' { $lun.State }
-            default { throw "purepod has no action $_." }
-        }
-    }
-}
 
 if ($Lab.Year -lt 2016) { Remove-Item -Path Function:*-ClusterFaultDomain, Function:*-SR*, Function:*StorageSpacesDirect }
 # Windows Server 2008 R2 has cmdlets for clusters, but none for Hyper-V or disks.
 $offered = $Lab.Year -lt 2012 ? ('*-Cluster*', '*-Mock*', '*-Computer', 'Get-Credential', 'Add-WindowsFeature') : @('*-*')
-Export-ModuleMember -Function ($offered + 'net', 'symrdf', 'naviseccli', 'pure*')
+Export-ModuleMember -Function ($offered + 'net', 'symrdf', 'naviseccli', '*rcopy*', 'security', 'snapmirror')

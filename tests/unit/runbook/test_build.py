@@ -129,7 +129,7 @@ def test_no_procedure_repeats_an_array_command_for_each_lun(product: str) -> Non
     steps = (step for procedure in assemble(subject).procedures for step in procedure.steps)
     texts = (one.text for step in steps for one in (*step.commands, *step.looks))
 
-    assert 0 < max(len(re.findall("naviseccli|symrdf|creatercopygroup", text)) for text in texts) <= 4
+    assert 0 < max(len(re.findall("naviseccli|symrdf|setrcopygroup", text)) for text in texts) <= 4
 
 
 def test_a_loop_has_a_column_only_for_what_differs() -> None:

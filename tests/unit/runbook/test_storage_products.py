@@ -9,7 +9,6 @@ from designer.model.storage_change import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import filled
 from designer.runbook.steps import Command, Step
-from tests.support.designs import changed_all
 
 
 @cache
@@ -84,26 +83,9 @@ def test_storage_replica_is_paired_once_the_source_is_a_csv() -> None:
 
 
 def test_active_active_arrays_are_mirrored_before_the_nodes_see_them_and_need_no_failover() -> None:
-    assert is_in_order(text("activecluster", "Build"), "purepod create", "Multipath-IO", "Add-ClusterDisk")
+    assert is_in_order(text("snapmirror-active-sync", "Build"), "snapmirror create", "Multipath-IO", "Add-ClusterDisk")
     branch, *others = procedures("activecluster")["Loss"]
     assert not any(step.commands for step in others[branch.length :])
-
-
-def test_the_preferred_side_follows_a_planned_move_and_returns() -> None:
-    assert "--failover-preference 'Array S' 'CSV-01'" in text("activecluster", "Move")
-    assert "--failover-preference 'Array P' 'CSV-01'" in text("activecluster", "Return")
-
-
-def test_array_commands_without_a_source_are_marked_and_never_run() -> None:
-    (pure, *_) = (command for command in commands("activecluster", "Build") if command.text.startswith("pure"))
-
-    assert (pure.is_confirmed, pure.by_hand) == (False, True)
-
-
-def test_a_product_without_commands_gets_checklist_items() -> None:
-    points = [str(point) for step in procedures("powerstore-metro")["Build"] for point in step.points]
-
-    assert "CSV-01: use the console of the replication product." in points
 
 
 def test_a_name_stays_one_quoted_argument() -> None:
@@ -124,12 +106,3 @@ def test_netapp_gets_an_ip_link_with_its_ports_and_another_for_the_host_paths() 
     assert "TCP/IP, 2 paths" in points
     assert all(port in points for port in ("443", "3260", "11104", "11105", "31784"))
     assert "Fibre Channel paths need an inter-site link of their own" in points
-
-
-def test_a_pod_gets_a_failover_preference_only_if_the_design_has_one() -> None:
-    design = build(Blueprint(2, 2, era=Era.W2025, vms=2, storage=StorageChoice(product_named("activecluster"))))
-
-    racing = assemble(changed_all(design, "luns", no_preference=True)).procedures
-
-    assert is_in_order(text("activecluster", "Build"), "purepod add", "--failover-preference")
-    assert not any("preference" in command.text for one in racing for step in one.steps for command in step.commands)

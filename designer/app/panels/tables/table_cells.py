@@ -16,7 +16,7 @@ from designer.model.array import LunPair, PairState
 from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design, Element
 from designer.model.help.choice_labels import name_of_choice
-from designer.model.products import product_of, products_of
+from designer.model.products import product_of, products_of, words_of
 from designer.model.workload import MemoryKind, VirtualMachine, WorkloadKind
 
 YES, NO = ("yes", "ano", "true", "1", "x", "✓"), ("no", "ne", "false", "0", "-", "")
@@ -108,7 +108,7 @@ def shown(design: Design, element: Element, spec: FieldSpec, words: Translator) 
     if value is None or (isinstance(element, VirtualMachine) and not element.is_vm and spec.path in _VM_ONLY):
         return ""
     if isinstance(element, LunPair) and isinstance(value, PairState):
-        return words.render(dict(product_of(design, element).words.states).get(value) or name_of_choice(value))
+        return words.render(dict(words_of(design, element).states).get(value) or name_of_choice(value))
     if spec.look is EditorKind.CHOICE and isinstance(value, Enum):
         return words.render(name_of_choice(value))
     if spec.look in {EditorKind.REFERENCE, EditorKind.SEVERAL_REFERENCES}:

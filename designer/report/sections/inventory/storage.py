@@ -11,7 +11,7 @@ from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
-from designer.model.products import product_of, products_of
+from designer.model.products import product_of, products_of, words_of
 from designer.model.sizing.logs import log_volumes
 from designer.model.sizing.usage import VolumeUsage, volume_usage
 from designer.model.storage.product import Switching
@@ -283,7 +283,7 @@ def _mode(design: Design, lun: LunPair) -> Text:
 
 
 def _state(design: Design, lun: LunPair) -> Text:
-    words = product_of(design, lun).words
+    words = words_of(design, lun)
     if lun.r2 is None and lun.id in log_volumes(design):
         return msg("log volume")
     if design.is_pooled(lun):

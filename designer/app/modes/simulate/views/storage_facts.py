@@ -18,7 +18,7 @@ from designer.engine.kernel.state import (
 )
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
-from designer.model.products import product_of
+from designer.model.products import product_of, words_of
 from designer.topology.mediation import lacks_preference
 
 _PAIR_STATES = frozenset(state.value for state in PairState)
@@ -50,13 +50,13 @@ class StorageFacts:
 
     def pair_state(self, pair: PairCondition) -> str:
         """Return a pair's state in its product's words."""
-        return product_of(self.design, self.design.lun(pair.id)).words.state(pair.state)
+        return words_of(self.design, self.design.lun(pair.id)).state(pair.state)
 
     def state_word(self, subject: str, state: str) -> str:
         """Return a step's state before or after; that of a LUN in its product's words."""
         lun = self.design.find(subject)
         if isinstance(lun, LunPair) and state in _PAIR_STATES:
-            return product_of(self.design, lun).words.state(PairState(state))
+            return words_of(self.design, lun).state(PairState(state))
         return state
 
     def figure(self, state: ClusterState) -> Figure:
