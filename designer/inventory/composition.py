@@ -5,6 +5,7 @@ Anything that the inventory does not provide comes from the blueprint and is lis
 
 from collections import Counter
 from dataclasses import replace
+from typing import Literal
 
 from designer.base.texts import Message, msg
 from designer.inventory.current_state import summarise
@@ -66,7 +67,7 @@ def _as_it_is(estate: Inventory, wishes: ImportOptions) -> Draft:
     return Draft(estate.origin, design, (*mapping.lines, *workload.lines), assumptions)
 
 
-def _on_pool(design: Design, copies: int, wishes: ImportOptions) -> Design:
+def _on_pool(design: Design, copies: Literal[2, 4], wishes: ImportOptions) -> Design:
     """Replace the default arrays with a campus cluster's pool."""
     product = next(product for product in OFFERED if product.switching is Switching.POOL)
     pooled = with_storage(design, StorageChoice(product, copies=copies), wishes.wording)

@@ -4,6 +4,7 @@ Any value that a source may omit can be None or empty; the code that builds the 
 """
 
 from enum import StrEnum
+from typing import Literal
 
 from designer.base.record import record
 from designer.base.texts import Message
@@ -123,7 +124,7 @@ class ClusterFacts:
 
     name: str = ""
     witness: WitnessPlace | None = None
-    pool_copies: int | None = None
+    pool_copies: Literal[2, 4] | None = None
 
 
 @record

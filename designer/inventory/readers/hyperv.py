@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from enum import Enum, auto
+from typing import Literal
 
 from designer.base.texts import Message, msg, msg_n
 from designer.inventory.inventory import ClusterFacts, Host, Inventory, Origin, Skipped, Subject
@@ -139,7 +140,7 @@ def _with_pool(inventory: Inventory, found: _ListsByTopic, collected: dict[str, 
         return replace(inventory, warnings=(*inventory.warnings, warning))
     disks = collected.get("VirtualDisks")
     counts = {row.whole("NumberOfDataCopies") for row in records(disks)} if isinstance(disks, list | dict) else set()
-    copies = 2 if 2 in counts and 4 not in counts else 4
+    copies: Literal[2, 4] = 2 if 2 in counts and 4 not in counts else 4
     assumption = msg("The pool's drives and CSVs are sized for the VMs, with {n} copies of the data.", n=copies)
     cluster = replace(inventory.cluster, pool_copies=copies)
     return replace(inventory, cluster=cluster, assumptions=(*inventory.assumptions, assumption))

@@ -62,6 +62,7 @@ def _check(design: Design, dialect: Dialect) -> Step:
         msg("Check cluster health"),
         looks=(cmdlets.show_nodes(), *words.commands),
         seen=sentences(msg("Every node is Up."), storage.in_sync(design, design.luns) if mirrors else None),
+        points=words.told,
         notes=words.notes,
         is_condition=True,
     )
@@ -236,6 +237,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
             msg("Check that the pairs have failed back"),
             looks=words.commands,
             seen=storage.in_sync(design, map(design.lun, updated)),
+            points=words.told,
             notes=(
                 msg(
                     "A pair that is still R1 Updated is not protected. Cluster Enabler fails it back when its group "
