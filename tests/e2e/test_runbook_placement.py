@@ -19,9 +19,7 @@ from tests.support.mock_cluster import POWERSHELL, Result, perform
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(POWERSHELL is None, reason="PowerShell is not installed")]
 BY_ID = {product.id: product for product in PRODUCTS}
-SCRIPTED = [
-    name for name in BY_ID if name not in {"recoverpoint", "other-arrays", "peer-persistence", "snapmirror-active-sync"}
-]
+SCRIPTED = [name for name in BY_ID if name not in {"recoverpoint", "other-arrays"}]
 """The other two products are switched by hand, in the vendor's console."""
 LIFE: dict[str, dict[str, object]] = {
     "build": {"Run": "Build"},
