@@ -12,7 +12,7 @@ from designer.model.products import product_named
 from designer.model.reference.limits import PORTS
 from designer.model.storage_change import StorageChoice
 from designer.report.sections.inventory.infrastructure import network_tables
-from designer.runbook.provisioning.prerequisites import prerequisite_steps
+from designer.runbook.assemble import assemble
 from tests.support.designs import changed_all
 
 CLUSTER = {"UDP 3343", "TCP 3343", "TCP 135", "UDP 137", "TCP 445", "ICMP", "TCP 49152–65535", "UDP 49152–65535"}
@@ -31,7 +31,7 @@ def test_every_port_has_a_number_and_a_purpose():
 )
 def test_document_and_runbook_list_the_ports_that_the_design_uses(product, further):
     design, expected = on(product), CLUSTER | {"TCP 6600"} | further
-    points = (str(point) for step in prerequisite_steps(design) for point in step.points)
+    points = (str(point) for step in assemble(design).procedures[0].steps for point in step.points)
     told = next(point for point in points if point.startswith("Allow between"))
 
     assert {PORTS[use][1].value for use in needed_ports(design)} == expected
