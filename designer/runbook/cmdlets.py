@@ -15,7 +15,7 @@ from designer.resilience.cluster.votes import lower_priority_node
 from designer.runbook import loops
 from designer.runbook.dialect import Dialect
 from designer.runbook.quoting import is_pattern, listed, quoted
-from designer.runbook.steps import Command
+from designer.runbook.steps import EVERY_NODE, Command
 
 ADDRESS, SHARE, DISK, ACCOUNT, KEY = "ClusterAddress", "WitnessShare", "WitnessDisk", "StorageAccount", "StorageKey"
 """Script variables for values that the design does not hold."""
@@ -52,10 +52,12 @@ def add_features(dialect: Dialect, *, replica: bool = False) -> Command:
     """Install Hyper-V and failover clustering on the local node, with ``replica`` also Storage Replica (S56)."""
     if replica and dialect is Dialect.W2016:
         names = "Failover-Clustering, Hyper-V, Storage-Replica, FS-FileServer"
-        return Command(f"Install-WindowsFeature -Name {names} -IncludeManagementTools", ("S56",), by_hand=True)
+        return Command(
+            f"Install-WindowsFeature -Name {names} -IncludeManagementTools", ("S56",), by_hand=True, runs_on=EVERY_NODE
+        )
     old = "Import-Module ServerManager\nAdd-WindowsFeature Failover-Clustering, Hyper-V"
     new = "Install-WindowsFeature Failover-Clustering, Hyper-V -IncludeManagementTools"
-    return Command(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True)
+    return Command(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True, runs_on=EVERY_NODE)
 
 
 def shares_disks(design: Design) -> bool:

@@ -35,7 +35,7 @@ _ROLES = {
 
 @record
 class Command:
-    """One or more related command lines, with their source numbers and verification status.
+    """One or more related command lines, with their source numbers.
 
     The script displays a ``by_hand`` command but never runs it: it belongs in another console (each node, the array
     CLI) or cannot be checked in advance. ``runs_on`` names the machine or array; None means the step's.
@@ -49,15 +49,13 @@ class Command:
 
     @property
     def is_confirmed(self) -> bool:
-        """Whether a publication confirms the exact syntax."""
+        """Whether a publication confirms the exact syntax, as it does for every command of a runbook."""
         return self.standing is Standing.PUBLISHED
 
     @property
     def source(self) -> Message:
-        """The command's sources, or a warning that it is unconfirmed."""
-        if self.is_confirmed:
-            return source_of(self.references)
-        return msg("No public source confirms this syntax; verify it in the vendor's guide first.")
+        """The command's sources."""
+        return source_of(self.references)
 
 
 @record
@@ -114,8 +112,8 @@ class Step:
 
     @property
     def every_reference(self) -> tuple[str, ...]:
-        """The sources of the step and of its confirmed commands."""
-        commands = [command for command in (*self.commands, *self.looks) if command.is_confirmed]
+        """The sources of the step and of its commands."""
+        commands = (*self.commands, *self.looks)
         return (*self.references, *(reference for command in commands for reference in command.references))
 
     @property

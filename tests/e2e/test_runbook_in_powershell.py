@@ -269,3 +269,22 @@ def test_build_works_where_windows_translates_groups_and_test_categories(tmp_pat
     run.assert_as_designed("build")
     assert "found 0 times" in run.results["english group"].error
     assert run.results["core"].error is None
+
+
+def test_a_wait_polls_until_its_limit_and_then_says_what_to_do(tmp_path: Path) -> None:
+    acts = {
+        "build": {"Run": "Build"},
+        "fail": {"Fail": "site-p"},
+        "repair": {"Repair": True},
+        "stalled": {"Run": "Return", "IsStalled": True},
+    }
+
+    design = on("storage-replica", vms=1)
+    wait = next(it.wait for it in assemble(design).procedures[-1].steps if "is continuous" in str(it.title))
+
+    stalled = perform(design, acts, tmp_path)["stalled"]
+
+    assert 0 <= 10 * stalled.events.count("slept: 10") - wait.limit_us // 1_000_000 < 10
+    assert "The time limit is exceeded. To resume at this step, add: -From " in stalled.error
+    assert "check the replication network" in stalled.error
+    assert not any(event.startswith("moved: ") for event in stalled.events)

@@ -233,13 +233,10 @@ def _owner_text(owner: Role, time_us: int | None) -> Message:
 def _commands(steps: tuple[Step, ...]) -> Iterator[Block]:
     """Yield the steps' commands, under the name of their machine or array if there are several."""
     placed = ((step.place_of(command), command) for step in steps for command in (*step.commands, *step.looks))
-    for (place, is_confirmed), same in groupby(placed, key=lambda pair: (pair[0], pair[1].is_confirmed)):
-        lines = tuple(command for _, command in same)
+    for place, same in groupby(placed, key=lambda pair: pair[0]):
         if len(_places(steps)) > 1:
             yield Paragraph(where_text(place), Look.NOTE)
-        yield Commands("\n".join(command.text for command in lines))
-        if not is_confirmed:
-            yield Paragraph(lines[0].source, Look.NOTE)
+        yield Commands("\n".join(command.text for _, command in same))
 
 
 def _drills() -> Section:

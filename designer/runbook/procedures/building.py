@@ -29,7 +29,7 @@ from designer.runbook.provisioning.resources import resource_steps
 from designer.runbook.provisioning.roles import role_steps
 from designer.runbook.provisioning.vms import vm_steps
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import AcceptanceTest, Command, Procedure, Role, Step
+from designer.runbook.steps import EVERY_NODE, AcceptanceTest, Command, Procedure, Role, Step
 from designer.runbook.timing.rehearsal import Moves, SitePair
 
 PRODUCT_NAMES = {EnablerProduct.SRDF_CE: "SRDF/CE", EnablerProduct.MIRRORVIEW_CE: "MirrorView/CE"}
@@ -108,6 +108,7 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         notes=words.notes,
         owner=Role.STORAGE,
         is_condition=True,
+        runs_on=EVERY_NODE,
     )
     yield from array_steps(design)
     yield from multipath_step(design, dialect)
@@ -291,6 +292,7 @@ def _enabler_step(design: Design) -> Iterator[Step]:
             msg("Turn Delay Failback on.") if settings.delay_failback else msg("Turn Delay Failback off."),
         ),
         references=("S1",),
+        runs_on=EVERY_NODE,
     )
 
 

@@ -11,7 +11,7 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.moving import catch_up, health_check_step, return_steps
-from designer.runbook.procedures.waits import NODES_UP
+from designer.runbook.procedures.waits import groups_wait, nodes_wait
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import arbitration_step, mirror_wait, recovery_steps
 from designer.runbook.products.pool import degraded_step, repair_step
@@ -26,9 +26,6 @@ _LOST = {
     DataLoss.SINCE_SUSPEND: msg("Everything written since replication stopped is lost."),
     DataLoss.POSSIBLE: msg("Data that has no copy at the other site may be lost permanently."),
 }
-_FORCING = msg(
-    "If the product refuses because the other copy is unreachable, force it as the vendor's guide describes."
-)
 
 
 def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) -> Procedure:
@@ -59,7 +56,7 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
         seen=msg("Every node is Up."),
         points=tuple(msg("{line} is up.", line=line) for line in links),
         owner=Role.NETWORK,
-        wait=NODES_UP,
+        wait=nodes_wait(design.nodes),
     )
     stopped = ends.other if loss.site.id == ends.home.id else ends.home
     moved = [lun for move in back.moves.each for lun in shared_volumes(design, move.vm)]
@@ -177,6 +174,7 @@ def _force(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
             ),
             msg("If its Cluster service is already running and waiting for quorum, stop the service first."),
         ),
+        runs_on=msg("{node}", node=node.name),
         is_condition=True,
     )
     others = [other for other in design.nodes_in(loss.site.id) if other.id != node.id]
@@ -188,7 +186,7 @@ def _force(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
             (cmdlets.show_nodes(),),
             msg_n("{nodes} is Up.", "{nodes} are Up.", len(names), nodes=names),
             notes=cmdlets.joining_notes(dialect),
-            wait=NODES_UP,
+            wait=nodes_wait(others),
         )
 
 
@@ -219,7 +217,7 @@ def _fail_over(design: Design, dialect: Dialect, loss: Loss, lun_ids: tuple[str,
         words.commands,
         seen=msg("Hosts at {site} can write to them.", site=loss.site.name),
         points=words.points,
-        notes=(msg("Skip copies that are already writable."), _FORCING, *words.notes),
+        notes=(msg("Skip copies that are already writable."), *words.notes),
         owner=Role.STORAGE,
         runs_on=storage.consoles_of(mirrors),
         is_condition=True,
@@ -282,6 +280,7 @@ def _verify_running(design: Design, loss: Loss) -> Step:
         time_us=loss.restart_us if loss.verdict.outage_us else None,
         notes=tuple(notes),
         owner=Role.USERS,
+        wait=groups_wait(saved, loss.restart_us) if saved else None,
     )
 
 

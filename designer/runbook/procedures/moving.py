@@ -17,7 +17,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.offline_return import offline_return, switched_manually
 from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
-from designer.runbook.procedures.waits import NODES_UP, resync_wait
+from designer.runbook.procedures.waits import nodes_wait, resync_wait
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import (
     mirror_wait,
@@ -293,7 +293,7 @@ def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> Step:
             ),
             *cmdlets.joining_notes(dialect),
         ),
-        wait=NODES_UP,
+        wait=nodes_wait(nodes),
         is_condition=True,
     )
 

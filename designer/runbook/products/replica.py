@@ -21,7 +21,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import Row, array_of, repeated
 from designer.runbook.products.storage import copy_of, mirrors_of, reverse_replica
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, Role, ScriptParameter, Step, Wait
+from designer.runbook.steps import ANY_NODE, Command, Role, ScriptParameter, Step, Wait
 
 REPLICATION_SUBNET = ScriptParameter(
     "ReplicationSubnet", msg("network address of each replication subnet, such as 10.0.9.0"), is_list=True
@@ -111,13 +111,14 @@ def partnerships(design: Design, dialect: Dialect) -> Iterator[Step]:
         _move_to_sources(design, groups),
         seen=msg("The log disks and the destination data disks are in Available Storage."),
         points=(msg("Remove the disks from both temporary roles, then remove the roles and any test files."),),
+        runs_on=ANY_NODE,
         references=("S56",),
         owner=Role.STORAGE,
         is_condition=True,
     )
     yield Step(
         msg_n("Create {n} replication partnership", "Create {n} replication partnerships", len(groups)),
-        (Command(_create(design, groups), _SOURCES, by_hand=True),),
+        (Command(_create(design, groups), _SOURCES, by_hand=True, runs_on=ANY_NODE),),
         (Command("Get-SRPartnership", _SOURCES),),
         msg("Every partnership is listed."),
         notes=(msg("All data on the destination volumes is overwritten."), _PLACEHOLDERS),
@@ -152,7 +153,7 @@ def reverse_manually(design: Design, vm: VirtualMachine, node: Node) -> tuple[Co
     at_home = design.array(stuck[0].r1.array).site == node.site
     mirrors = mirrors_of(design, (lun.id for lun in stuck))
     text = "\n".join(reverse_replica(mirror, design.cluster.name, home=at_home) for mirror in mirrors)
-    return (Command(text, _SOURCES, by_hand=True),)
+    return (Command(text, _SOURCES, by_hand=True, runs_on=ANY_NODE),)
 
 
 def _has_own_link(design: Design) -> bool:
@@ -212,6 +213,7 @@ def _topology_test(design: Design, luns: tuple[LunPair, ...]) -> Iterator[Step]:
     yield Step(
         msg("Put the disks to be tested into temporary roles"),
         _move_to_sources(design, (luns,)),
+        runs_on=ANY_NODE,
         points=(
             msg(
                 "Move Available Storage to {node}. Create an empty role there and add the source log disk of {name}.",

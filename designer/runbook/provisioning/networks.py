@@ -74,6 +74,7 @@ def vm_network_step(design: Design, dialect: Dialect) -> Iterator[Step]:
             msg("Select the live migration networks in Failover Cluster Manager"),
             points=tuple(merged(items, every)),
             references=("S14",),
+            runs_on=ANY_NODE,
         )
 
 

@@ -10,7 +10,7 @@ from designer.resilience.failover.dependencies import CONFIGURATION, DISK, ENABL
 from designer.runbook.loops import Row, array_of, repeated
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import Command, Step
+from designer.runbook.steps import ANY_NODE, Command, Step
 
 _SOURCES = ("S60", "S5")
 _ACTIONS = {RestartAction.NONE: 0, RestartAction.RESTART: 1, RestartAction.FAIL_OVER: 2}
@@ -139,7 +139,7 @@ def _additions(design: Design, group: ResourceGroup, chain: Chain, names: Mappin
     has_placeholder = "'<" in text or "[<" in text
     return Step(
         msg("Add the resources and dependencies of {group}", group=group.name),
-        (Command(text, _SOURCES, by_hand=has_placeholder),),
+        (Command(text, _SOURCES, by_hand=has_placeholder, runs_on=ANY_NODE),),
         seen=msg("Each added resource has its own parameters, such as its address, path or service.") if rows else None,
         notes=(msg("Replace each <…> with the name that Get-ClusterResource or Get-ClusterResourceType lists."),)
         if has_placeholder

@@ -11,7 +11,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_of
 from designer.runbook.provisioning.disks import start_disks
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import EVERY_NODE, Command, Step
+from designer.runbook.steps import ANY_NODE, EVERY_NODE, Command, Step
 
 
 def role_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
@@ -57,7 +57,7 @@ def _by_cmdlet(design: Design, role: VirtualMachine, group: ResourceGroup) -> St
     if name != group.name:
         lines.append(f"(Get-ClusterGroup -Name {quoted(name)}).Name = {quoted(group.name)}")
     lines.append(cmdlets.move_group(group, design.node(role.node)).text)
-    command = Command("\n".join(lines), by_hand=True)
+    command = Command("\n".join(lines), by_hand=True, runs_on=ANY_NODE)
     return Step(title, (command,), (cmdlets.show_groups((group,)),), _online(design, role, group), notes=tuple(notes))
 
 
@@ -87,6 +87,7 @@ def _sql_server(design: Design, role: VirtualMachine, group: ResourceGroup) -> S
         seen=_online(design, role, group),
         points=tuple(points),
         notes=(msg("SQL Server Setup creates the group; no cluster cmdlet does."),),
+        runs_on=msg("{names}", names=(design.name_of(role.node), *others)),
     )
 
 

@@ -16,6 +16,7 @@ from designer.runbook.steps import Command, Step
 
 _Member = tuple[VirtualMachine, ResourceGroup]
 _SOURCES = ("S60", "S13")
+_OWN_NODE = msg("the node of each VM")
 _CSV_PATH = "$Path = (Get-ClusterSharedVolume -Name $Volume).SharedVolumeInfo[0].FriendlyVolumeName"
 _DISK_PATH = "$Path = (Get-Volume -CimSession $Node -FileSystemLabel {label}).Path"
 _NEW_VHD = (
@@ -49,6 +50,7 @@ def vm_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         seen=msg("Every VM has been started once on its assigned node and shut down again."),
         points=(*merged(((vm.name, _guest(design, dialect, vm)) for vm in vms), msg("Every VM")), *_addresses(vms)),
         notes=(msg("Existing VMs are shut down before the final copy; notify their users of the downtime."),),
+        runs_on=_OWN_NODE,
     )
 
 
@@ -161,6 +163,7 @@ def _manual_creation(design: Design, dialect: Dialect, node: str, members: Seque
             msg("First create or import these VMs in Hyper-V Manager, each on its LUNs: {vms}.", vms=places),
             *((msg("Connect them to the virtual switch {switch}.", switch=switch),) if switch else ()),
         ),
+        runs_on=msg("{node}", node=node),
     )
 
 
@@ -171,6 +174,7 @@ def _hardware(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -
             title,
             points=tuple(merged(((vm.name, _hardware_text(design, vm)) for vm in vms), msg("Every VM"))),
             notes=(off, msg("Windows Server 2008 R2 has no cmdlet for this; use Hyper-V Manager.")),
+            runs_on=_OWN_NODE,
         )
     on = "-ComputerName $Node -VMName $Name"
     common = [f"Set-VMProcessor {on} -Count $Cpus -CompatibilityForMigrationEnabled $Compatible"]

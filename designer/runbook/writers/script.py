@@ -247,8 +247,6 @@ def _briefing(step: Step) -> Iterator[Message]:
     yield from (msg("[ ] {point}", point=point) for point in step.points)
     if step.wait is not None:
         yield step.wait.text
-    unconfirmed = {command.source for command in (*step.commands, *step.looks) if not command.is_confirmed}
-    yield from unconfirmed
 
 
 def _missing_parameter(blank: ScriptParameter) -> Message:
