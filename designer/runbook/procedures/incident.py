@@ -202,6 +202,7 @@ def _promote(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:
         time_us=design.cluster.timings.manual_storage_ms * US_PER_MS if loss.forced_on is not None else None,
         points=(*seen.points, msg("No host is still writing to the copies at the other site.")),
         notes=(_IF_STOPPED, *seen.notes),
+        runs_on=storage.consoles_of(mirrors),
         owner=Role.STORAGE,
         is_condition=True,
     )

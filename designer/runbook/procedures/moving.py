@@ -232,7 +232,8 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
     yield from move_steps(design, dialect, tuple(move for move in back.moves.each if move.vm.id not in offline))
     yield from offline_return(design, dialect, home, offline)
     if updated := _updated(design, back):
-        words = storage.show(storage.mirrors_of(design, updated), dialect)
+        mirrors = storage.mirrors_of(design, updated)
+        words = storage.show(mirrors, dialect)
         yield Step(
             msg("Check that the pairs have failed back"),
             looks=words.commands,
@@ -245,6 +246,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
                 ),
             ),
             owner=Role.STORAGE,
+            runs_on=storage.consoles_of(mirrors),
         )
 
 

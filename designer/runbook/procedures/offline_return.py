@@ -74,7 +74,8 @@ def _stop(groups: list[ResourceGroup], volumes: list[str]) -> Step:
 
 def _switch(design: Design, dialect: Dialect, home: Site, luns: Iterable[str]) -> Step:
     arrays = copies_at(design, luns, home)
-    words = storage.fail_back(storage.mirrors_of(design, arrays, arrays), dialect, design.cluster.name)
+    mirrors = storage.mirrors_of(design, arrays, arrays)
+    words = storage.fail_back(mirrors, dialect, design.cluster.name)
     return Step(
         msg("Make the copies at {site} writable", site=home.name),
         words.commands,
@@ -82,6 +83,7 @@ def _switch(design: Design, dialect: Dialect, home: Site, luns: Iterable[str]) -
         points=words.points,
         notes=words.notes,
         owner=Role.STORAGE,
+        runs_on=storage.consoles_of(mirrors),
         is_condition=True,
     )
 

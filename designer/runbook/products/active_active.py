@@ -18,7 +18,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.products import storage
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.products.vendor_commands import ArrayCommands, Instruction, Side, commands_of
-from designer.runbook.steps import Command, Role, Step, Wait
+from designer.runbook.steps import EVERY_NODE, Command, Role, Step, Wait
 from designer.runbook.timing.rehearsal import Loss, copies_at
 from designer.topology.mediation import arbitration_of, lacks_preference
 
@@ -59,6 +59,7 @@ def multipath_step(design: Design, dialect: Dialect) -> Iterator[Step]:
             if uniform
             else msg("Map every volume to each node on the array of its own site only."),
         ),
+        runs_on=EVERY_NODE,
     )
 
 

@@ -16,7 +16,7 @@ from designer.runbook.cmdlets import MOST_LINES, for_each
 from designer.runbook.dialect import Dialect
 from designer.runbook.products.vendor_commands import TOOLS, ArrayCommands, Instruction, Tool, commands_of, filled
 from designer.runbook.quoting import comment, is_plain, quoted
-from designer.runbook.steps import Command
+from designer.runbook.steps import ANY_NODE, Command
 
 
 @record
@@ -110,7 +110,7 @@ def tool_of(design: Design, lun: LunPair) -> Tool:
 
 def consoles_of(mirrors: Iterable[Mirrors]) -> Message | None:
     """Name the arrays of the mirrors that are managed in their own console; None if there is no such mirror."""
-    names = tuple(dict.fromkeys(mirror.here for mirror in mirrors if mirror.tool is Tool.OTHER))
+    names = tuple(dict.fromkeys(mirror.here for mirror in mirrors if mirror.tool is not Tool.STORAGE_REPLICA))
     return msg("{names}", names=names) if names else None
 
 
@@ -254,7 +254,7 @@ _ANY = "{name}"
 _Line = Callable[[Mirrors], str]
 _Template = Callable[[ArrayCommands], Instruction | None]
 _SOURCES = {Tool.MIRRORVIEW: ("S170",), Tool.STORAGE_REPLICA: ("S56", "S60")}
-_RUNS_ON = {Tool.MIRRORVIEW: msg("a host with Navisphere Secure CLI")}
+_RUNS_ON = {Tool.MIRRORVIEW: msg("a host with Navisphere Secure CLI"), Tool.STORAGE_REPLICA: ANY_NODE}
 _SRDF_QUERY = msg("query the state of the SRDF pairs, in Unisphere or Solutions Enabler.")
 
 
@@ -286,7 +286,7 @@ def _build_commands(
         else:
             others.append(mirror)
     commands = (
-        Command("\n".join(dict.fromkeys(_lines(own, line))), _SOURCES[tool], by_hand=True, runs_on=_RUNS_ON.get(tool))
+        Command("\n".join(dict.fromkeys(_lines(own, line))), _SOURCES[tool], by_hand=True, runs_on=_RUNS_ON[tool])
         for (tool, line), own in typed.items()
     )
     told = (
