@@ -11,13 +11,13 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.moving import catch_up, health_check_step, return_steps
-from designer.runbook.procedures.waits import groups_wait, nodes_wait
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import arbitration_step, mirror_wait, recovery_steps
 from designer.runbook.products.pool import degraded_step, repair_step
 from designer.runbook.products.replica import shared_volumes, volume_steps
 from designer.runbook.steps import Command, Procedure, Role, Step
 from designer.runbook.timing.rehearsal import Loss, Return, SitePair, copies_at
+from designer.runbook.timing.waits import groups_wait, nodes_wait
 
 _IF_STOPPED = msg("If replication stopped before the failure, the copies lack everything written since then.")
 _START_VOLUMES = Command("Get-ClusterSharedVolume | Where-Object { $_.State -ne 'Online' } | Start-ClusterResource")

@@ -17,7 +17,6 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.offline_return import offline_return, switched_manually
 from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
-from designer.runbook.procedures.waits import nodes_wait, resync_wait
 from designer.runbook.products import storage
 from designer.runbook.products.active_active import (
     mirror_wait,
@@ -32,6 +31,7 @@ from designer.runbook.provisioning.groups import failback_text
 from designer.runbook.steps import Procedure, Role, Step
 from designer.runbook.timing.rehearsal import Move, Moves, Return, SitePair
 from designer.runbook.timing.resync_time import resync_time
+from designer.runbook.timing.waits import nodes_wait, resync_wait
 
 
 def planned_migration_procedure(design: Design, ends: SitePair, dialect: Dialect, moves: Moves) -> Procedure:

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from designer.base.texts import Message, msg
-from designer.base.units import US_PER_MIN
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.help.choice_labels import name_of_choice
@@ -13,16 +12,14 @@ from designer.model.mediator import Mediator
 from designer.model.products import mediator_of, product_of, switching_of
 from designer.model.site import Site
 from designer.model.storage.product import Switching
-from designer.resilience.failover.resync import full_copies
 from designer.runbook.dialect import Dialect
 from designer.runbook.products import storage
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.products.vendor_commands import ArrayCommands, Instruction, Side, commands_of
-from designer.runbook.steps import EVERY_NODE, Command, Role, Step, Wait
+from designer.runbook.steps import EVERY_NODE, Command, Role, Step
 from designer.runbook.timing.rehearsal import Loss, copies_at
+from designer.runbook.timing.waits import resync_wait
 from designer.topology.mediation import arbitration_of, lacks_preference
-
-_LEAST_WAIT_US = 10 * US_PER_MIN
 
 
 def mirrored_volumes(design: Design) -> tuple[LunPair, ...]:
@@ -165,10 +162,7 @@ def _step(title: Message, mirrors: tuple[Mirrors, ...], *instructions: Instructi
 
 
 def _until_in_sync(step: Step, design: Design, luns: tuple[LunPair, ...], mirrors: tuple[Mirrors, ...]) -> Step:
-    """Make a step wait for the mirrors, for at most twice the time of a full copy."""
-    copies = full_copies(design, [lun.id for lun in luns])
-    longest_us = max((copy.idle_us if copy.is_saturated else copy.loaded_us for copy in copies), default=0)
-    otherwise = msg("Do not continue. Check the replication links and the arrays' alerts, then call the vendor.")
+    """Make a step wait for the mirrors."""
     show, looks = _known(mirrors).show, storage.from_table(mirrors, lambda known: known.show).commands
     if show is not None and show.on is Side.HERE:  # either array reports the state, so stay in the step's console
         looks = tuple(replace(look, runs_on=None) for look in looks)
@@ -176,7 +170,7 @@ def _until_in_sync(step: Step, design: Design, luns: tuple[LunPair, ...], mirror
         step,
         looks=looks,
         seen=storage.in_sync(design, luns),
-        wait=Wait(max(_LEAST_WAIT_US, 2 * longest_us), otherwise),
+        wait=resync_wait(design, [lun.id for lun in luns]),
     )
 
 
