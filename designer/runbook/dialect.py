@@ -43,7 +43,7 @@ class Dialect(StrEnum):
     def label(self) -> Message:
         return _LABELS[self]
 
-    def find(self, group: BuiltInGroup) -> str:
+    def find_group(self, group: BuiltInGroup) -> str:
         """Return the command that finds the group: by type, or in 2008 R2, which has no types, by its English name."""
         if self is Dialect.W2008R2:
             return f"Get-ClusterGroup -Name '{_ENGLISH_NAMES[group]}'"

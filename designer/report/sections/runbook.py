@@ -193,10 +193,10 @@ def _step(step: Step, *, assumed: bool) -> Section:
     if step.points:
         blocks.append(Checklist(step.points))
     blocks += _commands((step,))
-    if step.is_done:
-        blocks.append(Checklist((step.seen or msg("All items are complete."),), label=msg("Exit criteria:")))
     if step.wait is not None:
         blocks.append(Paragraph(step.wait.text))
+    if step.is_done:
+        blocks.append(Checklist((step.seen or msg("All items are complete."),), label=msg("Exit criteria:")))
     return Section(step.title, tuple(blocks), whole=True)
 
 

@@ -196,7 +196,7 @@ def _quorum_step(design: Design, dialect: Dialect) -> Step:
 
 def _move_core_group(node: str, dialect: Dialect) -> Command:
     return Command(
-        f"$Core = {dialect.find(BuiltInGroup.CORE)}\n"
+        f"$Core = {dialect.find_group(BuiltInGroup.CORE)}\n"
         f"if ($Core.OwnerNode.Name -ne {quoted(node)}) {{\n"
         f"    Move-ClusterGroup -Name $Core.Name -Node {quoted(node)}\n}}"
     )

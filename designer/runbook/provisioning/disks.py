@@ -33,7 +33,7 @@ BY_SIGNATURE = (
 def take_available_storage(dialect: Dialect) -> tuple[str, ...]:
     """Unassigned disks share one group and so one owner. It moves offline, because a site sees only some of them."""
     return (
-        f"$Available = {dialect.find(BuiltInGroup.AVAILABLE_STORAGE)}",
+        f"$Available = {dialect.find_group(BuiltInGroup.AVAILABLE_STORAGE)}",
         "if ($Available.OwnerNode.Name -ne $Node) {",
         "    Stop-ClusterGroup -Name $Available.Name",
         "    Move-ClusterGroup -Name $Available.Name -Node $Node",

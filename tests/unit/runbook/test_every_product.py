@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from designer.base.texts import ENGLISH
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
@@ -14,6 +15,8 @@ from designer.model.storage.product import StorageProduct
 from designer.model.storage_change import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.steps import Role, Step
+from designer.runbook.writers.markdown import markdown
+from designer.runbook.writers.script import script
 from tests.support.designs import changed_all, with_settings
 
 
@@ -68,3 +71,11 @@ def test_every_command_is_published_and_cites_its_source(steps: list[Step]) -> N
     commands = [command for step in steps for command in (*step.commands, *step.looks)]
 
     assert [command.text for command in commands if not (command.is_confirmed and command.references)] == []
+
+
+def test_checklist_and_script_show_places_and_time_limits() -> None:
+    runbook = assemble(DESIGNS["2012r2"]())
+
+    for text in (markdown(runbook, ENGLISH), script(runbook, ENGLISH)):
+        assert "Where: every node." in text
+        assert "(estimate). If it is exceeded: Check the Cluster service" in text

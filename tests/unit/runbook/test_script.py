@@ -59,7 +59,7 @@ def test_names_that_mean_several_elements_are_left_to_people() -> None:
 def test_nothing_runs_outside_of_a_step() -> None:
     for procedure in ("Build", "Move", "Loss", "Cut", "Return"):
         code = code_of(function(f"Invoke-{procedure}", written()))
-        outside = re.sub(r"-Commands \{.*?^    \}", "", code, flags=re.DOTALL | re.MULTILINE)
+        outside = re.sub(r"-(?:Commands|Until|Looks) \{.*?^    \}", "", code, flags=re.DOTALL | re.MULTILINE)
         assert "Cluster" not in outside, procedure
 
 
