@@ -12,6 +12,7 @@ from designer.model.array import ArrayFamily, ReplicationMode
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.link import PortUse
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from tests.support.designs import changed, changed_all, sound, with_settings
@@ -202,3 +203,14 @@ def test_another_product_is_named_as_a_change_of_the_cluster(rule, product):
     fix = fix_for(project(design), design.id, rule, found(design, rule)[0].subjects)
 
     assert str(fix.label(project(design))) == f"Switch the cluster to {product}"
+
+
+@pytest.mark.parametrize(("make", "further"), [(sound, set()), (campus, {PortUse.WINRM})])
+def test_the_firewall_fix_opens_the_ports_that_the_design_uses(make: Callable[[], Design], further: set[PortUse]):
+    design = changed_all(make(), "network_links", firewalled=True, open_ports=(PortUse.HEARTBEAT,))
+
+    mended = fixed(design, "NE01")
+
+    opened = {use for link in mended.network_links for use in link.open_ports}
+    assert opened == (set(PortUse) - {PortUse.WINRM}) | further
+    assert found(mended, "NE01") == []
