@@ -97,8 +97,9 @@ class _Writer:
             yield from _code("\n".join(command.text for command in commands))
             yield f"*{self._text(source)}*"
             yield ""
-        if step.references:
-            yield f"*{self._text(source_of(step.references))}*"
+        cited = {reference for command in (*step.commands, *step.looks) for reference in command.references}
+        if further := tuple(reference for reference in step.references if reference not in cited):
+            yield f"*{self._text(source_of(further))}*"
             yield ""
         if step.is_done:
             time = "" if step.time_us is None else duration_text(step.time_us)
