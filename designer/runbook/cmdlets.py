@@ -190,8 +190,12 @@ def live_migrate_each(groups: Iterable[ResourceGroup], node: Node, dialect: Dial
 
 
 def _migration(name: str, node: Node, dialect: Dialect) -> str:
-    kind = " -MigrationType Live" if dialect.knows_hyper_v_cmdlets else ""
-    return f"Move-ClusterVirtualMachineRole -Name {name} -Node {quoted(node.name)}{kind}"
+    """From 2016, a VM may already have followed its CSV, and a move to its present node would end the script."""
+    kind, target = " -MigrationType Live" if dialect.knows_hyper_v_cmdlets else "", quoted(node.name)
+    move = f"Move-ClusterVirtualMachineRole -Name {name} -Node {target}{kind}"
+    if dialect is not Dialect.W2016:
+        return move
+    return f"if ((Get-ClusterGroup -Name {name}).OwnerNode.Name -ne {target}) {{ {move} }}"
 
 
 def move_group(group: ResourceGroup, node: Node) -> Command:

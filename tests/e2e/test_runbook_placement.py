@@ -71,6 +71,16 @@ def test_the_vms_stay_where_each_procedure_puts_them(product: str, tmp_path: Pat
     assert_promises_kept(design, perform(design, LIFE, tmp_path))
 
 
+@pytest.mark.parametrize("product", ["storage-replica", "activecluster"])
+def test_vms_and_volumes_that_are_already_on_their_nodes_do_not_end_a_failback(product: str, tmp_path: Path) -> None:
+    design = on(product)
+
+    results = perform(design, {"build": {"Run": "Build"}, "return": {"Run": "Return"}}, tmp_path)
+
+    assert results["return"].error is None
+    assert results["return"].vms == {vm.name: ["Online", design.name_of(vm.node)] for vm in design.vms}
+
+
 @pytest.mark.parametrize("product", ["srdf-ce", "storage-replica", "activecluster"])
 def test_sql_server_and_a_generic_service_go_through_every_procedure(product: str, tmp_path: Path) -> None:
     design = with_roles(on(product))

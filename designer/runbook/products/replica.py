@@ -29,6 +29,10 @@ REPLICATION_SUBNET = ScriptParameter(
 _SOURCES = ("S56", "S60")
 _STATUS = Command("(Get-SRGroup).Replicas | Select-Object ReplicationStatus, NumOfBytesRemaining", _SOURCES)
 _CONTINUOUS = array_of(("ContinuouslyReplicating", "ContinuouslyReplicating_InRPO"))
+_MOVE_VOLUME = (
+    "if ((Get-ClusterSharedVolume -Name $Disk).OwnerNode.Name -ne $Node) "
+    "{ Move-ClusterSharedVolume -Name $Disk -Node $Node }"
+)
 _TEST_MIN = 30
 """The test duration in minutes, as in Microsoft's example."""
 _PLACEHOLDERS = msg(
@@ -141,7 +145,7 @@ def shared_volumes(design: Design, vm: VirtualMachine) -> tuple[LunPair, ...]:
 def move_volumes(luns: Iterable[LunPair], node: Node) -> Command:
     """Move CSVs to another site, which reverses their replication. Their VMs are migrated afterwards."""
     rows = [{"Disk": quoted(lun.name), "Node": quoted(node.name)} for lun in luns]
-    return Command(repeated(rows, "Move-ClusterSharedVolume -Name $Disk -Node $Node"), _SOURCES)
+    return Command(repeated(rows, _MOVE_VOLUME), _SOURCES)
 
 
 def reverse_manually(design: Design, vm: VirtualMachine, node: Node) -> tuple[Command, ...]:
@@ -251,11 +255,7 @@ def _move_to_sources(design: Design, groups: Iterable[tuple[LunPair, ...]]) -> t
     rows = [
         {"Disk": quoted(lun.name), "Node": quoted(_ends(design, luns)[0])} for luns in groups for lun in luns if lun.csv
     ]
-    line = (
-        "if ((Get-ClusterSharedVolume -Name $Disk).OwnerNode.Name -ne $Node) "
-        "{ Move-ClusterSharedVolume -Name $Disk -Node $Node }"
-    )
-    return (Command(repeated(rows, line), ("S56", "S150")),) if rows else ()
+    return (Command(repeated(rows, _MOVE_VOLUME), ("S56", "S150")),) if rows else ()
 
 
 def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) -> Step:

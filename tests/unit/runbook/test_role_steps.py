@@ -24,4 +24,4 @@ def test_roles_are_created_by_their_cmdlets(lines):
 @pytest.mark.parametrize(("procedure", "node"), [("Move", "S1"), ("Return", "P1")])
 def test_roles_are_moved_and_only_vms_migrated(lines, procedure, node):
     assert f"Move-ClusterGroup -Name 'FS-01' -Node '{node}'" in lines[procedure]
-    assert sum(line.startswith("Move-ClusterVirtualMachineRole") for line in lines[procedure]) == 2
+    assert sum("Move-ClusterVirtualMachineRole" in line for line in lines[procedure]) == 2
