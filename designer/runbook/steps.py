@@ -106,7 +106,7 @@ class Step:
 
     @property
     def places(self) -> tuple[Message, ...]:
-        """Every machine or array that the step involves; none for a decision or an announcement."""
+        """Every machine or array that the step involves, from where it starts; none for an announcement."""
         of_commands = (self.place_of(command) for command in (*self.commands, *self.looks))
         return tuple(dict.fromkeys((*filter(None, (self.runs_on,)), *of_commands)))
 

@@ -188,7 +188,7 @@ def _step(step: Step, *, assumed: bool) -> Section:
     if step.is_done:
         who = _owner_text(step.owner, step.time_us)
         is_marked = assumed and step.owner is Role.STORAGE and step.time_us is not None
-        blocks.append(_byline(msg("{figure}{sign}", figure=who, sign=ASSUMED) if is_marked else who, step.places))
+        blocks.append(_byline(msg("{figure}{sign}", figure=who, sign=ASSUMED) if is_marked else who, step.places[:1]))
     blocks += [Paragraph(note) for note in step.notes]
     if step.points:
         blocks.append(Checklist(step.points))

@@ -238,9 +238,11 @@ def _stale_copies(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) 
     copies = copies_at(design, (lun.id for lun in luns), ends.other)
     if not copies or _is_unrecoverable(design, loss):
         return ()
-    states = storage.show(storage.mirrors_of(design, copies, copies), dialect)
+    mirrors = storage.mirrors_of(design, copies, copies)
+    states = storage.show(mirrors, dialect)
     consent = Step(
         msg("Decide whether to use the stale copies"),
+        runs_on=storage.consoles_of(mirrors),
         looks=states.commands,
         seen=msg("The data owner has accepted the data loss in writing."),
         points=(*states.points, msg("No host is still writing to the copies at the other site.")),

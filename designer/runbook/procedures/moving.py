@@ -62,7 +62,7 @@ def _check(design: Design, dialect: Dialect) -> Step:
         msg("Check cluster health"),
         looks=(cmdlets.show_nodes(), *words.commands),
         seen=sentences(msg("Every node is Up."), storage.in_sync(design, design.luns) if mirrors else None),
-        points=words.told,
+        points=words.points,
         notes=words.notes,
         is_condition=True,
     )

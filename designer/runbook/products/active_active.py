@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.help.choice_labels import name_of_choice
@@ -79,8 +79,9 @@ def preference_step(design: Design, home: Site, to: Site) -> Iterator[Step]:
         else:
             why = msg("Only one array serves a volume, so until this step the I/O of the moved VMs crosses the link.")
         title = msg("Make {site} the preferred side of the volumes", site=to.name)
-        step = _step(title, mirrors, _known(mirrors).prefer)
-        yield _until_in_sync(replace(step, notes=(why, *step.notes)), design, luns, mirrors)
+        step = _until_in_sync(_step(title, mirrors, _known(mirrors).prefer), design, luns, mirrors)
+        preferred = msg("{array} is the preferred side of these volumes.", array=mirrors[0].here)
+        yield replace(step, notes=(why, *step.notes), seen=sentences(preferred, step.seen))
 
 
 def arbitration_step(design: Design, loss: Loss) -> Iterator[Step]:

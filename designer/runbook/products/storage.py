@@ -72,8 +72,9 @@ class StorageCommands:
     @property
     def points(self) -> tuple[Message, ...]:
         """Checklist items for mirrors that must be handled in the product's own console."""
-        names = (", ".join(self.unsaid),) if len(self.unsaid) > MOST_LINES else self.unsaid
-        return (*self.told, *(msg("{name}: use the console of the replication product.", name=name) for name in names))
+        if not self.unsaid:
+            return self.told
+        return (*self.told, msg("{name}: use the console of the replication product.", name=", ".join(self.unsaid)))
 
 
 def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] | None = None) -> tuple[Mirrors, ...]:

@@ -79,8 +79,9 @@ class _Writer:
     def _step(self, number: str, step: Step) -> Iterator[str]:
         yield f"### {number} {self._text(step.title)}"
         yield ""
-        if step.places:
-            yield self._text(where_text(*step.places))
+        here = next(iter(step.places), None)
+        if here is not None:
+            yield self._text(where_text(here))
             yield ""
         for note in step.notes:
             yield self._text(note)
@@ -88,7 +89,8 @@ class _Writer:
         yield from self._points(step.points)
         kinds = groupby((*step.commands, *step.looks), key=lambda it: (it.source, it.by_hand, step.place_of(it)))
         for (source, by_hand, place), commands in kinds:
-            if len(step.places) > 1:
+            if place != here:
+                here = place
                 yield self._text(where_text(place))
                 yield ""
             if by_hand:

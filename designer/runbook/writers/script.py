@@ -242,7 +242,7 @@ class _Writer:
 def _briefing(step: Step) -> Iterator[Message]:
     """Yield the text shown before the prompt: role, place, expected time, notes, checklist and time limit."""
     time = None if step.time_us is None else msg("Expected: {time}.", time=duration_text(step.time_us))
-    yield sentences(msg("{role}.", role=step.owner.label), where_text(*step.places) if step.places else None, time)
+    yield sentences(msg("{role}.", role=step.owner.label), where_text(step.places[0]) if step.places else None, time)
     yield from step.notes
     yield from (msg("[ ] {point}", point=point) for point in step.points)
     if step.wait is not None:

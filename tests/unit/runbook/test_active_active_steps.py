@@ -103,7 +103,7 @@ def test_netapps_cloud_mediator_has_its_own_command_and_release() -> None:
 def test_srdf_metro_waits_for_the_state_that_its_witness_allows(mediator: MediatorPlace, state: str) -> None:
     seen = {str(step.seen) for steps in array_steps("srdf-metro", mediator).values() for step in steps}
 
-    assert {text for text in seen if "Active" in text} == {f"Every volume is in the state “{state}”."}
+    assert {text.split(". ")[-1] for text in seen if "Active" in text} == {f"Every volume is in the state “{state}”."}
 
 
 def test_the_mediator_and_the_transport_are_set_for_pure() -> None:

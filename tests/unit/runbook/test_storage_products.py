@@ -2,6 +2,8 @@
 
 from functools import cache
 
+import pytest
+
 from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.products import product_named
@@ -106,3 +108,18 @@ def test_netapp_gets_an_ip_link_with_its_ports_and_another_for_the_host_paths() 
     assert "TCP/IP, 2 paths" in points
     assert all(port in points for port in ("443", "3260", "11104", "11105", "31784"))
     assert "Fibre Channel paths need an inter-site link of their own" in points
+
+
+@pytest.mark.parametrize("product", ["peer-persistence", "activecluster", "srdf-metro"])
+@pytest.mark.parametrize(("word", "array"), [("Move", "Array S"), ("Return", "Array P")])
+def test_a_change_of_the_preferred_side_ends_with_that_side(product: str, word: str, array: str) -> None:
+    step = next(step for step in procedures(product)[word] if "preferred side" in str(step.title))
+
+    assert str(step.seen).startswith(f"{array} is the preferred side")
+
+
+@pytest.mark.parametrize("product", ["srdf-ce", "activecluster", "snapmirror-active-sync"])
+def test_stale_copies_are_judged_on_the_surviving_array(product: str) -> None:
+    step = next(step for step in procedures(product)["Loss"] if "stale copies" in str(step.title))
+
+    assert str(step.places[0]) == "Array S"
