@@ -45,10 +45,10 @@ def has_replicas(design: Design) -> bool:
     return any(is_replica(lun) for lun in design.luns)
 
 
-def replica_conditions(design: Design) -> Iterator[Message]:
-    """Yield the prerequisites for creating the cluster."""
+def replica_conditions(design: Design | None = None) -> Iterator[Message]:
+    """Yield the prerequisites for creating the cluster; without a design, those that always apply."""
     yield msg("Every node runs Windows Server 2016 Datacenter or later; Standard edition needs 2019 or later.")
-    if _has_own_link(design):
+    if design is not None and _has_own_link(design):
         yield msg("Every node has an adapter for replication, in a subnet that uses only the replication link.")
     yield msg("Each array is presented to the nodes of its own site only.")
     yield msg(
