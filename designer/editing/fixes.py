@@ -11,7 +11,6 @@ from :mod:`designer.model.reference.limits`, as the rules do.
 from collections.abc import Iterable
 from itertools import combinations
 
-from designer.analysis.ports import needed_ports
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
@@ -55,6 +54,7 @@ from designer.model.witness import WitnessKind
 from designer.model.workload import MemoryKind, ResourceGroup, ResourceSettings, VirtualMachine
 from designer.resilience.cluster.isolation import STRETCHED_PERIOD_S
 from designer.resilience.failover.durations import heartbeat_between_sites
+from designer.resilience.network.ports import needed_ports
 from designer.topology.down import Down
 from designer.topology.links import connected_sites
 from designer.topology.mediation import is_remote, witness_mirror

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ip_between, is_stretched, networks_with, oldest_era, site_pairs
-from designer.analysis.ports import needed_ports
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import (
@@ -21,6 +20,7 @@ from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites
+from designer.resilience.network.ports import needed_ports
 
 _OTHER_TRAFFIC = frozenset({NetworkRole.CLIENT, NetworkRole.CSV})
 _HEARTBEAT_SETTINGS = {

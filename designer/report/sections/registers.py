@@ -70,7 +70,7 @@ def _remaining_risks(risks: tuple[Risk, ...]) -> Table | None:
         for risk in risks
     )
     note = msg(
-        "Single failures come first. In each group, data loss leads, except for the loss of all arrays at once; "
+        "Single failures come first. In each group, data loss leads, unless all copies must fail at once; "
         "likelihood and effect decide the rest."
     )
     return Table(msg("Risks that remain"), columns, rows, note)

@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterator
 
 from designer.analysis.bom.licences import replication_label
-from designer.analysis.ports import needed_ports, smb_direct_note
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import exact_duration_text, memory_text, milliseconds_text, rate_text
 from designer.model.array import Array, LunPair, ReplicationMode
@@ -15,6 +14,7 @@ from designer.model.node import Node
 from designer.model.products import product_of
 from designer.model.reference.limits import PORTS
 from designer.model.witness import WitnessKind
+from designer.resilience.network.ports import needed_ports, smb_direct_note
 from designer.resilience.storage.storage_replica import is_replica
 from designer.runbook.dialect import Dialect
 from designer.runbook.products.vendor_commands import TOOLS, Tool

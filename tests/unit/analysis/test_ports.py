@@ -2,7 +2,6 @@
 
 import pytest
 
-from designer.analysis.ports import PURPOSES, needed_ports
 from designer.analysis.rules.network import ports_closed
 from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
@@ -12,6 +11,7 @@ from designer.model.products import product_named
 from designer.model.reference.limits import PORTS
 from designer.model.storage_change import StorageChoice
 from designer.report.sections.inventory.infrastructure import network_tables
+from designer.resilience.network.ports import PURPOSES, needed_ports
 from designer.runbook.assemble import assemble
 from tests.support.designs import changed_all
 

@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from designer.analysis.ports import PURPOSES, needed_ports, smb_direct_note
 from designer.assessment.settings import ChangedSetting, is_site_aware
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import (
@@ -31,6 +30,7 @@ from designer.resilience.cluster.votes import initial_votes
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.options import has_enabler
 from designer.resilience.network.migration_options import parallel_migrations, transport_of
+from designer.resilience.network.ports import PURPOSES, needed_ports, smb_direct_note
 
 _MOST_SIZES = 15
 _MOST_RECORDS = 4

@@ -208,7 +208,7 @@ def test_every_row_of_the_list_can_be_simulated(page):
         click_row(page.scenarios, str(offer.title))
 
         assert page.request.scenario == offer.scenario
-        assert page.message.isHidden() or page.message.title.text() == "There was nothing to move."
+        assert page.message.isHidden() or page.message.title.text() == "Nothing to fail back"
 
 
 def test_a_failure_from_elsewhere_plays_and_its_node_can_be_changed(page):

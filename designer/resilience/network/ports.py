@@ -1,6 +1,5 @@
 """The firewall ports that a design needs between its nodes, for rule NE01, its fix, the runbook and the document."""
 
-from designer.analysis.lookups import networks_with
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, PortUse
@@ -15,14 +14,14 @@ PURPOSES = {
     PortUse.DYNAMIC_UDP: msg("Dynamic ports of the Cluster service"),
     PortUse.SMB: msg("SMB: shared volumes, file share witness and administration"),
     PortUse.ICMP: msg("Cluster validation"),
-    PortUse.WINRM: msg("WS-Management, for managing replication or the storage pool"),
+    PortUse.WINRM: msg("WS-Management, for managing the storage"),
     PortUse.LIVE_MIGRATION: msg("Live Migration"),
 }
 
 
 def needed_ports(design: Design, link: NetworkLink | None = None) -> tuple[PortUse, ...]:
     """Return the ports that the nodes use, or those that they use over one link."""
-    migration = set(networks_with(design, NetworkRole.LIVE_MIGRATION))
+    migration = {network.id for network in design.networks if NetworkRole.LIVE_MIGRATION in network.roles}
     if link is not None and link.networks:
         migration &= set(link.networks)
     is_used = {PortUse.LIVE_MIGRATION: bool(migration), PortUse.WINRM: _nodes_replicate(design)}
