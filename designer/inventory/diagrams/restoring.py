@@ -250,7 +250,7 @@ class _Restoration:
     def _design(self, name: str) -> Design:
         elements, gone = self._elements()
         fields = {"id": dict(self._diagram.facts).get(ELEMENT), "label": self._diagram.name}
-        fields |= {field: self._page[field] for field in ("description", "waivers") if field in self._page}
+        fields |= {field: self._page[field] for field in ("description", "waivers", "platform") if field in self._page}
         design = fitted(Design, fields)[0] or Design(
             id="drawing", label=sanitize_name(self._diagram.name, _MAX_NAME) or "1"
         )
