@@ -55,11 +55,11 @@ def test_the_comparison_gives_the_caveat_as_part_of_the_reason_for_an_rto(tmp_pa
 
 
 @pytest.mark.slow
-def test_the_document_lists_the_caveats_among_its_assumptions():
+def test_the_document_states_a_caveat_once():
     pages = PdfReader(BytesIO(report(Project(designs=(REPLICA,)), translator=translator("en")))).pages
 
     text = " ".join(" ".join(page.extract_text() for page in pages).split())
-    assert REPLICA_WORDS in text.partition("may perform worse than these figures indicate")[2]
+    assert text.count(REPLICA_WORDS) == 1
 
 
 @pytest.mark.parametrize(("write_mib_s", "is_stated"), [(10.0, False), (300.0, True)])

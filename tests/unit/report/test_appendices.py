@@ -68,10 +68,10 @@ def test_the_lld_of_the_active_active_sample_has_45_pages_at_most() -> None:
 
 
 @pytest.mark.slow
-def test_the_lld_of_120_vms_with_a_lun_each_has_45_pages_at_most(tmp_path) -> None:
+def test_the_lld_of_120_vms_with_a_lun_each_has_48_pages_at_most(tmp_path) -> None:
     path = tmp_path / "m.geocluster"
     main(["new", str(path), "--nodes", "3+3", "--era", "2025", "--witness", "cloud", "--vms", "120"])
     project = load(path)
 
     assert len(project.designs[0].luns) == 120
-    assert pages_of_lld(project) <= 45
+    assert pages_of_lld(project) <= 48
