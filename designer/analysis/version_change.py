@@ -10,9 +10,9 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.era_change import in_era
 from designer.model.policy import EnablerProduct
 from designer.model.reference.limits import ENABLER_RELEASES, EnablerRelease, enabler_release
+from designer.planning.era_change import in_era
 
 
 @record

@@ -4,9 +4,9 @@ from designer.analysis.bom.materials import needed_gib
 from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_loads
 from designer.base.record import record
 from designer.model.design import Design
-from designer.model.sizing.logs import log_volumes
-from designer.model.sizing.pool_capacity import pool_capacity
-from designer.model.sizing.writes import WriteRate, write_rates_by_lun
+from designer.storage.capacity.logs import log_volumes
+from designer.storage.capacity.pool_capacity import pool_capacity
+from designer.storage.capacity.writes import WriteRate, write_rates_by_lun
 
 
 @record

@@ -7,8 +7,8 @@ from types import MappingProxyType
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
+from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.model.help.role_texts import has_only_vms
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.storage.failover_table import DataLoss

@@ -7,9 +7,9 @@ from designer.analysis.outage_causes import Cause, remedy_for
 from designer.assessment.effects import Effect
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, microseconds
+from designer.help.role_texts import has_only_vms
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
-from designer.model.help.role_texts import has_only_vms
 from designer.model.products import mediator_of
 from designer.resilience.evaluation.single_failures import left_down
 from designer.resilience.storage.failover_table import DataLoss

@@ -10,10 +10,10 @@ from functools import lru_cache
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.model.blueprint import WitnessPlace
 from designer.model.design import Design
-from designer.model.reshape import Shape, reshape, shape_of, witness_place
 from designer.model.site import SiteRole
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.reshape import Shape, reshape, shape_of, witness_place
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict

@@ -8,8 +8,8 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.run import run
+from designer.help.role_wording import worded_for
 from designer.model.design import Design
-from designer.model.help.role_wording import worded_for
 from designer.model.scenario import Scenario
 
 

@@ -19,8 +19,8 @@ from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds, percent_text, seconds
 from designer.comparison.criterion import Cell
 from designer.comparison.memory_left import Fit, fullest, memory_left, shortage, squeezed
+from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.model.help.role_texts import has_only_vms
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.model.reliability import TypedReliability

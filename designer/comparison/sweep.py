@@ -16,7 +16,7 @@ from designer.comparison.trade_off import COST, DOWNTIME, PRICE_REASONS, SERVERS
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reliability import TypedReliability
-from designer.model.reshape import Shape, reshape
+from designer.planning.reshape import Shape, reshape
 
 MEASURES = (
     "node-loss",

@@ -20,10 +20,10 @@ from designer.editing.undo.macro import MacroCommand
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.planning.platforms import main_sites, platform_of
 from designer.model.project import Project
 from designer.model.storage.product import Switching
 from designer.model.witness import WitnessKind
+from designer.planning.platforms import main_sites, platform_of
 
 
 @record

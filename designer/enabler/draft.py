@@ -11,8 +11,8 @@ from designer.enabler.configure import ConfigureEnabler, configured
 from designer.enabler.discovery import Discovery, discover
 from designer.enabler.obstacles import Obstacle, Stage
 from designer.enabler.services import EnablerChoices, GroupChoice, default_choices
+from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project
 

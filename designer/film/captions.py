@@ -9,9 +9,9 @@ from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, separation_caption
 from designer.film.topics import Passage, Topic, movement_of, moving_vms
+from designer.help.role_wording import for_roles
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.help.role_wording import for_roles
 
 Caption = tuple[Message, Message | None]
 

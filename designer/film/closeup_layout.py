@@ -10,8 +10,8 @@ from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
 from designer.engine.kernel.state import MOVEMENTS, Act, ClusterState, Phase, Procedure, ProcedureKind
 from designer.engine.kernel.timeline import Timeline
+from designer.help.role_wording import for_roles
 from designer.model.design import Design
-from designer.model.help.role_wording import for_roles
 
 PADDING = 12.0
 NODE_WIDTH = 256.0

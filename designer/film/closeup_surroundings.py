@@ -15,8 +15,8 @@ from designer.drawing.symbols.site import RADIUS, ROLE_OF, title_text
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, NodeCondition
 from designer.film.closeup_layout import PADDING, Layout, SiteBox, item
+from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.model.help.role_texts import has_only_vms
 
 FAILED = msg_in("state of an element", "failed")
 NODE_FAULTS = {

@@ -19,15 +19,15 @@ from designer.inventory.selection import chosen, with_guests
 from designer.inventory.target.variants import sized_draft
 from designer.inventory.workload import build_workload
 from designer.model.addresses import extract_addresses
-from designer.model.auto_layout import arrange
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import MOST_NODE_MIB, Nic, Node
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import Switching
-from designer.model.storage_change import StorageChoice, with_storage
+from designer.planning.auto_layout import arrange
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice, with_storage
 
 _MAX_NAME, _MAX_DETAIL = 120, 80
 _MIN_NODE_MIB = 512

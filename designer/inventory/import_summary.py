@@ -3,9 +3,9 @@
 from collections import Counter
 
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.help.role_texts import has_only_vms, role_counts
 from designer.inventory.draft import Draft
 from designer.inventory.inventory import Origin, Subject
-from designer.model.help.role_texts import has_only_vms, role_counts
 
 
 def describe(draft: Draft) -> Message:

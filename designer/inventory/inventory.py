@@ -8,10 +8,10 @@ from typing import Literal
 
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.model.blueprint import WitnessPlace
 from designer.model.era import Era
 from designer.model.node import CpuVendor
 from designer.model.workload import StartPriority
+from designer.planning.blueprint import WitnessPlace
 
 
 class Subject(StrEnum):

@@ -12,9 +12,9 @@ from designer.inventory.inventory import Host, Inventory, Machine, Subject
 from designer.inventory.memory import memory_of
 from designer.inventory.placement import Placement, place, ranked
 from designer.inventory.reimport import in_former_order, node_id
-from designer.model.blueprint import MAX_NODES_PER_SITE
 from designer.model.node import MOST_NODE_MIB, root_reserve_mib
 from designer.model.site import SiteRole
+from designer.planning.blueprint import MAX_NODES_PER_SITE
 from designer.resilience.cluster.admission import target_mib
 
 _FILLED_FIELDS = (

@@ -1,10 +1,10 @@
 """What the user asks of the new cluster, and the size of one variant."""
 
 from designer.base.record import record
-from designer.model.blueprint import WitnessPlace
 from designer.model.era import Era
-from designer.model.sizing.hardware import NodeSize
 from designer.model.storage.product import StorageProduct
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.sizing.hardware import NodeSize
 
 MOST_GROWTH_PERCENT, MOST_HEADROOM_PERCENT = 1000, 90
 FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16

@@ -8,8 +8,8 @@ from designer.analysis.run import analyse
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.comparison.compare import compare
+from designer.help.field_labels import field_label
 from designer.model.design import Design
-from designer.model.help.field_labels import field_label
 from designer.model.project import Project
 from designer.report.outline import chapter_title, omitted_chapters, ordered_chapters
 from designer.report.profile import Profile

@@ -8,13 +8,13 @@ from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import Outcome as RunOutcome
 from designer.engine.kernel.timeline import Timeline
 from designer.model.array import LunPair, PairState, ReplicationMode
-from designer.model.blueprint import WitnessPlace
 from designer.model.link import NetworkRole
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct, FailoverPolicy, QuorumMode
 from designer.model.register import DocumentStatus
 from designer.model.site import SiteRole
 from designer.model.workload import StartPriority
+from designer.planning.blueprint import WitnessPlace
 from designer.report.content import Tone
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.storage.failover_table import DataLoss

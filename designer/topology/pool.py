@@ -8,7 +8,7 @@ one slab is missing from all of them. On 1+1, four copies are a nested mirror, w
 from collections.abc import Collection
 
 from designer.model.design import Design
-from designer.model.sizing.pool_capacity import racks_of
+from designer.storage.capacity.pool_capacity import racks_of
 from designer.topology.down import Down
 
 

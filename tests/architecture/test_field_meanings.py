@@ -2,13 +2,13 @@
 
 import pytest
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.help.cluster_help import CLUSTER_MEANINGS
+from designer.help.element_help import ELEMENT_MEANINGS
 from designer.model.era import Era
-from designer.model.help.cluster_help import CLUSTER_MEANINGS
-from designer.model.help.element_help import ELEMENT_MEANINGS
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS
-from designer.model.storage_change import StorageChoice
 from designer.model.workload import MemoryKind, WorkloadKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 from tests.support.builders import full_project
 
 pytest.importorskip("PySide6.QtWidgets", exc_type=ImportError)

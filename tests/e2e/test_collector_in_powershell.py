@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from designer.model.blueprint import Blueprint, build
 from designer.model.era import Era
+from designer.planning.blueprint import Blueprint, build
 from tests.support.mock_cluster import POWERSHELL, perform
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(POWERSHELL is None, reason="PowerShell is not installed")]

@@ -14,14 +14,14 @@ from designer.inventory.as_built.comparison import compare
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
 from designer.inventory.parsing.contents import Contents
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct, Isolation
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.model.storage_change import StorageChoice
 from designer.model.workload import MemoryKind, StartPriority, VmMemory, WorkloadKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.replica import has_replicas
 from tests.support.designs import changed, changed_all, with_settings

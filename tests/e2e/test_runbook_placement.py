@@ -7,13 +7,13 @@ import pytest
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.support.new_elements import ElementKind
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.storage.catalogue import PRODUCTS
-from designer.model.storage_change import StorageChoice
 from designer.model.workload import WorkloadKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 from tests.support.designs import changed
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 

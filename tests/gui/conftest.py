@@ -19,8 +19,8 @@ from designer.app.services.context import AppContext, build_context
 from designer.app.services.preferences import Preferences, Theme
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from tests.support.immediate import ImmediateExecutor
 
 

@@ -16,8 +16,8 @@ from designer.app.services.context import AppContext
 from designer.app.window.main_window import MainWindow
 from designer.assets.loader import resource_bytes
 from designer.base.texts import Message
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 
 def test_no_key_belongs_to_two_actions() -> None:

@@ -24,8 +24,8 @@ from designer.app.runtime.background import Outcome, TaskRunner
 from designer.app.runtime.worker import report_progress
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from tests.support.immediate import ImmediateExecutor
 
 

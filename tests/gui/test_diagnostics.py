@@ -10,10 +10,10 @@ from PySide6.QtGui import QAction, QGuiApplication
 from designer import __version__
 from designer.app.window.shell import Shell
 from designer.editing.commands.elements import RenameElement
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.persistence.log_file import log_path, logging_to_file
+from designer.planning.blueprint import Blueprint, build
 
 PLANTED = ("Globex", "Initech", "Hooli", "HVBRNO7", "SQLPAYROLL", "Novakova", "Umbrella")
 

@@ -11,8 +11,8 @@ from designer.app.bars.mode_switch import ModeSwitch
 from designer.app.document.document_controller import Mode
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
 

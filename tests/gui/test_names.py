@@ -10,9 +10,9 @@ from pytestqt.qtbot import QtBot
 
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
-from designer.model.blueprint import Blueprint
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint
 
 pytestmark = pytest.mark.mostly_slow
 

@@ -11,8 +11,8 @@ from designer.app.window.main_window import MainWindow
 from designer.base.errors import ProjectUnwritable
 from designer.base.texts import msg
 from designer.editing.commands.elements import AddElement
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
 

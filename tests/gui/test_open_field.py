@@ -15,9 +15,9 @@ from designer.app.window.workspace import Workspace
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.support.new_elements import ElementKind
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import save
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
 

@@ -13,7 +13,7 @@ from designer.base.texts import msg
 from designer.drawing.graphics.ink import DARK, LIGHT, Face
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.symbols.display_state import Condition, Flow, Health, VmCondition, VmStatus
-from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.picture import picture
 from tests.support.adapter_promises import AdapterPromises
 from tests.support.pictures import drawn, sample_designs

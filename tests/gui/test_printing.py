@@ -17,8 +17,8 @@ from designer.app.printing.print_job import chosen_pages, page_rect
 from designer.app.window.main_window import MainWindow
 from designer.drawing.graphics.ink import PRINT
 from designer.drawing.graphics.scene import Scene
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from designer.report.picture import picture
 
 OpenWindow = Callable[..., MainWindow]

@@ -8,9 +8,9 @@ from PySide6.QtWidgets import QApplication
 from designer.app.dialogs.preferences import PreferencesDialog
 from designer.app.document.document_controller import Mode
 from designer.app.services.preferences import Theme
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.slow
 

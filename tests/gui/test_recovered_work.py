@@ -21,11 +21,11 @@ from designer.app.runtime.background import TaskRunner
 from designer.app.services.preferences import Preferences
 from designer.app.window.shell import Shell
 from designer.editing.commands.elements import RenameElement
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.discarded import find_discarded
 from designer.persistence.files import save
 from designer.persistence.journal import Journal, digest_of, find_recoverable, read_journal
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
 

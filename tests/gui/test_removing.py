@@ -21,8 +21,8 @@ from designer.editing.commands.elements import AddElement, ElementKind, RenameEl
 from designer.editing.commands.placement import MoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.editing.layout import bounds
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
 

@@ -26,10 +26,10 @@ from designer.app.window.shell import Shell
 from designer.base.errors import ProjectUnwritable
 from designer.base.texts import msg
 from designer.editing.commands.elements import RenameElement
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import load, save
 from designer.persistence.lock_note import Holder, read_note, remove_note, write_note
+from designer.planning.blueprint import Blueprint, build
 from tests.support.workbooks import rvtools
 
 pytestmark = pytest.mark.mostly_slow

@@ -20,9 +20,9 @@ from designer.app.runtime.instance_lock import acquire_instance_lock, release_in
 from designer.app.runtime.single_instance import Answer, InstanceServer, forward_files
 from designer.app.services.preferences import Preferences
 from designer.app.window.shell import Shell
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import save
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.qt_log_ignore("does not support raise")
 needs_files_as_sockets = pytest.mark.skipif(sys.platform == "win32", reason="pipes of Windows leave nothing behind")

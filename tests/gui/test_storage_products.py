@@ -24,12 +24,12 @@ from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.editing.fixes import fix_for
 from designer.model.array import PairState
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.products import products_of
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, SNAPMIRROR_ACTIVE_SYNC, STORAGE_REPLICA
-from designer.model.storage_change import StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 
 TODAY = pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS], ids=lambda one: one.id)
 

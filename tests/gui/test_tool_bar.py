@@ -9,8 +9,8 @@ from designer.app.bars.tool_bar import DEFAULT_TOOLS, arranged
 from designer.app.dialogs.choose_tools import ToolsDialog
 from designer.app.services.context import AppContext
 from designer.app.window.main_window import MainWindow
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 
 @pytest.fixture

@@ -16,10 +16,10 @@ from designer.app.tour.card import Ring, TourCard
 from designer.app.tour.steps import STEPS
 from designer.app.window.shell import Shell
 from designer.app.window.workspace import Workspace
-from designer.model.blueprint import Blueprint, build
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.persistence.files import save
+from designer.planning.blueprint import Blueprint, build
 
 _WAIT_MS = 60_000
 

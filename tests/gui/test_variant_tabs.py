@@ -10,9 +10,9 @@ from PySide6.QtWidgets import QApplication, QMenu, QPushButton
 from designer.app.bars.variant_tabs import VariantTabs
 from designer.app.commands.mnemonics import read
 from designer.app.window.main_window import MainWindow
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
 

@@ -8,8 +8,8 @@ from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.files.welcome import WelcomePage
 from designer.app.widgets.design_card import DesignCard
 from designer.assets.samples import SAMPLES
-from designer.model.blueprint import Blueprint, build
-from designer.model.planning.advice import todays_blueprint
+from designer.planning.advice import todays_blueprint
+from designer.planning.blueprint import Blueprint, build
 
 
 @pytest.fixture

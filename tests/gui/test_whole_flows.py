@@ -20,11 +20,11 @@ from designer.assets.loader import sample_bytes
 from designer.drawing.graphics.geometry import Point
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import RenameElement
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.codec import decode
 from designer.persistence.files import backup_paths, load, save
 from designer.persistence.journal import read_journal
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
 

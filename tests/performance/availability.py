@@ -21,8 +21,8 @@ from designer.analysis.availability.open_psa import open_psa
 from designer.analysis.availability.sensitivity import tornado
 from designer.analysis.availability.uncertainty import uncertainty
 from designer.assets.reliability import reliability
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 SIMPY_EVENTS = 200_000
 

@@ -3,11 +3,11 @@
 from math import ceil, sqrt
 
 from designer.model.array import Array
-from designer.model.auto_layout import ARRAY_HEIGHT, NODE_HEIGHT, NODE_WIDTH
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.layout import Layout, Place
 from designer.model.link import SanLink
+from designer.planning.auto_layout import ARRAY_HEIGHT, NODE_HEIGHT, NODE_WIDTH
+from designer.planning.blueprint import Blueprint, build
 
 _GAP = 24
 

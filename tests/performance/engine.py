@@ -26,9 +26,9 @@ from designer.engine.kernel.events import EvaluateGroups
 from designer.engine.kernel.memory_copy import precopy
 from designer.engine.run import run
 from designer.engine.verify.explore import explore_task, tasks
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import matrix
 
 MIGRATION = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")

@@ -18,10 +18,10 @@ from PySide6.QtWidgets import QApplication
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.standard_scenarios import failure
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.persistence.files import load
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.performance.window import Desk, _time, _times
 
 _PER_SECOND, _BURSTS, _BURST_FRAMES = 30, 40, 6

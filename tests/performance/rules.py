@@ -13,8 +13,8 @@ from designer.analysis.finding import Finding
 from designer.analysis.rule import Rule
 from designer.analysis.run import RULES, analyse
 from designer.base.frozen import Frozen
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 FULL_MS, EDIT_MS = 100.0, 20.0
 ROUNDS = 9

@@ -29,11 +29,11 @@ from designer.editing.commands.placement import MoveElements
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.files import save
+from designer.planning.blueprint import Blueprint, build
 from tests.support.immediate import ImmediateExecutor
 
 ROUNDS = 21

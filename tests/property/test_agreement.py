@@ -7,10 +7,10 @@ from hypothesis import strategies as st
 from designer.base.errors import SimulationRefused
 from designer.engine.run import run
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy, QuorumMode
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.resilience.evaluation.matrix import events_of, matrix, row

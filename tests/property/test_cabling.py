@@ -12,9 +12,9 @@ from designer.editing.copying.clipboard import Paste, copy, cut, vms_cut_with
 from designer.editing.copying.cut_restore import Cutting
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.undo.session import Session
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import check_integrity
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import projects
 
 

@@ -5,10 +5,10 @@ from hypothesis import strategies as st
 
 from designer.engine.kernel.state import ResourceKind, ResourceStatus
 from designer.engine.run import run
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.workload import BUILT_IN_RESOURCES, FurtherResource, ResourceGroup, ResourceSettings, RestartAction
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.failover.dependencies import chain_of
 
 NAMES = ("a", "b", "c", "d")

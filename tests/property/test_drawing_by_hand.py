@@ -14,16 +14,16 @@ from designer.editing.commands.variants import AddEmptyDesign
 from designer.editing.fixes import fix_for
 from designer.editing.next_steps import next_steps
 from designer.editing.support.new_elements import ElementKind
-from designer.model.blueprint import WitnessPlace, build
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era
-from designer.model.planning.advice import advised, products_for, todays_blueprint
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
-from designer.model.storage_choice import runs_on, usual_choice
+from designer.planning.advice import advised, products_for, todays_blueprint
+from designer.planning.blueprint import WitnessPlace, build
+from designer.planning.storage_choice import runs_on, usual_choice
 from designer.resilience.evaluation.matrix import matrix
 
 DESIGN = "design-1"

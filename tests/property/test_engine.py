@@ -7,11 +7,11 @@ from hypothesis import strategies as st
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.run import run
 from designer.model.array import ConsistencyGroup, PairState, ReplicationMode, ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.clusters import varied
 from tests.support.product_designs import offered_designs
 

@@ -11,12 +11,12 @@ from designer.engine.kernel.timeline import Outcome
 from designer.engine.run import run
 from designer.engine.verify.explore import single_faults
 from designer.model.array import PairState
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.workload import MemoryKind, StartPriority, VmMemory
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.clusters import varied
 
 MEMORIES = (

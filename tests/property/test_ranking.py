@@ -14,10 +14,10 @@ from designer.comparison.ranking.order import ranked
 from designer.comparison.ranking.scorecard import Scorecard, scorecards
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.weights import weigh
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.priorities import MAX_WEIGHT
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 DISMISSED = st.sets(st.sampled_from(Question))
 

@@ -12,10 +12,10 @@ from designer.assets.translations import translator
 from designer.base.units import US_PER_S
 from designer.cli.main import main
 from designer.comparison.compare import figures
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era, facts
 from designer.model.project import Project
 from designer.persistence.files import save
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.terms import outage_text
 from designer.resilience.evaluation.matrix import matrix
 from designer.topology.mediation import is_active_active

@@ -5,10 +5,10 @@ from dataclasses import replace
 from hypothesis import given
 from hypothesis import strategies as st
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.admission import held_at_least_mib
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome

@@ -8,9 +8,9 @@ from hypothesis import strategies as st
 from designer.analysis.figures.migration_estimate import Moves
 from designer.analysis.figures.survivors import after_losses, after_site_loss, settled
 from designer.analysis.run import RULES
-from designer.model.blueprint import Blueprint, build
 from designer.model.vm_classes import representative_vms
 from designer.model.workload import ResourceGroup, change_by_class
+from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.verdict import evaluate
 from tests.support.designs import changed_all

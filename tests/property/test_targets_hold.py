@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from designer.assessment.effects import single_effects
 from designer.assessment.targets import recovery_checks
-from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import matrix
 from designer.resilience.storage.failover_table import DataLoss
 from tests.support.designs import with_settings

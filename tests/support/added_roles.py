@@ -3,9 +3,9 @@
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.support.new_elements import ElementKind
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.workload import WorkloadKind
+from designer.planning.blueprint import Blueprint, build
 
 FILE_SERVER, SQL_SERVER, SERVICE = "vm-03", "vm-04", "vm-05"
 

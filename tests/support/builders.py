@@ -80,7 +80,6 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.authoring import ChapterText, Outline, Paper, Template
 from designer.model.baseline import Baseline
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era
@@ -108,13 +107,14 @@ from designer.model.reliability import (
     TypedFigures,
     TypedReliability,
 )
-from designer.model.reshape import Shape
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
-from designer.model.storage_choice import StorageChoice
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, FurtherResource
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.reshape import Shape
+from designer.planning.storage_choice import StorageChoice
 
 
 def two_plus_one(**numbers: object) -> Design:

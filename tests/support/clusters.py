@@ -5,10 +5,10 @@ from random import Random
 from hypothesis import strategies as st
 
 from designer.model.array import ReplicationMode, ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed_all, with_settings
 from tests.support.mixed_workloads import on_volumes
 

@@ -3,18 +3,18 @@
 from dataclasses import replace
 
 from designer.assets.samples import sample
-from designer.model.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.planning.advice import advised, usual_choice
 from designer.model.policy import Targets
 from designer.model.project import Project
 from designer.model.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind, Translation
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-from designer.model.sizing.hardware import node_sizes
-from designer.model.sizing.vm_mix import GENERAL
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, STORAGE_REPLICA
-from designer.model.storage_choice import StorageChoice
+from designer.planning.advice import advised, usual_choice
+from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
+from designer.planning.sizing.hardware import node_sizes
+from designer.planning.sizing.vm_mix import GENERAL
+from designer.planning.storage_choice import StorageChoice
 
 _Text = tuple[str, str]
 """A text in English and in Czech."""

@@ -2,9 +2,9 @@
 
 from collections.abc import Callable
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.layout import Layout
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 Change = Callable[[Design], Design]
 

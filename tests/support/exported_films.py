@@ -6,8 +6,8 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.engine.run import run
 from designer.film.beat import Cue
 from designer.film.film import Film
-from designer.model.blueprint import Blueprint, build
 from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed
 
 

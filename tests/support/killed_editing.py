@@ -13,10 +13,10 @@ from PySide6.QtCore import QCoreApplication, QTimer
 from designer.app.document.autosave import Autosave
 from designer.app.document.document_controller import DocumentController
 from designer.editing.commands.elements import RenameElement
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import load, save
 from designer.persistence.journal import find_recoverable
+from designer.planning.blueprint import Blueprint, build
 
 FILE, LOG, JOURNALS = "plan.geocluster", "edits.log", "recovery"
 

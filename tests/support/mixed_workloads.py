@@ -3,11 +3,11 @@
 from random import Random
 
 from designer.model.array import ConsistencyGroup, LunCopy, PairState, ReplicationMode, ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct
 from designer.model.workload import MemoryKind, ResourceSettings, RestartAction, StartPriority, VmMemory
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, with_settings
 
 GIB = 1024

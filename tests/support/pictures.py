@@ -10,9 +10,9 @@ from designer.drawing.graphics.geometry import Point, Rect, crosses
 from designer.drawing.graphics.marks import Text, flattened, text_bounds, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.graphics.scene import Scene, SceneItem
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 RULER = BundledRuler()
 SHAPES = ((1, 1), (2, 2), (2, 1), (3, 2), (8, 8), (4, 1), (1, 5))

@@ -1,11 +1,11 @@
 """Storage Spaces Direct campus clusters, and for each pool rule a design that breaks it and one that just does not."""
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.pool import PoolPlatform
 from designer.model.products import product_named
-from designer.model.storage_change import StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 
 AZURE = PoolPlatform.AZURE_LOCAL
 

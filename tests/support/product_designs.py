@@ -2,13 +2,13 @@
 
 from hypothesis import strategies as st
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.planning.advice import witnesses_for
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
-from designer.model.storage_choice import MediatorPlace, StorageChoice
+from designer.planning.advice import witnesses_for
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_choice import MediatorPlace, StorageChoice
 
 
 def design_on(product, *, nodes=2, witness=WitnessPlace.THIRD, **options):

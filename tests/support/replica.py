@@ -2,11 +2,11 @@
 
 from designer.engine.kernel.timeline import Timeline
 from designer.model.array import PairState
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.model.storage_change import StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 
 
 def replicated(*shape: int, vms: int = 2, volumes: int = 1, product: str = "storage-replica") -> Design:

@@ -1,8 +1,8 @@
 """Designs with a clustered role that is not a VM."""
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.workload import WorkloadKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed
 
 ROLE = "vm-01"

@@ -8,8 +8,6 @@ from pathlib import Path
 
 from designer.assets.samples import sample
 from designer.model.array import ReplicationLicence
-from designer.model.auto_layout import arrange
-from designer.model.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
@@ -17,6 +15,8 @@ from designer.model.register import DocumentDetails, DocumentStatus, RegisterEnt
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.codec import encode
+from designer.planning.auto_layout import arrange
+from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, Blueprint, WitnessPlace, build
 from tests.support.current_samples import active_active, s2d_campus, storage_replica
 from tests.support.sample_texts import with_texts
 from tests.support.sample_translations import CZECH

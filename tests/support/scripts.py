@@ -2,9 +2,9 @@
 
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.run import run
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 
 def design(primary: int = 2, secondary: int = 1, **numbers: object) -> Design:

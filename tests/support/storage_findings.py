@@ -3,12 +3,12 @@
 from collections.abc import Callable
 
 from designer.model.array import ArrayFamily
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import LinkProtocol, SanLink
 from designer.model.products import product_named
-from designer.model.storage_change import MediatorPlace, StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import MediatorPlace, StorageChoice
 from tests.support.designs import changed_all, with_settings
 
 

@@ -15,8 +15,7 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.reference import limits
-from designer.model.sizing.packing import PEAK_WRITE_MIB_S
-from designer.model.sizing.writes import WriteRate, write_rates_by_lun
+from designer.storage.capacity.writes import PEAK_WRITE_MIB_S, WriteRate, write_rates_by_lun
 
 _MIB_PER_GIB = 1024
 _BITS_PER_MEGABIT = 1_000_000

@@ -7,9 +7,9 @@ from designer.analysis.lookups import ids, links_between, pairs, pairs_by_arrays
 from designer.analysis.rule import VOTES, Observation, Rule
 from designer.base.texts import msg
 from designer.base.units import milliseconds_text
+from designer.help.choice_labels import name_of_choice
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.link import PLAIN_IP_PROTOCOLS, LinkProtocol, NetworkLink, WitnessPath
 from designer.model.products import product_of
 from designer.model.reference.limits import Limit, Standing

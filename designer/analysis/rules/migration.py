@@ -20,9 +20,9 @@ from designer.base.units import (
     seconds,
     seconds_text,
 )
+from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.era import Era, facts
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.node import CpuVendor, Node
 from designer.model.reference import limits
 from designer.model.reference.cpu_generations import CpuOrder, cpu_order

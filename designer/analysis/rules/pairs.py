@@ -22,11 +22,11 @@ from designer.model.products import (
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
-from designer.model.sizing.usage import volume_usage
 from designer.model.storage.product import Switching
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import idle_vms, pairs_at_start
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.capacity.usage import volume_usage
 from designer.topology.down import Down
 from designer.topology.reach import reachable_arrays
 

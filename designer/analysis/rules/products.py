@@ -8,6 +8,7 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, ids, pairs, pairs_by_arrays
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Message, msg, msg_in
+from designer.help.choice_labels import name_of_choice
 from designer.model.array import (
     MIRRORVIEW_FAMILIES,
     SRDF_FAMILIES,
@@ -19,7 +20,6 @@ from designer.model.array import (
 )
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.policy import EnablerProduct
 from designer.model.products import (
     mediator_of,

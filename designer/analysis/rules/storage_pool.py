@@ -16,12 +16,12 @@ from designer.model.node import Edition
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
-from designer.model.sizing.pool_capacity import pool_capacity, racks_of
 from designer.model.storage.product import StorageProduct, Switching
-from designer.model.storage_choice import usual_copies
 from designer.model.witness import WitnessKind
+from designer.planning.storage_choice import usual_copies
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.capacity.pool_capacity import pool_capacity, racks_of
 
 _RACKS = 2
 _PORT_MBIT = 10_000

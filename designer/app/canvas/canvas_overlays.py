@@ -22,9 +22,9 @@ from designer.base.texts import Message
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.scene import SceneItem
 from designer.editing.layout import bounds
-from designer.model.auto_layout import SITE_HEAD
 from designer.model.note import Note
 from designer.model.site import Site
+from designer.planning.auto_layout import SITE_HEAD
 
 _FLASH_MS = 900
 

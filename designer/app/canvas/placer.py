@@ -17,7 +17,15 @@ from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array
-from designer.model.auto_layout import (
+from designer.model.default_names import DefaultNames
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.pool import StoragePool
+from designer.model.project import Project
+from designer.model.site import Site, SiteRole
+from designer.model.witness import WitnessKind
+from designer.model.workload import WorkloadKind
+from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
     EMPTY_HEIGHT,
@@ -29,14 +37,6 @@ from designer.model.auto_layout import (
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
 )
-from designer.model.default_names import DefaultNames
-from designer.model.design import Design
-from designer.model.node import Node
-from designer.model.pool import StoragePool
-from designer.model.project import Project
-from designer.model.site import Site, SiteRole
-from designer.model.witness import WitnessKind
-from designer.model.workload import WorkloadKind
 
 MIME_TYPE = "application/x-geocluster-element"
 _SIZES = {

@@ -11,10 +11,10 @@ from designer.base.texts import Message, msg
 from designer.editing.commands.drawing import SetPlatform
 from designer.model.design_platform import Platform
 from designer.model.era import Era, facts
-from designer.model.planning.advice import products_for
-from designer.model.planning.platforms import platform_of, product_label
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage_choice import runs_on
+from designer.planning.advice import products_for
+from designer.planning.platforms import platform_of, product_label
+from designer.planning.storage_choice import runs_on
 
 
 class PlatformButton(QPushButton):

@@ -16,7 +16,7 @@ from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.base.texts import msg, msg_in
-from designer.model.help.glossary import TERMS, Term
+from designer.help.glossary import TERMS, Term
 
 
 class GlossaryDialog(Dialog):

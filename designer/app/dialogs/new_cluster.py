@@ -13,14 +13,14 @@ from designer.app.widgets.parts import PADDING, push_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in
 from designer.base.units import MIB_PER_GIB, US_PER_MS, milliseconds_text, rate_text
-from designer.model.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, WitnessPlace, build
 from designer.model.era import ERA_FACTS, Era
-from designer.model.planning.advice import advised, todays_blueprint, witnesses_for
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project, new_project
-from designer.model.sizing.hardware import node_sizes
-from designer.model.sizing.vm_mix import VM_MIXES
 from designer.model.storage.product import Switching
+from designer.planning.advice import advised, todays_blueprint, witnesses_for
+from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, WitnessPlace, build
+from designer.planning.sizing.hardware import node_sizes
+from designer.planning.sizing.vm_mix import VM_MIXES
 from designer.report.terms import WITNESS_PLACE
 
 _MAX_GIB = 24 * 1024.0

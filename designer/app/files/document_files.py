@@ -13,9 +13,9 @@ from designer.app.files.external_changes import ExternalChanges
 from designer.app.files.project_loader import ProjectLoader, Request, Wanted
 from designer.app.files.project_saver import ProjectSaver
 from designer.app.services.context import AppContext
-from designer.model.blueprint import Blueprint
 from designer.model.project import Project
 from designer.persistence.journal import Recoverable
+from designer.planning.blueprint import Blueprint
 
 
 class DocumentFiles(QObject):

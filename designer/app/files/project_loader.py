@@ -22,12 +22,12 @@ from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.editing.commands.variants import AddEmptyDesign
-from designer.model.blueprint import Blueprint, build
 from designer.model.design_platform import Platform
 from designer.model.project import Project, new_project
 from designer.persistence.codec import decode
 from designer.persistence.files import DAMAGED, backup_paths, load
 from designer.persistence.journal import Recoverable
+from designer.planning.blueprint import Blueprint, build
 
 
 class Wanted(Enum):

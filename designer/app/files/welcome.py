@@ -34,9 +34,9 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.scene import Scene
-from designer.model.blueprint import Blueprint, build
-from designer.model.planning.advice import advised, todays_blueprint, usual_choice
 from designer.persistence.codec import decode
+from designer.planning.advice import advised, todays_blueprint, usual_choice
+from designer.planning.blueprint import Blueprint, build
 
 if TYPE_CHECKING:
     from designer.app.dialogs.new_cluster import NewClusterDialog

@@ -8,9 +8,9 @@ from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.support.lookups import caption
+from designer.help.role_texts import role_counts, role_kind_name
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair
 from designer.model.design import Design, Element
-from designer.model.help.role_texts import role_counts, role_kind_name
 from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node

@@ -2,18 +2,18 @@
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, milliseconds_text, rate_text
+from designer.help.choice_labels import name_of_choice
+from designer.help.role_texts import role_counts
 from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design, Element
-from designer.model.help.choice_labels import name_of_choice
-from designer.model.help.role_texts import role_counts
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.pool import StoragePool
 from designer.model.products import words_of
 from designer.model.site import Site
-from designer.model.sizing.usage import volume_usage
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.storage.capacity.usage import volume_usage
 
 _Facts = tuple[Message | str, ...]
 

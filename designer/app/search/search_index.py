@@ -18,7 +18,7 @@ from designer.assets.samples import SAMPLES
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg
 from designer.drawing.graphics.ink import Role
-from designer.model.help.glossary import TERMS
+from designer.help.glossary import TERMS
 
 _SWITCHES: tuple[tuple[str, Message], ...] = (
     ("snap", msg("Snap to the grid and to other elements")),

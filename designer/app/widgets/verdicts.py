@@ -10,8 +10,8 @@ from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.comparison.criterion import Cell as Figure
 from designer.drawing.graphics.ink import Role
+from designer.help.role_wording import worded_for
 from designer.model.design import Design
-from designer.model.help.role_wording import worded_for
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.storage.failover_table import DataLoss

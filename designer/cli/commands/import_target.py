@@ -14,12 +14,12 @@ from designer.inventory.target_options import (
     MOST_VCPUS_PER_CORE,
     Target,
 )
-from designer.model.blueprint import WitnessPlace
 from designer.model.era import Era
 from designer.model.node import MOST_NODE_MIB
 from designer.model.products import product_named
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage_choice import MAX_VOLUMES
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.storage_choice import MAX_VOLUMES
 
 _MIN_NODE_MIB, _MOST_VARIANTS = 512, 12
 _SIZING = ("era", "storage", "witness", "node_memory_mib", "growth", "vcpu_ratio", "headroom", "volumes")

@@ -12,6 +12,7 @@ from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs, one_of
 from designer.editing.commands.importing import ImportDesign
+from designer.help.role_texts import role_counts
 from designer.inventory.diagrams.reading import DrawnReading
 from designer.inventory.diagrams.recognition import NOT_TAKEN
 from designer.inventory.draft import Draft, ImportOptions, Line
@@ -22,7 +23,6 @@ from designer.inventory.kinds import Format, Kind
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
 from designer.model.default_names import default_names_in
-from designer.model.help.role_texts import role_counts
 from designer.model.project import Project, new_project
 from designer.model.register import translations_of
 from designer.persistence.codec import encode

@@ -8,19 +8,19 @@ from designer.base.texts import msg, msg_n
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, refuse_existing
 from designer.cli.usage import Options, UsageError, number, one_of, shortened, whole
-from designer.model.blueprint import MAX_MIGRATION_MBIT, MAX_NODES_PER_SITE, MAX_VMS, Blueprint, WitnessPlace, build
 from designer.model.default_names import default_names_in
 from designer.model.era import Era
-from designer.model.planning.advice import advised, check_fit, usual_choice, usual_witness
 from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named
 from designer.model.project import new_project
-from designer.model.sizing.vm_mix import VM_MIXES
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, Switching
-from designer.model.storage_change import MAX_VOLUMES, MediatorPlace, StorageChoice
-from designer.model.unconfigured import unconfigured
 from designer.persistence.codec import encode
+from designer.planning.advice import advised, check_fit, usual_choice, usual_witness
+from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_NODES_PER_SITE, MAX_VMS, Blueprint, WitnessPlace, build
+from designer.planning.sizing.vm_mix import VM_MIXES
+from designer.planning.storage_change import MAX_VOLUMES, MediatorPlace, StorageChoice
+from designer.planning.unconfigured import unconfigured
 
 FORMAT = "geocluster/new/1"
 _MAX_VM_MIB = 1 << 40

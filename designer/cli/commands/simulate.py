@@ -15,8 +15,8 @@ from designer.engine.kernel.state import VmCondition
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.run import run as run_scenario
 from designer.engine.serialize import run_json, trace_lines
+from designer.help.role_wording import for_roles
 from designer.model.design import Design
-from designer.model.help.role_wording import for_roles
 from designer.model.scenario import Movement, MovementKind
 from designer.report.terms import PHASE, RUN_OUTCOME
 from designer.resilience.network.migration_options import saving_note

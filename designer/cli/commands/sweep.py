@@ -12,11 +12,11 @@ from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options, UsageError, one_of
 from designer.comparison.sweep import Point, Sweep, evaluate_shape, sweep_of
 from designer.comparison.trade_off import DOWNTIME, SERVERS
-from designer.model.blueprint import MAX_NODES_PER_SITE
 from designer.model.design import Design
 from designer.model.products import product_named, products_of
-from designer.model.reshape import shapes
 from designer.model.storage.catalogue import OFFERED
+from designer.planning.blueprint import MAX_NODES_PER_SITE
+from designer.planning.reshape import shapes
 from designer.report.terms import WITNESS_PLACE
 
 FORMAT = "geocluster/sweep/1"

@@ -6,9 +6,9 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import with_unit
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference
 from designer.editing.support.lookups import caption
+from designer.help.choice_labels import name_of_choice
+from designer.help.field_labels import field_label
 from designer.model.design import Design
-from designer.model.help.choice_labels import name_of_choice
-from designer.model.help.field_labels import field_label
 
 
 def altered_texts(found: Difference, before: Design, after: Design) -> tuple[Message, ...]:

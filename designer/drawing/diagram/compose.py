@@ -26,8 +26,8 @@ from designer.drawing.symbols.legend import ROW_HEIGHT, legend
 from designer.drawing.symbols.node_group import GroupLook, group_card
 from designer.drawing.symbols.note import leader, note_card
 from designer.drawing.symbols.witness import WitnessLook, kind_name, witness_card
+from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
-from designer.model.help.role_texts import role_kind_name
 from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.site import Site, SiteRole

@@ -42,9 +42,9 @@ from designer.drawing.routes.san_routes import CROWD, Wanted, sagging_points, sa
 from designer.drawing.symbols.display_state import Condition, Health
 from designer.drawing.symbols.link import ARROW_ROOM, CORNER, LinkKind, cross, directed, line_marks, stroke_of
 from designer.drawing.symbols.pill import label, label_height, label_style, label_width
-from designer.model.auto_layout import NODE_WIDTH, SITE_HEAD
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, ReplicationLink, SanLink, WitnessPath
+from designer.planning.auto_layout import NODE_WIDTH, SITE_HEAD
 
 BUS_RISE = 8.0
 """How far above its nodes a LAN runs."""

@@ -7,9 +7,9 @@ from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import around
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.symbols.node_group import group_rect
-from designer.model.auto_layout import LONGEST_ROW, NODE_HEIGHT, NODE_WIDTH
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.planning.auto_layout import LONGEST_ROW, NODE_HEIGHT, NODE_WIDTH
 
 _GROUPED_ABOVE = 16.0
 """The least text size above which nodes are grouped."""

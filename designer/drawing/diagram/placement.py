@@ -4,7 +4,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from designer.drawing.graphics.geometry import Rect, around
-from designer.model.auto_layout import (
+from designer.model.design import Design
+from designer.model.layout import Layout, Place
+from designer.model.site import SiteRole
+from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
     EMPTY_HEIGHT,
@@ -23,9 +26,6 @@ from designer.model.auto_layout import (
     WITNESS_WIDTH,
     arrange,
 )
-from designer.model.design import Design
-from designer.model.layout import Layout, Place
-from designer.model.site import SiteRole
 
 _EMPTY = Rect(0, 0, EMPTY_WIDTH, EMPTY_HEIGHT)
 _STEP = 16

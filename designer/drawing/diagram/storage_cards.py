@@ -20,11 +20,11 @@ from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_for, product_of
 from designer.model.site import Site, SiteRole
-from designer.model.sizing.logs import log_volumes
-from designer.model.sizing.pool_capacity import pool_capacity
-from designer.model.sizing.usage import volume_usage
 from designer.model.storage.product import Switching
 from designer.resilience.storage.active_active import is_active_active
+from designer.storage.capacity.logs import log_volumes
+from designer.storage.capacity.pool_capacity import pool_capacity
+from designer.storage.capacity.usage import volume_usage
 from designer.topology.mediation import lacks_preference
 
 _GIB_PER_TIB = 1024

@@ -14,7 +14,7 @@ from designer.drawing.symbols.hatch import crossed_out
 from designer.drawing.symbols.icons import array_icon
 from designer.drawing.symbols.pill import pill
 from designer.model.array import Array, model_name
-from designer.model.auto_layout import ARRAY_HEIGHT, ARRAY_WIDTH
+from designer.planning.auto_layout import ARRAY_HEIGHT, ARRAY_WIDTH
 
 RADIUS = 9.0
 _PADDING = 12.0

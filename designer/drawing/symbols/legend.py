@@ -12,7 +12,7 @@ from designer.drawing.symbols.array import VolumeSign, sign_name, sign_sample
 from designer.drawing.symbols.display_state import VmStatus, status_name
 from designer.drawing.symbols.link import STROKES, LinkKind, directed, line_marks
 from designer.drawing.symbols.vm import kind_icon, state_dot
-from designer.model.help.role_texts import role_kind_name
+from designer.help.role_texts import role_kind_name
 from designer.model.workload import WorkloadKind
 
 ROW_HEIGHT = 22.0

@@ -15,7 +15,7 @@ from designer.drawing.symbols.hatch import crossed_out
 from designer.drawing.symbols.icons import server_icon
 from designer.drawing.symbols.pill import Pill, pill
 from designer.drawing.symbols.vm import CHIP_HEIGHT, chip_height
-from designer.model.auto_layout import NODE_HEIGHT, NODE_WIDTH
+from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
 
 RADIUS = 9.0
 PADDING = 12.0

@@ -16,7 +16,7 @@ from designer.drawing.symbols.hatch import crossed_out
 from designer.drawing.symbols.icons import array_icon
 from designer.drawing.symbols.link import LinkKind, directed, stroke_of
 from designer.drawing.symbols.pill import pill
-from designer.model.auto_layout import POOL_HEIGHT
+from designer.planning.auto_layout import POOL_HEIGHT
 
 _PADDING = 12.0
 _TEXT_LEFT = 38.0

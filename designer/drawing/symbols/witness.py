@@ -12,8 +12,8 @@ from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.hatch import crossed_out
 from designer.drawing.symbols.icons import cloud_icon, disk_icon, folder_icon, scales_icon
 from designer.drawing.symbols.node import votes_text
-from designer.model.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
 from designer.model.witness import WitnessKind
+from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
 
 _RADIUS = 8.0
 _TEXT_LEFT = 38.0

@@ -22,10 +22,10 @@ from designer.model.layout import Route
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.note import Note
-from designer.model.planning.platforms import platform_of, template
 from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
+from designer.planning.platforms import platform_of, template
 
 _ENDS: dict[type, tuple[str, ...]] = {
     ReplicationLink: ("a", "b"),

@@ -11,9 +11,9 @@ from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
-from designer.model.planning.platforms import platform_of
 from designer.model.project import Project
-from designer.model.storage_choice import misfit, usual_choice
+from designer.planning.platforms import platform_of
+from designer.planning.storage_choice import misfit, usual_choice
 
 
 @record

@@ -25,7 +25,6 @@ from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.removal import without
 from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.array import Array
-from designer.model.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
 from designer.model.layout import Place
@@ -37,6 +36,7 @@ from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine, WorkloadKind
+from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
 from designer.resilience.storage.follow_vms import with_storage_following
 
 _TYPES: dict[ElementKind, type[Element]] = {

@@ -30,7 +30,6 @@ from designer.editing.support.new_elements import with_mediator_paths
 from designer.editing.support.removal import without
 from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.array import Array
-from designer.model.auto_layout import COLUMN_GAP, ROW_GAP, arrange
 from designer.model.design import Design
 from designer.model.layout import Layout, Place, Route, Waypoint
 from designer.model.mediator import Mediator
@@ -39,6 +38,7 @@ from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.witness import Witness
+from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP, arrange
 from designer.resilience.storage.follow_vms import with_storage_following
 
 _MAX_PASSES = 24

@@ -14,9 +14,9 @@ from designer.editing.layout.spacing import offset_into_site, with_free_position
 from designer.editing.support.lookups import captions, design_for_label, element_of, in_design, shortened, with_element
 from designer.editing.support.new_elements import with_mediator_paths
 from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.help.field_labels import field_error_of, field_label
 from designer.model.array import Array
 from designer.model.design import Design, Element
-from designer.model.help.field_labels import field_error_of, field_label
 from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.project import Project

@@ -7,11 +7,11 @@ from designer.editing.commands.variants import free_label
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.editing.undo.command import MergeKey, refusal, refusing
-from designer.model.blueprint import WitnessPlace, design_id_of
 from designer.model.design import Design
-from designer.model.planning.variants import variant_of
 from designer.model.project import Project
-from designer.model.reshape import Shape, reshape, witness_place
+from designer.planning.blueprint import WitnessPlace, design_id_of
+from designer.planning.reshape import Shape, reshape, witness_place
+from designer.planning.variants import variant_of
 
 
 @record

@@ -9,7 +9,6 @@ from designer.editing.support.lookups import design_for_label, in_design, shorte
 from designer.editing.support.naming import copied_id, free_id, free_name
 from designer.editing.support.platform_change import started_on
 from designer.editing.undo.command import MergeKey, refusal, refusing
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.note import Waiver
@@ -17,6 +16,7 @@ from designer.model.priorities import Weight
 from designer.model.project import Project
 from designer.model.register import Option, RegisterEntry, RegisterKind, Translation
 from designer.model.scenario import Action, Movement, Scenario
+from designer.planning.blueprint import Blueprint, build
 
 _ENTRY_PREFIXES: dict[RegisterKind, str] = {
     RegisterKind.REQUIREMENT: "req-",

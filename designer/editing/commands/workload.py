@@ -4,8 +4,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import MergeKey, refusing
-from designer.model.planning.variants import with_workload_of
 from designer.model.project import Project
+from designer.planning.variants import with_workload_of
 
 
 @record

@@ -5,7 +5,14 @@ Symbols without a stored position use that of the automatic layout. Units are po
 
 from designer.base.record import record
 from designer.model.array import Array
-from designer.model.auto_layout import (
+from designer.model.design import Design, Element
+from designer.model.layout import Place
+from designer.model.mediator import Mediator
+from designer.model.node import Node
+from designer.model.note import Note
+from designer.model.site import Site
+from designer.model.witness import Witness
+from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
     EMPTY_HEIGHT,
@@ -22,13 +29,6 @@ from designer.model.auto_layout import (
     WITNESS_WIDTH,
     arrange,
 )
-from designer.model.design import Design, Element
-from designer.model.layout import Place
-from designer.model.mediator import Mediator
-from designer.model.node import Node
-from designer.model.note import Note
-from designer.model.site import Site
-from designer.model.witness import Witness
 
 _POSITIONED_TYPES = (Site, Node, Array, Witness, Mediator, Note)
 SMALLEST_SITE = (2 * SITE_PADDING + 48, SITE_HEAD + SITE_PADDING)

@@ -11,9 +11,9 @@ from math import hypot, inf
 from designer.base.record import record
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
-from designer.model.auto_layout import COLUMN_GAP, ROW_GAP, SITE_HEAD, SITE_PADDING
 from designer.model.design import Design
 from designer.model.note import Note
+from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP, SITE_HEAD, SITE_PADDING
 
 _DEPTH_COST = 3
 """Weight of vertical growth: a site should grow sideways rather than down towards its arrays."""

@@ -7,7 +7,12 @@ from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.layout.shifting import with_places
 from designer.model.array import Array
-from designer.model.auto_layout import (
+from designer.model.design import Design
+from designer.model.mediator import Mediator
+from designer.model.node import Node
+from designer.model.site import Site, SiteRole
+from designer.model.witness import Witness
+from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     COLUMN_GAP,
     MARGIN,
@@ -21,11 +26,6 @@ from designer.model.auto_layout import (
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
 )
-from designer.model.design import Design
-from designer.model.mediator import Mediator
-from designer.model.node import Node
-from designer.model.site import Site, SiteRole
-from designer.model.witness import Witness
 
 _COLUMN, _ROW = NODE_WIDTH + COLUMN_GAP, NODE_HEIGHT + ROW_GAP
 _THIRD_SITE = bounds.padded(Box(0, 0, WITNESS_WIDTH, WITNESS_HEIGHT))

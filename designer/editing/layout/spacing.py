@@ -9,10 +9,10 @@ from designer.editing.layout.bounds import Box
 from designer.editing.layout.collision import FreeSpace, free_space_for
 from designer.editing.layout.shifting import shifted, with_places
 from designer.editing.layout.slots import slot_of
-from designer.model.auto_layout import COLUMN_GAP, MARGIN, SITE_GAP, SITE_HEAD, SITE_PADDING
 from designer.model.design import Design
 from designer.model.layout import Place
 from designer.model.site import Site, SiteRole
+from designer.planning.auto_layout import COLUMN_GAP, MARGIN, SITE_GAP, SITE_HEAD, SITE_PADDING
 
 _DEPTH_COST = 3
 """Weight of vertical growth: a site should grow sideways rather than down towards its arrays."""

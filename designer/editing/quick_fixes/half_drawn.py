@@ -13,10 +13,10 @@ from designer.editing.support.allowed_connections import are_connected
 from designer.editing.support.auto_storage import is_replicated
 from designer.model.array import Array, LunCopy, LunPair
 from designer.model.node import Node
-from designer.model.planning.platforms import platform_of
 from designer.model.pool import PoolPlatform
-from designer.model.storage_choice import MOST_RACK_NODES
 from designer.model.workload import VirtualMachine
+from designer.planning.platforms import platform_of
+from designer.planning.storage_choice import MOST_RACK_NODES
 
 
 def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:

@@ -4,9 +4,9 @@ from designer.editing.commands.elements import AddElement
 from designer.editing.support.new_elements import ElementKind
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
-from designer.model.planning.platforms import main_sites, platform_of
 from designer.model.site import SiteRole
 from designer.model.storage.product import Switching
+from designer.planning.platforms import main_sites, platform_of
 
 
 def sites(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:

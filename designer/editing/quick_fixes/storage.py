@@ -27,8 +27,8 @@ from designer.model.products import (
 )
 from designer.model.reference import limits
 from designer.model.site import Site
-from designer.model.sizing.usage import log_volumes, volume_usage
 from designer.model.storage.product import Switching
+from designer.storage.capacity.usage import log_volumes, volume_usage
 
 
 def _use_mirrorview(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:  # noqa: ARG001 - fix signature

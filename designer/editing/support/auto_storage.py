@@ -12,15 +12,15 @@ from designer.model.array import LunPair
 from designer.model.default_names import DefaultNames
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.planning.platforms import main_sites, platform_of
-from designer.model.sizing.packing import USUAL_DISK_GIB, volume_size_gib
-from designer.model.sizing.usage import volume_usage
-from designer.model.sizing.volumes import missing_logs, resized
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct, Switching
-from designer.model.storage_change import with_enough_drives, with_storage
-from designer.model.storage_choice import USUAL_VOLUMES, MediatorPlace, mediator_place, usual_choice, usual_copies
 from designer.model.workload import VirtualMachine
+from designer.planning.platforms import main_sites, platform_of
+from designer.planning.sizing.packing import USUAL_DISK_GIB, volume_size_gib
+from designer.planning.sizing.volumes import missing_logs, resized
+from designer.planning.storage_change import with_enough_drives, with_storage
+from designer.planning.storage_choice import USUAL_VOLUMES, MediatorPlace, mediator_place, usual_choice, usual_copies
+from designer.storage.capacity.usage import volume_usage
 
 
 def has_storage_at_both_sites(design: Design) -> bool:

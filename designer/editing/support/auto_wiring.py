@@ -23,12 +23,12 @@ from designer.model.layout import Place
 from designer.model.link import WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Nic, Node
-from designer.model.planning.platforms import main_sites, platform_of, template
 from designer.model.site import Site, SiteRole
-from designer.model.sizing.packing import USUAL_DISK_GIB
 from designer.model.storage.product import Switching
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
+from designer.planning.platforms import main_sites, platform_of, template
+from designer.planning.sizing.packing import USUAL_DISK_GIB
 
 
 def prepared(design: Design) -> Design:

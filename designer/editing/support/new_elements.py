@@ -23,7 +23,6 @@ from designer.editing.support.naming import (
 from designer.editing.support.volumes import fitted_lun, is_shared, shared_volume, volume_loads
 from designer.editing.undo.command import refusal
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair, ReplicationLicence
-from designer.model.blueprint import default_networks
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
 from designer.model.link import Network, NetworkRole, WitnessPath
@@ -34,9 +33,10 @@ from designer.model.policy import QuorumMode
 from designer.model.pool import StoragePool
 from designer.model.products import products_of
 from designer.model.site import Site, SiteRole
-from designer.model.sizing.packing import owners_by_turn
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind, change_by_class
+from designer.planning.blueprint import default_networks
+from designer.planning.sizing.packing import owners_by_turn
 
 
 class ElementKind(StrEnum):

@@ -8,10 +8,10 @@ from designer.editing.support.removal import without
 from designer.model.default_names import DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
-from designer.model.era_change import in_era
 from designer.model.node import Node
-from designer.model.planning.platforms import platform_of, template
 from designer.model.policy import ClusterSettings
+from designer.planning.era_change import in_era
+from designer.planning.platforms import platform_of, template
 
 _Value = TypeVar("_Value", bound=Frozen)
 

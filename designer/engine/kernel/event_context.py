@@ -41,8 +41,8 @@ from designer.engine.kernel.timeline import Outcome, Step
 from designer.engine.kernel.tracking.differences import spliced
 from designer.engine.kernel.tracking.procedures import ProcedureIndex, serial_of
 from designer.engine.kernel.write_accounting import STORAGE_PATHS, after_change, swapped_by, updated_writes, writing
+from designer.help.role_wording import for_roles
 from designer.model.array import PairState
-from designer.model.help.role_wording import for_roles
 from designer.resilience.storage.active_wording import ACTIVE_WORDING
 from designer.resilience.storage.failover_table import CopyAge
 from designer.resilience.storage.replica_wording import in_replica_words, uses_replica_only

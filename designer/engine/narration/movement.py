@@ -7,7 +7,7 @@ from designer.base.texts import Decimal, Message, msg
 from designer.base.units import memory_text, percent_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import VmCondition
-from designer.model.help.choice_labels import name_of_choice
+from designer.help.choice_labels import name_of_choice
 from designer.model.policy import MigrationTransport
 from designer.resilience.network.migration_path import MigrationPath
 

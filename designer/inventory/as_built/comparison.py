@@ -4,6 +4,8 @@ from collections.abc import Iterable, Iterator
 from ipaddress import ip_network
 
 from designer.base.texts import msg
+from designer.help.choice_labels import name_of_choice
+from designer.help.field_labels import field_label
 from designer.inventory.as_built.checks import Check, Subject, Topic
 from designer.inventory.as_built.collected import CollectedCluster, Facts
 from designer.inventory.as_built.workload_checks import workload_checks
@@ -13,8 +15,6 @@ from designer.model.addresses import Subnet, addresses_in, subnets_in
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era, facts
-from designer.model.help.choice_labels import name_of_choice
-from designer.model.help.field_labels import field_label
 from designer.model.link import NetworkRole
 from designer.model.node import Node
 from designer.model.policy import Isolation, MigrationTransport, QuorumMode

@@ -4,13 +4,13 @@ from collections.abc import Iterator
 
 from designer.base.texts import msg
 from designer.base.units import memory_text, percent_text
+from designer.help.choice_labels import name_of_choice
+from designer.help.field_labels import field_label
 from designer.inventory.as_built.checks import Check, Subject, Text, Topic
 from designer.inventory.as_built.collected import CollectedCluster, Facts
 from designer.inventory.readers.host_names import short_name
 from designer.inventory.readers.hyperv import PRIORITIES
 from designer.model.design import Design
-from designer.model.help.choice_labels import name_of_choice
-from designer.model.help.field_labels import field_label
 from designer.model.workload import ResourceGroup, RestartAction, VirtualMachine
 
 _UNSET = 0xFFFFFFFF

@@ -14,10 +14,10 @@ from designer.inventory.inventory import ClusterFacts, Subject
 from designer.inventory.names import sanitize_name
 from designer.inventory.placement import place
 from designer.model.array import MIRRORVIEW_FAMILIES, Array, ReplicationLicence
-from designer.model.blueprint import ARRAY_P, ARRAY_S, LAN, REPLICATION, WitnessPlace
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.site import SiteRole
+from designer.planning.blueprint import ARRAY_P, ARRAY_S, LAN, REPLICATION, WitnessPlace
 
 _HALVES = (SiteRole.PRIMARY, SiteRole.SECONDARY)
 _ARRAYS = {SiteRole.PRIMARY: ARRAY_P, SiteRole.SECONDARY: ARRAY_S}

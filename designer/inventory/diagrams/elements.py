@@ -4,8 +4,8 @@ import json
 from typing import Any, TypeVar
 
 from designer.base.frozen import Frozen
+from designer.help.field_labels import field_error_of
 from designer.model.array import Array, ConsistencyGroup, LunPair
-from designer.model.help.field_labels import field_error_of
 from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node

@@ -12,6 +12,7 @@ from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.ids import ID_PATTERN, next_id
 from designer.base.texts import Message, msg
+from designer.help.field_labels import field_label
 from designer.inventory.diagrams.diagram import Connection, Diagram, Shape, containers_of, title_of
 from designer.inventory.diagrams.elements import TYPES, Raw, fitted, without
 from designer.inventory.diagrams.facts import ELEMENT, KIND, fields_from
@@ -21,7 +22,10 @@ from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Line
 from designer.inventory.inventory import Origin, Subject
 from designer.inventory.names import sanitize_name
 from designer.inventory.parsing import errors
-from designer.model.auto_layout import (
+from designer.model.design import COLLECTIONS, Design
+from designer.model.layout import Layout, Place, Route, Waypoint
+from designer.model.policy import ClusterSettings
+from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
     MEDIATOR_HEIGHT,
@@ -31,10 +35,6 @@ from designer.model.auto_layout import (
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
 )
-from designer.model.design import COLLECTIONS, Design
-from designer.model.help.field_labels import field_label
-from designer.model.layout import Layout, Place, Route, Waypoint
-from designer.model.policy import ClusterSettings
 
 _COLLECTIONS = {
     Kind.SITE: "sites",

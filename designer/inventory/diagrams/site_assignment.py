@@ -10,11 +10,11 @@ from designer.inventory.diagrams.kinds import Kind
 from designer.inventory.draft import ImportOptions, Line
 from designer.inventory.inventory import Host, Subject
 from designer.inventory.placement import place
-from designer.model.auto_layout import arrange
 from designer.model.design import Design
 from designer.model.layout import Layout
 from designer.model.link import SanLink
 from designer.model.site import SiteRole
+from designer.planning.auto_layout import arrange
 from designer.resilience.storage.follow_vms import with_storage_following
 
 

@@ -6,7 +6,8 @@ from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.inventory.target.proposal import Plan
 from designer.inventory.target_options import Sized
 from designer.model.era import facts
-from designer.model.sizing.packing import PEAK_WRITE_MIB_S, VOLUME_FILL_PERCENT
+from designer.planning.sizing.packing import VOLUME_FILL_PERCENT
+from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
 
 def assumptions_of(plan: Plan) -> Iterator[Message]:

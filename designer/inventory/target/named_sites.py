@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.inventory.inventory import Host, Machine
 from designer.inventory.names import sanitize_name
 from designer.inventory.placement import ranked
-from designer.model.blueprint import PRIMARY, SECONDARY
+from designer.planning.blueprint import PRIMARY, SECONDARY
 
 _MAX_NAME = 120
 

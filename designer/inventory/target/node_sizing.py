@@ -11,9 +11,9 @@ from designer.inventory.target_options import Sized, Target
 from designer.model.era import Era, facts
 from designer.model.node import root_reserve_mib
 from designer.model.reference import limits
-from designer.model.sizing.hardware import NodeSize, cpu_steps, node_sizes
-from designer.model.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
 from designer.model.workload import VirtualMachine
+from designer.planning.sizing.hardware import NodeSize, cpu_steps, node_sizes
+from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
 
 _PROPOSALS = 3
 _THREADS_PER_CORE = 2

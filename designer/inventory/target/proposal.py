@@ -12,12 +12,12 @@ from designer.inventory.selection import chosen, with_guests
 from designer.inventory.target.demand import Demand, demand_of
 from designer.inventory.target.node_sizing import NodeSizing
 from designer.inventory.target_options import Sized, Target
-from designer.model.blueprint import Blueprint
 from designer.model.era import Era, facts
-from designer.model.planning.advice import advised, check_fit, products_for, usual_witness, witnesses_for
-from designer.model.sizing.volumes import Stores
 from designer.model.storage.product import StorageProduct, Switching
-from designer.model.storage_choice import MOST_RACK_NODES, usual_choice
+from designer.planning.advice import advised, check_fit, products_for, usual_witness, witnesses_for
+from designer.planning.blueprint import Blueprint
+from designer.planning.sizing.volumes import Stores
+from designer.planning.storage_choice import MOST_RACK_NODES, usual_choice
 
 
 @record

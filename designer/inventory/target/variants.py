@@ -11,12 +11,13 @@ from designer.inventory.target.assumptions import assumptions_of
 from designer.inventory.target.proposal import Plan, plan_for
 from designer.inventory.target_options import Sized
 from designer.model.array import LunPair
-from designer.model.auto_layout import arrange
-from designer.model.blueprint import ARRAY_P, ARRAY_S, PRIMARY, SECONDARY, build
 from designer.model.design import Design
-from designer.model.sizing.hardware import cpu_family_of
-from designer.model.sizing.packing import (
-    PEAK_WRITE_MIB_S,
+from designer.model.storage.product import Switching
+from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.auto_layout import arrange
+from designer.planning.blueprint import ARRAY_P, ARRAY_S, PRIMARY, SECONDARY, build
+from designer.planning.sizing.hardware import cpu_family_of
+from designer.planning.sizing.packing import (
     USUAL_CSV_GIB,
     VOLUME_FILL_PERCENT,
     apportion,
@@ -27,11 +28,10 @@ from designer.model.sizing.packing import (
     starting_at,
     volume_size_gib,
 )
-from designer.model.sizing.volumes import Stores, missing_logs
-from designer.model.storage.product import Switching
-from designer.model.storage_change import port_mbit, with_enough_drives
-from designer.model.storage_choice import USUAL_VOLUMES
-from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.sizing.volumes import Stores, missing_logs
+from designer.planning.storage_change import port_mbit, with_enough_drives
+from designer.planning.storage_choice import USUAL_VOLUMES
+from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
 _MOST_USUAL_VOLUMES = 64
 _MAX_GIB, _MAX_MBIT, _MAX_WRITE_MIB_S = 1 << 30, 10_000_000, 1e6

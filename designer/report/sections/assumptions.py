@@ -8,7 +8,6 @@ from designer.model.heartbeat import is_published_default
 from designer.model.policy import MigrationSettings, MigrationTransport, PrecopyLaw, ResiliencySettings
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
-from designer.model.sizing.packing import PEAK_WRITE_MIB_S
 from designer.model.storage.product import Switching
 from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
@@ -18,6 +17,7 @@ from designer.resilience.cluster.isolation import isolation_us, supports_resilie
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.resync import entered_mib_s
 from designer.resilience.network.migration_options import SMB_CONNECTIONS, saving_percent, transport_of
+from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
 _ESTIMATED, _DOCUMENTED, _MEASURED = "J", "V", "F"
 _MIGRATION_TIMINGS: dict[str, Message] = {

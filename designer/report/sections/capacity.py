@@ -11,8 +11,8 @@ from designer.comparison.memory_left import fullest, memory_left
 from designer.comparison.metrics import least_memory, of_kind
 from designer.drawing.charts.memory_bars import memory_bars
 from designer.drawing.graphics.lettering import Lettering
+from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.model.help.role_texts import has_only_vms
 from designer.report.content import (
     Align,
     Block,

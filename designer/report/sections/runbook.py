@@ -7,7 +7,6 @@ from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import duration_text
 from designer.model.design import Design
-from designer.model.sizing.packing import PEAK_WRITE_MIB_S
 from designer.report.citations import citations
 from designer.report.content import (
     Align,
@@ -32,6 +31,7 @@ from designer.runbook.assemble import assemble
 from designer.runbook.outline import outline
 from designer.runbook.steps import PREAMBLE, WHERE, Procedure, Role, Runbook, Step, where_text
 from designer.runbook.writers.name_lists import with_named_lists
+from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
 _MOST_VMS = 250
 """Above this, simulating every migration takes minutes and the chapter becomes too long to read."""

@@ -5,8 +5,8 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
 from designer.drawing.graphics.geometry import Rect
+from designer.help.role_texts import role_counts
 from designer.model.design import Design
-from designer.model.help.role_texts import role_counts
 from designer.model.site import SiteRole
 from designer.report.content import (
     Block,

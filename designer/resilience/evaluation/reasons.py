@@ -4,8 +4,8 @@ from collections.abc import Callable
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
+from designer.help.role_wording import for_roles
 from designer.model.design import Design
-from designer.model.help.role_wording import for_roles
 from designer.model.policy import FailoverPolicy
 from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected
 from designer.resilience.cluster.votes import Quorum

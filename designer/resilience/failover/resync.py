@@ -11,9 +11,9 @@ from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_MS, US_PER_S, m
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
-from designer.model.sizing.writes import write_rate
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import COPYING
+from designer.storage.capacity.writes import write_rate
 from designer.topology.down import Down
 
 _LEAST_SHARE = 10

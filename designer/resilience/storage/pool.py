@@ -9,8 +9,8 @@ from dataclasses import replace
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S, mib_per_second
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.sizing.pool_capacity import racks_of
 from designer.model.workload import VirtualMachine
+from designer.storage.capacity.pool_capacity import racks_of
 from designer.topology.down import Down
 from designer.topology.pool import complete_racks, copies_per_node, copies_per_rack, serves_pool
 from designer.topology.reach import partitions

@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 
 from designer.base.texts import Message, msg, msg_n
+from designer.help.role_wording import for_roles
 from designer.model.design import Design
-from designer.model.help.role_wording import for_roles
 from designer.resilience.storage.storage_replica import is_replica
 
 REPLICA_WORDING: Mapping[str, Message] = {

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
+from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.policy import EnablerProduct, QuorumMode
 from designer.model.site import SiteRole
 from designer.resilience.evaluation.matrix import row

@@ -4,9 +4,9 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, sentences
+from designer.help.choice_labels import name_of_choice
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.link import PLAIN_IP_PROTOCOLS
 from designer.model.mediator import Mediator
 from designer.model.products import mediator_of, product_of, switching_of

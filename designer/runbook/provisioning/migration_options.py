@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from designer.base.texts import msg
+from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.policy import MigrationTransport
 from designer.resilience.network.migration_options import (
     allows_parallel_migrations,

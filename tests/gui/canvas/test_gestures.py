@@ -26,9 +26,9 @@ from designer.drawing.graphics.marks import texts_of
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.placement import MoveElements, SetWaypoints
 from designer.editing.support.new_elements import ElementKind
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 pytestmark = pytest.mark.mostly_slow
 

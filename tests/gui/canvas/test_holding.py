@@ -17,8 +17,8 @@ from designer.app.window.main_window import MainWindow
 from designer.drawing.graphics.geometry import Point, corners_of
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.placement import MoveElements
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 pytestmark = pytest.mark.mostly_slow
 

@@ -12,8 +12,8 @@ from designer.app.canvas.inline_editing import NameEditor
 from designer.app.canvas.overlays.adornments import handle_points
 from designer.app.window.main_window import MainWindow
 from designer.drawing.graphics.geometry import Point
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 Button, Held = Qt.MouseButton, Qt.KeyboardModifier
 pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support", "grabbing")]

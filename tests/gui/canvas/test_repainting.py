@@ -24,8 +24,8 @@ from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.placement import MoveElements, MoveIntoSite
 from designer.editing.commands.properties import SetProperty, SetVote
 from designer.engine.run import run
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import applied_or_same, commands, full_project
 from tests.support.pictures import drawn
 from tests.support.sample_projects import article

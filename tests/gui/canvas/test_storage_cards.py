@@ -4,10 +4,10 @@ import pytest
 
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.geometry import Point
-from designer.model.blueprint import WitnessPlace
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS
-from designer.model.storage_change import MediatorPlace
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.storage_change import MediatorPlace
 from tests.gui.canvas.test_holding import Hand
 from tests.support.product_designs import design_on
 

@@ -27,11 +27,11 @@ from designer.editing.commands.properties import MoveVms
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
-from designer.model.auto_layout import COLUMN_GAP, NODE_WIDTH, SITE_HEAD, SITE_PADDING, arrange
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.site import SiteRole
+from designer.planning.auto_layout import COLUMN_GAP, NODE_WIDTH, SITE_HEAD, SITE_PADDING, arrange
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 LEFT = Qt.MouseButton.LeftButton
 ALT, SHIFT, CTRL = (

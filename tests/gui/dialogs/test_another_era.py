@@ -5,9 +5,9 @@ from PySide6.QtCore import Qt
 
 from designer.app.dialogs.version_change import VersionChangeDialog
 from designer.app.document.document_controller import DocumentController
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 
 @pytest.fixture

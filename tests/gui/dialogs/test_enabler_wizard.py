@@ -11,12 +11,12 @@ from designer.app.dialogs.enabler_wizard.wizard import EnablerWizard
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.assets.loader import sample_bytes
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.project import Project
-from designer.model.unconfigured import unconfigured
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.unconfigured import unconfigured
 from tests.support.builders import project_of
 from tests.support.scripts import changes, moves, ran, running_on
 

@@ -5,7 +5,7 @@ from pytestqt.qtbot import QtBot
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.variants.form import choose
 from designer.app.services.context import AppContext
-from designer.model.blueprint import build
+from designer.planning.blueprint import build
 
 
 def test_the_enabler_is_left_out_only_where_the_storage_has_one(context: AppContext, qtbot: QtBot) -> None:

@@ -9,8 +9,8 @@ from PySide6.QtCore import Qt
 from designer.app.modes.compare.compare_page import CHANNEL, ComparePage
 from designer.app.modes.document.document_page import PREVIEW, DocumentPage
 from designer.app.runtime.background import TaskRunner
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 
 class _Stalled(Executor):

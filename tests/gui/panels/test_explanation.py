@@ -13,9 +13,9 @@ from designer.app.panels.findings.problems import ProblemsPanel
 from designer.app.services.context import AppContext
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.variants import AddWaiver
-from designer.model.blueprint import Blueprint, build
 from designer.model.note import Waiver
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
 

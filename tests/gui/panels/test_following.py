@@ -21,8 +21,8 @@ from designer.app.window.workspace import Workspace
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.properties import SetProperty
 from designer.editing.support.new_elements import ElementKind
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import commands, full_project
 
 pytestmark = pytest.mark.mostly_slow

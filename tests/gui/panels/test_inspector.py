@@ -18,11 +18,11 @@ from designer.app.panels.properties.kind_choice import KindChoice
 from designer.app.services.context import AppContext, build_context
 from designer.editing.commands.properties import SetProperty
 from designer.model.array import ConsistencyGroup
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.node import Edition
 from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.workload import MemoryKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 DESIGN = "two-plus-one"
 

@@ -23,12 +23,12 @@ from designer.base.texts import msg
 from designer.drawing.diagram.layers import Layer, layer_name
 from designer.editing.commands.elements import AddElement, RenameElement
 from designer.editing.support.new_elements import ElementKind
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.model.workload import MemoryKind, VmMemory
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import with_settings
 
 pytestmark = pytest.mark.mostly_slow

@@ -14,8 +14,8 @@ from designer.app.document.document_controller import CheckResult
 from designer.app.panels.findings.problem_bar import ProblemBar
 from designer.app.panels.findings.problem_groups import Grouping
 from designer.editing.fixes import fix_for
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
 

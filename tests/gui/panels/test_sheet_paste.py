@@ -13,9 +13,9 @@ from designer.app.panels.tables.table_cells import Rows, table_text
 from designer.app.panels.tables.table_editor import TableEditor
 from designer.app.window.main_window import MainWindow
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 
 def _pasted(project: Project, rows: Rows, text: str) -> tuple[Design, tuple[str, ...]]:

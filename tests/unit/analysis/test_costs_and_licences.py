@@ -5,11 +5,11 @@ import pytest
 from designer.analysis.bom.costs import cost_reason, costs
 from designer.analysis.bom.licences import Metric, licence_counts, processor_count
 from designer.model.array import ReplicationMode
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct
+from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed, changed_all, sound, with_settings
 
 

@@ -5,11 +5,11 @@ import pytest
 from designer.analysis.finding import Finding
 from designer.analysis.run import analyse
 from designer.analysis.version_change import in_era
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.heartbeat import is_published_default
 from designer.model.reference.limits import Standing
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.runbook.cmdlets import set_heartbeat
 from designer.runbook.dialect import dialect_of
 from tests.support.designs import changed, with_settings

@@ -3,13 +3,13 @@
 import pytest
 
 from designer.analysis.rules.network import ports_closed
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import PortUse
 from designer.model.products import product_named
 from designer.model.reference.limits import PORTS
-from designer.model.storage_change import StorageChoice
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.storage_change import StorageChoice
 from designer.report.sections.inventory.infrastructure import network_tables
 from designer.resilience.network.ports import PURPOSES, needed_ports
 from designer.runbook.assemble import assemble

@@ -18,7 +18,6 @@ from designer.model.array import (
     ReplicationMode,
     ReplicationTechnology,
 )
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import LinkProtocol, NetworkLink, NetworkRole, PortUse, SanLink
@@ -26,6 +25,7 @@ from designer.model.node import CpuVendor, Edition, Nic
 from designer.model.policy import EnablerProduct, MigrationTransport, QuorumMode, Validation
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import MemoryKind, ResourceSettings, ServiceRole, StartPriority, VmMemory, WorkloadKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, sound, with_settings
 from tests.support.pool_designs import POOL_CASES
 from tests.support.roles import with_role

@@ -8,7 +8,6 @@ from designer.analysis.finding import Severity
 from designer.analysis.run import RULES, analyse
 from designer.analysis.sources import SOURCES
 from designer.model.array import ArrayFamily, PairState, ReplicationMode, ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import COLLECTIONS, Design
 from designer.model.era import Era
 from designer.model.layout import Layout
@@ -17,6 +16,7 @@ from designer.model.note import Waiver
 from designer.model.policy import EnablerProduct, QuorumMode, Targets, Validation
 from designer.model.site import Site, SiteRole
 from designer.model.workload import MemoryKind, ResourceSettings, ServiceRole, VmMemory
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, sound, with_settings
 
 

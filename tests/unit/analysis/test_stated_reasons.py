@@ -6,10 +6,10 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.model.array import ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.workload import ServiceRole
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.terms import OUTCOME
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row

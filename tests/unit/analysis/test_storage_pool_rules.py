@@ -5,10 +5,10 @@ import pytest
 from designer.analysis.caveats import Result, caveats
 from designer.analysis.run import analyse
 from designer.cli.main import main
-from designer.model.blueprint import WitnessPlace
 from designer.model.project import Project
-from designer.model.sizing.pool_capacity import pool_capacity
 from designer.persistence.files import save
+from designer.planning.blueprint import WitnessPlace
+from designer.storage.capacity.pool_capacity import pool_capacity
 from tests.support.pool_designs import AZURE, campus, preferring, with_nodes
 
 

@@ -4,11 +4,11 @@ import pytest
 
 from designer.analysis.run import RULES, analyse
 from designer.analysis.version_change import PACKS, in_era, pack_of, version_change_effects
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, sound, with_settings
 
 

@@ -4,9 +4,9 @@ import pytest
 
 from designer.analysis.rules.links import RULES
 from designer.assessment.demand import demand_of
-from designer.model.sizing.packing import replication_mbit
-from designer.model.sizing.writes import WriteRate
+from designer.planning.sizing.packing import replication_mbit
 from designer.resilience.failover.resync import write_rates
+from designer.storage.capacity.writes import WriteRate
 from tests.support.designs import changed, changed_all, sound
 from tests.support.replica import replicated
 

@@ -4,8 +4,8 @@ from math import inf
 
 from designer.assessment.effects import FailureKind, evaluated, single_effects, site_then_node, site_then_node_effects
 from designer.model.array import PairState, ReplicationMode
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.reference import limits
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed_all

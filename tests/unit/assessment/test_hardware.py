@@ -4,10 +4,10 @@ import pytest
 
 from designer.assessment.hardware import hardware_of
 from designer.comparison import metrics
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.node import Edition
+from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed, changed_all
 
 

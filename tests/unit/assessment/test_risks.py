@@ -6,9 +6,9 @@ from designer.analysis.caveats import Result, caveats
 from designer.assessment.assess import assess
 from designer.assessment.downtime import downtime_of
 from designer.assessment.likelihood import Likelihood
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.project import Project
 from designer.model.reliability import PartKind, TypedFigures, TypedReliability
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.designs import changed_all
 from tests.support.pool_designs import campus

@@ -6,10 +6,10 @@ from designer.analysis.run import analyse
 from designer.assets.catalogue import catalogue
 from designer.base.errors import UnknownElement
 from designer.model.array import MIRRORVIEW_FAMILIES, SRDF_FAMILIES
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.reference.limits import ARRAY_LIMITS, Standing
 from designer.model.storage.catalogue import OFFERED
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import sound
 
 

@@ -8,9 +8,9 @@ from designer.cli.main import main
 from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.commands.properties import SetVote
 from designer.editing.commands.variants import RemoveDesign
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import save
+from designer.planning.blueprint import Blueprint, build
 
 
 @pytest.fixture

@@ -14,11 +14,11 @@ from designer.cli import main as command_line
 from designer.cli.main import COMMANDS, main
 from designer.cli.projects import find_vm
 from designer.cli.targets import typed_target
-from designer.model.blueprint import Blueprint, build
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.persistence.files import load, save
+from designer.planning.blueprint import Blueprint, build
 from designer.report.picture import KINDS
 from designer.resilience.cluster.fault_syntax import format_target
 

@@ -4,9 +4,9 @@ import pytest
 
 from designer.comparison.annual_downtime import yearly
 from designer.comparison.overview import overview
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 
 def test_the_year_adds_up_to_the_compared_minutes():

@@ -4,8 +4,8 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.comparison.automatic_failover import failover_advice
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.policy import FailoverPolicy
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 
 @pytest.mark.parametrize(

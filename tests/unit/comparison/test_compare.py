@@ -7,10 +7,10 @@ import pytest
 
 from designer.base.errors import UnknownElement
 from designer.comparison.compare import compare
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.policy import FailoverPolicy, Targets
 from designer.model.project import Project
 from designer.model.workload import MemoryKind, VmMemory
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 ARTICLE = Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 2)), build(Blueprint(2, 1))))
 SHARED = Project(

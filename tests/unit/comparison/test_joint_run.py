@@ -3,8 +3,8 @@
 from designer.base.texts import ENGLISH
 from designer.comparison.joint_run import run_jointly
 from designer.engine.kernel.timeline import Outcome
-from designer.model.blueprint import Blueprint, build
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix
 
 ONE_ONE, TWO_ONE = build(Blueprint(1, 1)), build(Blueprint(2, 1))

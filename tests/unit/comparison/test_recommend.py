@@ -6,12 +6,12 @@ from designer.assessment.outcome_words import Judgement
 from designer.comparison.compare import compare, with_priorities
 from designer.comparison.recommend import architects_choice
 from designer.compat.criteria_ranking import recommend
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.policy import Targets
 from designer.model.priorities import Priorities
 from designer.model.project import Project
 from designer.model.workload import MemoryKind, VmMemory
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 ASKING = VmMemory(kind=MemoryKind.DYNAMIC, startup_mib=1024, demand_mib=8192, maximum_mib=16_384)
 

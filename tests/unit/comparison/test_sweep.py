@@ -7,8 +7,8 @@ from designer.base.texts import msg
 from designer.comparison.criterion import Cell, Criterion
 from designer.comparison.sweep import Point, evaluate_shape, sweep_of
 from designer.comparison.trade_off import COST, DOWNTIME, SERVERS
-from designer.model.blueprint import Blueprint, WitnessPlace, build
-from designer.model.reshape import Shape
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.reshape import Shape
 
 
 def _point(servers, minutes, cost=None):

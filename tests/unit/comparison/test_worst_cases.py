@@ -8,10 +8,10 @@ from designer.assessment.outcome_words import Judgement
 from designer.base.units import seconds
 from designer.comparison.compare import compare, figures
 from designer.comparison.metrics import misses_rto
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.workload import MemoryKind, VmMemory
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed, with_settings
 

@@ -10,10 +10,10 @@ from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.geometry import Point, distance
 from designer.drawing.graphics.marks import Path
 from designer.drawing.graphics.scene import LINE_Z, SYMBOL_Z
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.layout import Layout, Route, Waypoint
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.note import Note
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.pictures import RULER, drawn, line_crosses, texts_in
 
 DESIGN = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))

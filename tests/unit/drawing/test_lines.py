@@ -10,8 +10,8 @@ from designer.drawing.graphics.geometry import Point, corners_of
 from designer.drawing.graphics.marks import Path
 from designer.editing.commands.placement import MoveElements, SetWaypoints
 from designer.editing.layout.bounds import boxes
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.pictures import drawn
 
 DESIGN = build(Blueprint(2, 1, WitnessPlace.NONE))

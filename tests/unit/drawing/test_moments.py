@@ -8,8 +8,8 @@ from designer.drawing.overlays.overlay import compose_moment, condition_at, mome
 from designer.drawing.symbols.display_state import AS_DESIGNED, Health, VmStatus
 from designer.engine.kernel.state import Phase
 from designer.engine.run import run
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.pictures import RULER, drawn, sample_designs, texts_in, words_of
 
 DESIGN = build(Blueprint(2, 1, witness=WitnessPlace.THIRD))

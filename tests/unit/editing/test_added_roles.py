@@ -4,8 +4,8 @@ from designer.editing.commands.elements import AddElement
 from designer.editing.copying.clipboard import copy
 from designer.editing.copying.duplicate import CopyElements, PasteProperties
 from designer.editing.support.new_elements import ElementKind
-from designer.model.reshape import reshape, shapes
 from designer.model.workload import WorkloadKind
+from designer.planning.reshape import reshape, shapes
 from tests.support.added_roles import FILE_SERVER, SQL_SERVER, project_with_roles
 
 PROJECT = project_with_roles()

@@ -9,12 +9,12 @@ from designer.editing.commands.elements import RemoveElements
 from designer.editing.fixes import fix_for, fixable_rules, preview
 from designer.editing.undo.session import Session
 from designer.model.array import ArrayFamily, ReplicationMode
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import PortUse
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, sound, with_settings
 from tests.support.pool_designs import campus
 from tests.unit.analysis.test_rules import CASES, hosts

@@ -7,9 +7,9 @@ from designer.editing.commands.placement import MoveIntoSite
 from designer.editing.commands.properties import MoveVms
 from designer.editing.fixes import fix_for
 from designer.model.array import ConsistencyGroup, LunPair, PairState, ReplicationTechnology
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.condition import at_start
 from tests.support.designs import changed, changed_all
 

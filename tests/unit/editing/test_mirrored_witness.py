@@ -2,8 +2,8 @@
 
 import pytest
 
-from designer.model.blueprint import WitnessPlace
-from designer.model.storage_change import MediatorPlace
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.storage_change import MediatorPlace
 from designer.resilience.evaluation.matrix import row
 from tests.unit.editing.test_fixes import fixed, found
 from tests.unit.engine.test_mediator import metro

@@ -1,9 +1,9 @@
 """Quick fixes for heartbeat thresholds, the tie-break and a witness beside nodes."""
 
 from designer.editing.fixes import fix_for
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.builders import project_of
 from tests.support.designs import changed, sound, with_settings
 

@@ -20,8 +20,8 @@ from designer.model.changes import diff
 from designer.model.default_names import ENGLISH_NAMES
 from designer.model.design_platform import Platform
 from designer.model.era import Era
-from designer.model.planning.platforms import platform_of
 from designer.model.project import Project
+from designer.planning.platforms import platform_of
 
 DESIGN = "design-1"
 TWO_PLUS_ONE = "site site node@site-p node@site-p node@site-s"

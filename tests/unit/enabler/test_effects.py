@@ -4,9 +4,9 @@ import pytest
 
 from designer.enabler.configure import configured
 from designer.engine.kernel.timeline import Outcome as RunOutcome
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.policy import FailoverPolicy
-from designer.model.unconfigured import unconfigured
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.unconfigured import unconfigured
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import evaluate

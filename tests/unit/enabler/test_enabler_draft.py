@@ -5,9 +5,9 @@ from dataclasses import replace
 from designer.enabler.draft import Draft
 from designer.enabler.obstacles import Stage
 from designer.enabler.remedies import SplitLuns
-from designer.model.blueprint import Blueprint, build
 from designer.model.policy import FailoverPolicy
-from designer.model.unconfigured import unconfigured
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.unconfigured import unconfigured
 from tests.support.builders import project_of
 
 

@@ -11,11 +11,11 @@ from designer.enabler.discovery import discover
 from designer.enabler.obstacles import Stage
 from designer.enabler.services import default_choices, detect_services
 from designer.model.array import ArrayFamily, ReplicationLicence, ReplicationTechnology
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct, FailoverPolicy
-from designer.model.unconfigured import unconfigured
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.unconfigured import unconfigured
 from tests.support.builders import project_of
 from tests.support.designs import changed, changed_all, with_settings
 

@@ -3,12 +3,12 @@
 import pytest
 
 from designer.model.array import ConsistencyGroup, PairState, ReplicationMode
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import LinkProtocol
 from designer.model.policy import FailoverPolicy
 from designer.model.workload import FurtherKind, FurtherResource, RestartAction
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences, started

@@ -5,8 +5,8 @@ import subprocess
 import sys
 
 from designer.engine.run import run
-from designer.model.auto_layout import arrange
 from designer.model.layout import Layout
+from designer.planning.auto_layout import arrange
 from tests.support.designs import changed
 from tests.support.scripts import design, fails, moves, script, with_share
 

@@ -9,10 +9,10 @@ from designer.cli.main import main
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.run import run
 from designer.engine.serialize import run_json
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.persistence.files import save
+from designer.planning.blueprint import Blueprint, build
 
 DESIGN = build(Blueprint(2, 1, vms=2))
 MOVE = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")

@@ -3,9 +3,9 @@
 import pytest
 
 from designer.engine.kernel.timeline import Outcome
-from designer.model.blueprint import ARRAY_P, ARRAY_S
 from designer.model.node import CpuVendor
 from designer.model.scenario import MovementKind
+from designer.planning.blueprint import ARRAY_P, ARRAY_S
 from tests.support.designs import changed, changed_all
 from tests.support.scripts import changes, design, fails, in_phase, moves, phases, ran, running_on
 

@@ -5,9 +5,9 @@ See docs/model/failover.md.
 
 from designer.engine.kernel.state import ResourceKind, ResourceStatus, Waiting
 from designer.model.array import ConsistencyGroup
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.workload import FurtherKind, FurtherResource
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.agreement import differences
 from tests.support.scripts import fails, ran, repairs, running_on
 

@@ -3,9 +3,9 @@
 import pytest
 
 from designer.engine.run import run
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import row
 
 DESIGN = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=1))

@@ -3,10 +3,10 @@
 import pytest
 
 from designer.engine.kernel.timeline import Outcome
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome as Letter
 from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences

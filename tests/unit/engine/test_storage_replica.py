@@ -3,11 +3,11 @@
 import pytest
 
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.scenario import Movement, MovementKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
 from tests.support.agreement import differences

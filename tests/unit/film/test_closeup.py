@@ -19,11 +19,11 @@ from designer.film.closeup_memory import Page, memory_maps, round_volumes
 from designer.film.closeup_storage import ACTIVE_PATH
 from designer.film.film import Film
 from designer.model.array import ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.workload import FurtherResource
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, sound
 from tests.support.sample_projects import article
 

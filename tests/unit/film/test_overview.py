@@ -18,9 +18,9 @@ from designer.engine.run import run
 from designer.film.beat import Cue
 from designer.film.film import Film
 from designer.film.overview import Overview
-from designer.model.auto_layout import NODE_HEIGHT, NODE_WIDTH
-from designer.model.blueprint import Blueprint, build
 from designer.model.scenario import Action, ActionKind, Scenario
+from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
+from designer.planning.blueprint import Blueprint, build
 from tests.support.pictures import RULER, texts_in
 from tests.support.sample_projects import article
 

@@ -9,8 +9,8 @@ from designer.inventory.composition import compose
 from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Host, Inventory, Machine, Origin
 from designer.inventory.target_options import Target
-from designer.model.blueprint import Blueprint, WitnessPlace, build
-from designer.model.reshape import Shape, reshape
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.reshape import Shape, reshape
 from designer.resilience.evaluation.matrix import row
 
 

@@ -3,10 +3,10 @@
 import pytest
 
 from designer.model.array import ConsistencyGroup, LunCopy
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.vm_classes import representative_vms
 from designer.model.workload import StartPriority, VmMemory
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed
 
 FOUR = build(Blueprint(1, 1, WitnessPlace.THIRD, vms=4))

@@ -5,10 +5,10 @@ import json
 import pytest
 
 from designer.model.array import ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.persistence.migrations.v006_to_v007 import upgrade
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import matrix, row
 from tests.support.designs import changed_all
 

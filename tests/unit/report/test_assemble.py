@@ -14,7 +14,6 @@ from designer.base.units import US_PER_S, duration_text
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.array import ReplicationTechnology
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.note import Waiver
@@ -22,6 +21,7 @@ from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.model.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble, fingerprint
 from designer.report.chapter import Chapter
 from designer.report.content import (

@@ -5,11 +5,11 @@ import pytest
 from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.blueprint import Blueprint, build
 from designer.model.policy import Targets
 from designer.model.project import Project
 from designer.model.register import RegisterEntry, RegisterKind
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Block, Bullets, Cell, Table, texts_in, walk
 from designer.report.evidence import Evidence, gather
 from designer.report.sections.failures import failures_section

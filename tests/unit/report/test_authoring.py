@@ -11,10 +11,10 @@ from designer.assets.translations import translator
 from designer.base.errors import DesignerError
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.authoring import MAX_LOGO_BYTES, ChapterText, Paper, Template
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.register import DocumentDetails
 from designer.persistence.template_file import load_template, save_template
+from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble
 from designer.report.authored import authored_chapter
 from designer.report.branding import legible, read_logo

@@ -9,10 +9,10 @@ from designer.assets.reliability import reliability
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.reliability import SetPartFigures
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.reliability import PartKind, TypedFigures
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Cell, Figure, Section, Table
 from designer.report.evidence import Evidence, gather
 from designer.report.sections.availability import availability_section

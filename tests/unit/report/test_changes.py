@@ -6,8 +6,8 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetVote
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Bullets, Cell, Table
 from designer.report.evidence import gather
 from designer.report.sections.changes import changes_section

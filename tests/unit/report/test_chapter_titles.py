@@ -4,8 +4,8 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble
 from designer.report.content import Section, walk
 from designer.report.evidence import gather

@@ -9,10 +9,10 @@ from pypdf import PdfReader
 
 from designer.analysis.sources import SOURCES, vendor_documents
 from designer.base.texts import ENGLISH, msg
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.reference.limits import Standing
 from designer.model.storage.catalogue import OFFERED
+from designer.planning.blueprint import Blueprint, build
 from designer.report.citations import citations, with_sources
 from designer.report.content import Cell, Facts, Paragraph, Section, texts_in
 from designer.report.document import report

@@ -8,12 +8,12 @@ from designer.analysis.figures.replication_link import write_budget
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.model.storage_change import StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 from designer.report.content import Figure, Paragraph, Table
 from designer.report.evidence import Evidence, gather
 from designer.report.sections.assumptions import assumptions_section

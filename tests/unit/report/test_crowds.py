@@ -3,8 +3,8 @@
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Cell
 from designer.report.row_grouping import abbreviated_names, merge_failure_rows, merge_identical_rows
 from designer.resilience.evaluation.matrix import matrix

@@ -9,8 +9,8 @@ import pytest
 from designer.base.errors import DesignerError
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
-from designer.model.blueprint import Blueprint, build
 from designer.model.era import Era
+from designer.planning.blueprint import Blueprint, build
 from designer.report.collected import read_collected
 from designer.report.content import Cell, Section, Table, texts_in, walk
 from designer.report.sections.installed_state import installed_state_section

@@ -3,8 +3,8 @@
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Cell, Table
 from designer.report.sections.inventory.infrastructure import vm_sizes
 from designer.report.sections.inventory.storage import lun_sizes

@@ -9,7 +9,7 @@ from designer.drawing.graphics.geometry import Point, Rect, rectangle
 from designer.drawing.graphics.ink import DARK, LIGHT, Role
 from designer.drawing.graphics.lettering import Style
 from designer.drawing.graphics.scene import Scene, SceneItem
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 from designer.report.picture import KINDS, MARGIN, picture
 from tests.support.adapter_promises import LETTERING
 from tests.support.pictures import drawn

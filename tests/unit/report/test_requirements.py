@@ -6,10 +6,10 @@ from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.variants import AddRegisterEntry
-from designer.model.blueprint import Blueprint, build
 from designer.model.policy import Targets
 from designer.model.project import Project
 from designer.model.register import RegisterKind
+from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Cell, KeyFigures, Table, walk
 from designer.report.evidence import gather
 from designer.report.profile import Profile, number_for

@@ -9,9 +9,9 @@ import pytest
 from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter, chapters_of
 from designer.report.content import Checklist, Commands, Document, Paragraph, Section, Table, walk

@@ -4,13 +4,13 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.storage.product import HostPaths
-from designer.model.storage_change import MediatorPlace, StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import MediatorPlace, StorageChoice
 from designer.report.assemble import assemble
 from designer.report.content import Facts, texts_of
 from designer.report.evidence import gather

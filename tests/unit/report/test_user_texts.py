@@ -6,9 +6,9 @@ from designer.assets.loader import sample_bytes
 from designer.assets.samples import SAMPLES
 from designer.assets.translations import translator
 from designer.comparison.compare import compare
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, build
 from designer.report.user_texts import own_texts
 
 

@@ -4,8 +4,8 @@ from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Callout, KeyFigures, Table, Tone
 from designer.report.evidence import gather
 from designer.report.sections.capacity import capacity_section

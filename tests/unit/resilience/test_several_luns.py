@@ -5,9 +5,9 @@ import pytest
 from designer.base.errors import UnknownElement
 from designer.editing.support.removal import without
 from designer.model.array import PairState
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import describe, down_by, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row

@@ -6,9 +6,9 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.analysis.version_change import in_era
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.cluster.votes import decisive_pick, initial_votes, settled_votes, tie_break_candidates
 from designer.resilience.evaluation.matrix import row

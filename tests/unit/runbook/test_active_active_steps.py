@@ -4,11 +4,11 @@ from functools import cache
 
 import pytest
 
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.model.storage_change import MediatorPlace, StorageChoice
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.storage_change import MediatorPlace, StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.products.vendor_commands import ARRAY_COMMANDS
 from designer.runbook.steps import Role, Step

@@ -5,12 +5,12 @@ import re
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.model.storage_change import StorageChoice
 from designer.model.workload import FurtherKind, FurtherResource, ResourceSettings, StartPriority
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 from designer.runbook import cmdlets
 from designer.runbook.assemble import assemble
 from designer.runbook.dialect import Dialect, dialect_of

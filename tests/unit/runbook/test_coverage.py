@@ -12,15 +12,15 @@ import pytest
 from pydantic import BaseModel
 
 from designer.base.texts import ENGLISH
-from designer.model import blueprint
 from designer.model.array import ConsistencyGroup, LunCopy, ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.layout import Layout
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.model.storage_change import StorageChoice
 from designer.model.workload import FurtherKind, FurtherResource, MemoryKind, ResourceSettings, VmMemory
+from designer.planning import blueprint
+from designer.planning.storage_change import StorageChoice
 from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.building import build
 from tests.support.added_roles import project_with_roles

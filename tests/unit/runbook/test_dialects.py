@@ -3,10 +3,10 @@
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import WitnessPlace
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.workload import MemoryKind
+from designer.planning.blueprint import WitnessPlace
 from designer.runbook.assemble import assemble
 from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.writers.markdown import markdown

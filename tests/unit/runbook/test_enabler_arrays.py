@@ -1,9 +1,9 @@
 """SRDF/CE and MirrorView/CE: only the commands that the vendor's source shows (S170), and words for the rest."""
 
-from designer.model.blueprint import Blueprint, build
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.model.storage_change import StorageChoice
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.storage_change import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.steps import Step
 

@@ -6,13 +6,13 @@ from dataclasses import replace
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.storage.catalogue import OFFERED, PRODUCTS
 from designer.model.storage.product import StorageProduct
-from designer.model.storage_change import StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.steps import Role, Step
 from designer.runbook.writers.markdown import markdown

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 from designer.runbook.assemble import assemble
 from designer.runbook.quoting import listed
 from designer.runbook.writers.line_breaks import wrap_command

@@ -3,7 +3,7 @@
 import re
 
 from designer.base.texts import msg
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 from designer.runbook.dialect import dialect_of
 from designer.runbook.steps import Command, Procedure, Runbook, Step
 from designer.runbook.writers.name_lists import with_named_lists

@@ -3,7 +3,7 @@
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 from designer.runbook.outline import evacuation_us, outline
 from designer.runbook.timing.rehearsal import ends_of, simulate_evacuation, with_serial_migrations
 

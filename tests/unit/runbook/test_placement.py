@@ -3,11 +3,11 @@
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.model.storage_change import StorageChoice
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.storage_change import StorageChoice
 from designer.runbook.assemble import assemble
 from designer.runbook.provisioning.generations import vm_generation
 from designer.runbook.writers.markdown import markdown

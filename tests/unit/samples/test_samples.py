@@ -12,10 +12,10 @@ from designer.assets.loader import sample_names
 from designer.assets.samples import SAMPLES, sample
 from designer.base.errors import UnknownElement
 from designer.comparison.compare import compare
-from designer.model.auto_layout import NODE_HEIGHT, NODE_WIDTH
 from designer.model.project import Project
 from designer.model.scenario import MovementKind
 from designer.persistence.codec import decode
+from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.verdict import evaluate
 from tests.support.sample_projects import all_projects, file_of

@@ -16,9 +16,9 @@ from designer.editing.copying.duplicate import CopyBeside
 from designer.editing.layout import bounds
 from designer.editing.support.new_elements import ElementKind
 from designer.model.array import Array
-from designer.model.auto_layout import COLUMN_GAP, ROW_GAP
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP
 
 NUDGE, FAR_NUDGE, FINE_NUDGE = 8, 40, 1
 _COPY_MODIFIERS = Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.ShiftModifier

@@ -25,7 +25,6 @@ from designer.editing.layout.collision import FreeSpace, free_space_for
 from designer.editing.support import allowed_connections
 from designer.editing.undo.command import Command
 from designer.model.array import Array
-from designer.model.auto_layout import SITE_HEAD
 from designer.model.design import Design
 from designer.model.mediator import Mediator
 from designer.model.node import Node
@@ -33,6 +32,7 @@ from designer.model.note import Note
 from designer.model.site import Site
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.planning.auto_layout import SITE_HEAD
 
 _DRAG_PIXELS = 4
 _HOVER_REACH = 26.0

@@ -17,8 +17,8 @@ from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetClusterSetting
 from designer.enabler.draft import Draft
 from designer.enabler.services import detect_services
+from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.policy import FailoverPolicy
 from designer.model.reference import limits
 

@@ -27,7 +27,7 @@ from designer.base.texts import msg, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.enabler.draft import Draft
 from designer.enabler.services import GroupChoice
-from designer.model.help.choice_labels import name_of_choice
+from designer.help.choice_labels import name_of_choice
 from designer.model.policy import FailoverPolicy
 
 _ID = Qt.ItemDataRole.UserRole

@@ -13,8 +13,8 @@ from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.drawing.graphics.ink import Role
 from designer.enabler.discovery import SeenArray, SeenLun
 from designer.enabler.draft import Draft
+from designer.help.choice_labels import name_of_choice
 from designer.model.era import ERA_FACTS
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.node import Node
 
 

@@ -13,7 +13,7 @@ from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.enabler.draft import Draft
 from designer.enabler.services import Service, detect_services
-from designer.model.help.choice_labels import name_of_choice
+from designer.help.choice_labels import name_of_choice
 
 _ID = Qt.ItemDataRole.UserRole
 

@@ -27,13 +27,13 @@ from designer.inventory.target_options import (
     Sized,
     Target,
 )
-from designer.model.blueprint import WitnessPlace
 from designer.model.era import ERA_FACTS, Era
-from designer.model.planning.advice import products_for, witnesses_for
 from designer.model.products import product_named
-from designer.model.sizing.hardware import node_sizes
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
+from designer.planning.advice import products_for, witnesses_for
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.sizing.hardware import node_sizes
 from designer.report.terms import WITNESS_PLACE
 
 _COLUMNS = (

@@ -10,9 +10,9 @@ from designer.app.widgets.reading_list import ReadingListDialog
 from designer.base.texts import Message, msg
 from designer.comparison.diff.change_texts import value_text
 from designer.comparison.diff.difference import CLUSTER, difference
+from designer.help.field_labels import field_label
 from designer.model.changes import diff
 from designer.model.design import Design
-from designer.model.help.field_labels import field_label
 from designer.model.project import Project
 
 

@@ -14,12 +14,12 @@ from designer.base.texts import msg, msg_in, msg_n
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.model.blueprint import WitnessPlace
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.planning.advice import witnesses_for
 from designer.model.products import products_of
-from designer.model.reshape import shape_of
+from designer.planning.advice import witnesses_for
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.reshape import shape_of
 from designer.report.terms import WITNESS_PLACE
 
 

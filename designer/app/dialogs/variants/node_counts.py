@@ -9,8 +9,8 @@ from designer.app.services.context import AppContext
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
+from designer.help.role_texts import role_counts
 from designer.model.design import Design
-from designer.model.help.role_texts import role_counts
 
 MAX_VARIANTS = 6
 _COUNTS = re.compile(r"([0-9]{1,4})\+([0-9]{1,4})")

@@ -11,12 +11,12 @@ from designer.app.widgets.parts import plain_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.storage_product import ChangeStorage
+from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.products import products_of
 from designer.model.site import SiteRole
-from designer.model.storage_change import storage_choice_of
+from designer.planning.storage_change import storage_choice_of
 
 _NONE = msg("none")
 _Values = tuple[Message | str, ...]

@@ -8,15 +8,15 @@ from PySide6.QtGui import QStandardItemModel
 
 from designer.app.dialogs.variants.form import Form, choose
 from designer.base.texts import Message, msg, msg_in
+from designer.help.choice_labels import name_of_choice
 from designer.model.era import Era
-from designer.model.help.choice_labels import name_of_choice
-from designer.model.planning.advice import products_for, usual_choice
-from designer.model.planning.platforms import product_label
 from designer.model.products import product_named
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct, Switching
-from designer.model.storage_change import MediatorPlace, StorageChoice
-from designer.model.storage_choice import runs_on
+from designer.planning.advice import products_for, usual_choice
+from designer.planning.platforms import product_label
+from designer.planning.storage_change import MediatorPlace, StorageChoice
+from designer.planning.storage_choice import runs_on
 
 MEDIATOR_PLACES = {
     MediatorPlace.THIRD: msg_in("mediator", "At a third site"),

@@ -35,7 +35,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import LANGUAGES, Language, Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetDocumentDetail
-from designer.model.help.field_labels import field_label
+from designer.help.field_labels import field_label
 from designer.model.register import DocumentStatus
 from designer.report.open_points import OpenPoints, open_points
 from designer.report.profile import Profile, number_for

@@ -10,7 +10,7 @@ from designer.app.widgets.parts import plain_label
 from designer.editing.commands.authoring import ExplainRecommendation
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.undo.command import Command
-from designer.model.help.field_labels import field_label
+from designer.help.field_labels import field_label
 from designer.model.project import Project
 from designer.model.register import DocumentDetails
 

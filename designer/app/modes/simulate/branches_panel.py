@@ -13,7 +13,7 @@ from designer.app.widgets.parts import PADDING, plain_label, push_button
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
-from designer.model.help.role_wording import worded_for
+from designer.help.role_wording import worded_for
 
 _INDEX_ROLE = int(Qt.ItemDataRole.UserRole)
 _ICONS = {Role.ONLINE: "circle-check", Role.PENDING: "info-circle", Role.FAILED: "alert-triangle"}

@@ -11,6 +11,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
 from designer.editing.undo.command import Command
+from designer.help.field_labels import field_label
+from designer.help.role_texts import role_kind_name
 from designer.model.array import (
     Array,
     ArrayFamily,
@@ -24,8 +26,6 @@ from designer.model.array import (
 )
 from designer.model.design import Design, Element
 from designer.model.era import Era
-from designer.model.help.field_labels import field_label
-from designer.model.help.role_texts import role_kind_name
 from designer.model.link import (
     LinkProtocol,
     Network,
@@ -52,8 +52,6 @@ from designer.model.policy import (
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site
-from designer.model.sizing.pool_capacity import pool_capacity
-from designer.model.sizing.usage import volume_usage
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import (
     MemoryKind,
@@ -65,6 +63,8 @@ from designer.model.workload import (
     WorkloadKind,
 )
 from designer.resilience.cluster.votes import initial_votes
+from designer.storage.capacity.pool_capacity import pool_capacity
+from designer.storage.capacity.usage import volume_usage
 
 _SHORT: dict[str, Message] = {
     "dirty_mib_s": msg_in("field", "Dirty rate"),

@@ -1,9 +1,9 @@
 """Which inspector fields apply to a design's storage product, and what the product calls them."""
 
 from designer.base.texts import Message, msg
+from designer.help.choice_labels import short_name_of_choice
 from designer.model.array import Array, LunPair, PairState, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design, Element
-from designer.model.help.choice_labels import short_name_of_choice
 from designer.model.link import ReplicationLink, SanLink
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct

@@ -7,8 +7,8 @@ from designer.app.widgets.parts import UNIT, plain_label, section_head
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text, memory_text, microseconds
 from designer.drawing.graphics.ink import Role
+from designer.help.role_texts import role_counts
 from designer.model.design import Design
-from designer.model.help.role_texts import role_counts
 from designer.model.link import NetworkLink, ReplicationLink
 
 _TITLES = {"workload": msg("Workload"), "distance": msg("Distance"), "targets": msg("Targets")}

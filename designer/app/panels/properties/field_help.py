@@ -15,10 +15,10 @@ from designer.app.widgets.theme import PADDING, TABS
 from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
-from designer.model.help.choice_labels import name_of_choice
-from designer.model.help.cluster_help import CLUSTER_MEANINGS
-from designer.model.help.element_help import ELEMENT_MEANINGS
-from designer.model.help.field_help import Meaning
+from designer.help.choice_labels import name_of_choice
+from designer.help.cluster_help import CLUSTER_MEANINGS
+from designer.help.element_help import ELEMENT_MEANINGS
+from designer.help.field_help import Meaning
 
 _WIDTH = 348
 _UNLIMITED = 1e9

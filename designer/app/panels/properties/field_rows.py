@@ -31,8 +31,8 @@ from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.base.texts import Message, msg, msg_in
+from designer.help.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.design import Design, Element
-from designer.model.help.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.note import Note
 
 MIXED = "–"

@@ -29,7 +29,7 @@ from designer.drawing.dependencies.figure import Part
 from designer.drawing.dependencies.tree import ResourceBox
 from designer.editing.commands.resources import AddResource, RemoveResource, ReplaceResource
 from designer.editing.undo.command import Command
-from designer.model.help.choice_labels import name_of_choice
+from designer.help.choice_labels import name_of_choice
 from designer.model.workload import FurtherKind, FurtherResource, ResourceGroup
 
 _SIDE_WIDTH = 250

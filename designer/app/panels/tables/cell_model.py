@@ -15,9 +15,9 @@ from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.elements import AddElement
 from designer.editing.undo.command import Command
+from designer.help.choice_labels import name_of_choice
 from designer.model.array import PairState
 from designer.model.design import Design, Element
-from designer.model.help.choice_labels import name_of_choice
 
 Index = QModelIndex | QPersistentModelIndex
 _ROLE = Qt.ItemDataRole

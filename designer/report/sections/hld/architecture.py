@@ -6,19 +6,19 @@ from designer.analysis.lookups import oldest_era
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, memory_text
 from designer.comparison.metrics import longest_outage_us, of_kind, slowest
+from designer.help.role_texts import role_counts
 from designer.model.array import ReplicationMode
 from designer.model.default_names import at_site_text
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.help.role_texts import role_counts
 from designer.model.site import Site, SiteRole
-from designer.model.sizing.logs import log_volumes
 from designer.model.witness import WitnessKind
 from designer.report.content import Paragraph, Section
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.inventory.products import product_names
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.outcome import Outcome
+from designer.storage.capacity.logs import log_volumes
 
 
 def architecture_section(studied: AnalysedDesign) -> Section | None:

@@ -8,12 +8,12 @@ from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of, products_of
-from designer.model.sizing.logs import log_volumes
 from designer.model.storage.product import Switching
 from designer.model.witness import WitnessKind
 from designer.report.content import Cell, Column, Paragraph, Section, Table
 from designer.report.sections.inventory.products import replication_names
 from designer.resilience.cluster.isolation import supports_resiliency
+from designer.storage.capacity.logs import log_volumes
 
 _Topic = tuple[Message, Message]
 

@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Sequence
 
 from designer.base.texts import msg
+from designer.help.role_texts import role_kind_name
 from designer.model.address_plan import claims_of
 from designer.model.design import Design
-from designer.model.help.role_texts import role_kind_name
 from designer.model.link import Network
 from designer.model.node import Node
 from designer.report.content import Block, Cell, Column, Row, Section, Table, Text

@@ -13,9 +13,9 @@ from designer.base.units import (
     rate_text,
     seconds_text,
 )
+from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.help.choice_labels import name_of_choice
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct
 from designer.model.reference.limits import PORTS

@@ -17,11 +17,11 @@ from designer.model.default_names import at_site_text
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of, products_of
 from designer.model.reference.limits import Limit, Standing
-from designer.model.sizing.pool_capacity import pool_capacity
 from designer.model.storage.product import Arbitration, StorageProduct, Switching
 from designer.report.citations import citations
 from designer.report.content import Block, Facts, Look, Paragraph, Text
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.capacity.pool_capacity import pool_capacity
 from designer.topology.mediation import lacks_preference
 from designer.topology.pool import has_four_copies
 

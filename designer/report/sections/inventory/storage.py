@@ -12,8 +12,6 @@ from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.products import product_of, products_of, words_of
-from designer.model.sizing.logs import log_volumes
-from designer.model.sizing.usage import VolumeUsage, volume_usage
 from designer.model.storage.product import Switching
 from designer.report.appendices import LONG_ROWS
 from designer.report.content import Align, Block, Cell, Column, Origin, Paragraph, Row, Section, Table, Text, Tone
@@ -23,6 +21,8 @@ from designer.report.sections.inventory.products import explained_products, prod
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.report.terms import ENABLER, MODE, POLICY, pair_state_text
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.capacity.logs import log_volumes
+from designer.storage.capacity.usage import VolumeUsage, volume_usage
 from designer.topology.mediation import lacks_preference
 
 _TYPED = Origin.TYPED

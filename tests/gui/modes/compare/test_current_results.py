@@ -8,8 +8,8 @@ from designer.app.modes.compare.compare_page import ComparePage
 from designer.editing.commands.properties import SetClusterSetting, SetVote
 from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.undo.macro import MacroCommand
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 
 @pytest.fixture

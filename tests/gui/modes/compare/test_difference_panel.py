@@ -11,8 +11,8 @@ from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetVote
 from designer.editing.undo.macro import MacroCommand
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow
 

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QLabel
 from designer.analysis.figures.memory import memory_figures
 from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 
 DESIGNS = (build(Blueprint(1, 1)), build(Blueprint(2, 1)))
 

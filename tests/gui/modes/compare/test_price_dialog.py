@@ -9,8 +9,8 @@ from designer.app.modes.compare.prices.price_entry import parse_amount
 from designer.app.modes.compare.prices.price_table import FIRST_PRICE, FIRST_VARIANT
 from designer.base.errors import EditRefused
 from designer.editing.commands.elements import RenameElement
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 
 @pytest.fixture

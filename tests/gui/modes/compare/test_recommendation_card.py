@@ -7,8 +7,8 @@ from PySide6.QtWidgets import QPushButton
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.comparison.compare import Comparison, compare
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 SMALL, EVEN = build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 2, WitnessPlace.THIRD, vms=2))
 

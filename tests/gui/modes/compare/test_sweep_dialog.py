@@ -6,9 +6,9 @@ from PySide6.QtCore import Qt
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.sweep.sweep_dialog import SweepDialog
 from designer.editing.commands.properties import SetVote
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
-from designer.model.reshape import shape_of, shapes
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.reshape import shape_of, shapes
 
 pytestmark = pytest.mark.mostly_slow
 

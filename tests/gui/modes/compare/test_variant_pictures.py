@@ -11,9 +11,9 @@ from designer.drawing.diagram.level_of_detail import far_marks, is_tiny, site_na
 from designer.drawing.graphics.marks import Text, bounds_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.graphics.scene import SITE_Z, SYMBOL_Z
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 _RULER = BundledRuler()
 _SIZES = ((2, 2), (1, 1), (2, 1), (4, 4))

@@ -7,8 +7,8 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.tabs.weights_panel import WeightsPanel
 from designer.comparison.compare import compare
 from designer.comparison.weights import weigh
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QToolTip
 from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
 from designer.base.texts import ENGLISH
 from designer.comparison.annual_downtime import yearly
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 
 
 @pytest.fixture

@@ -10,9 +10,9 @@ from PySide6.QtWidgets import QDialogButtonBox, QFileDialog, QLineEdit
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document.runbook_dialog import RunbookDialog
 from designer.app.services.notices import Notice
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support")]
 

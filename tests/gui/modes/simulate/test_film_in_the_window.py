@@ -21,9 +21,9 @@ from designer.app.services.notices import Notice, Severity
 from designer.app.window.main_window import MainWindow
 from designer.engine.kernel.state import VmCondition
 from designer.film.beat import BeatKind
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, build
 from tests.support.immediate import ImmediateExecutor
 
 pytestmark = pytest.mark.qt_log_ignore("does not support")

@@ -8,8 +8,8 @@ from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.run import run
-from designer.model.blueprint import Blueprint, build
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, build
 
 MIGRATION = Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
 DESIGN = build(Blueprint(2, 1))

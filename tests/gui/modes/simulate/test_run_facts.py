@@ -2,7 +2,7 @@
 
 from designer.app.modes.simulate.views.run_facts import vm_role, vm_text
 from designer.drawing.graphics.ink import Role
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed_all
 from tests.support.scripts import fails, ran
 

@@ -14,9 +14,9 @@ from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.run import run
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import LossKind
 from tests.support.product_designs import design_on
 from tests.support.scenario_list import confirm, open_composer, titles

@@ -14,9 +14,9 @@ from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetMemory
 from designer.editing.commands.variants import AddScenario
 from designer.engine.kernel.timeline import Outcome
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import events_of
 from tests.support.scenario_list import click_row, confirm, open_composer, set_parameter, titles
 

@@ -20,7 +20,6 @@ from designer.analysis.availability.texts import (
 from designer.analysis.availability.uncertainty import uncertainty
 from designer.analysis.figures.migration_estimate import Moves
 from designer.assets.reliability import reliability
-from designer.model.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.model.reliability import (
@@ -31,6 +30,7 @@ from designer.model.reliability import (
     TypedFigures,
     TypedReliability,
 )
+from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed, changed_all, with_settings
 

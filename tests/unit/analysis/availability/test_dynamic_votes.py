@@ -6,8 +6,8 @@ from designer.analysis.availability.assess import Study
 from designer.analysis.availability.dynamic_votes import solve_markov
 from designer.analysis.availability.logic.assumptions import Assumptions
 from designer.assets.reliability import reliability
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 NEVER = (1e30, 1e-30)
 

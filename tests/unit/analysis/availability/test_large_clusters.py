@@ -7,7 +7,7 @@ from designer.analysis.availability.assess import Study
 from designer.analysis.availability.logic.skeleton import skeleton_of
 from designer.analysis.availability.logic.states import StateEvaluator
 from designer.assets.reliability import reliability
-from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 
 def study(per_site, vms, **options):

@@ -5,8 +5,8 @@ import pytest
 from designer.analysis.availability.assess import Study
 from designer.analysis.availability.monte_carlo import estimate
 from designer.assets.reliability import reliability
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 NEVER = (1e30, 1e-30)
 DESIGNS = {

@@ -10,8 +10,8 @@ import pytest
 from designer.analysis.availability.assess import Study
 from designer.analysis.availability.open_psa import open_psa
 from designer.assets.reliability import reliability
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.shipped import sample_designs
 
 SHIPPED = [pytest.param(design, id=name) for name, design in sample_designs().items()]

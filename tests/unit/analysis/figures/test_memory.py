@@ -3,9 +3,9 @@
 import pytest
 
 from designer.analysis.figures.memory import PressureLevel, memory_figures, node_memory
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.workload import MemoryKind, VmMemory
+from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed
 
 GIB = 1024

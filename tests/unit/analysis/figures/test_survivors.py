@@ -13,10 +13,10 @@ from designer.analysis.figures.survivors import (
     losses,
     settled,
 )
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.workload import MemoryKind, StartPriority, VmMemory
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import Instant, parse_target
 from designer.resilience.evaluation.verdict import evaluate
 from tests.support.designs import changed, changed_all, never_seen

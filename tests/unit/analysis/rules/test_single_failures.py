@@ -7,7 +7,6 @@ import pytest
 from designer.analysis.run import analyse
 from designer.cli.main import main
 from designer.engine.kernel.compile import compile_design
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.note import Waiver
@@ -15,6 +14,7 @@ from designer.model.policy import FailoverPolicy
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
 from designer.persistence.codec import encode
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.votes import initial_quorum, reachable_witness_vote
 from designer.resilience.evaluation.single_failures import failing_elements
 from tests.support.designs import changed, sound

@@ -13,11 +13,11 @@ from designer.analysis.run import analyse
 from designer.editing.fixes import fix_for
 from designer.enabler.obstacles import find_obstacles
 from designer.model.array import LunCopy, LunPair, PairState
-from designer.model.blueprint import WitnessPlace
 from designer.model.project import Project
-from designer.model.sizing.usage import volume_usage
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import Switching
+from designer.planning.blueprint import WitnessPlace
+from designer.storage.capacity.usage import volume_usage
 from tests.support.designs import changed_all
 from tests.support.storage_findings import on, preferring
 

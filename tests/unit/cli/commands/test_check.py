@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from designer.cli.main import main
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.note import Waiver
 from designer.model.project import Project
 from designer.persistence.files import save
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 
 @pytest.fixture

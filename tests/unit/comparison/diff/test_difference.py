@@ -4,8 +4,8 @@ import pytest
 
 from designer.comparison.diff.change_texts import value_text
 from designer.comparison.diff.difference import CLUSTER, difference
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 
 @pytest.fixture

@@ -9,8 +9,8 @@ from designer.assets.loader import sample_bytes
 from designer.comparison.compare import Comparison, compare
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.comparison.summary.key_rows import Topic, key_caveats, key_rows
-from designer.model.blueprint import Blueprint, build
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix, row
 
 

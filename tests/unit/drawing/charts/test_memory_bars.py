@@ -8,8 +8,8 @@ from designer.drawing.charts.memory_bars import memory_bars
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.blueprint import Blueprint, build
 from designer.model.workload import MemoryKind, VmMemory
+from designer.planning.blueprint import Blueprint, build
 
 LETTERING = Lettering(BundledRuler(), ENGLISH)
 

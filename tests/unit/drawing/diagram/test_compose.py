@@ -13,13 +13,13 @@ from designer.drawing.graphics.scene import SYMBOL_Z
 from designer.drawing.symbols.display_state import Condition, Flow, Health, PairLook, VmCondition, VmStatus
 from designer.drawing.symbols.link import directed
 from designer.model.array import PairState
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.layout import Layout, Route, Waypoint
 from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.site import Site, SiteRole
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed
 from tests.support.pictures import RULER, blueprint_designs, drawn, line_crosses, sample_designs, texts_in, words_of
 

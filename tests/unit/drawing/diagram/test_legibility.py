@@ -10,10 +10,10 @@ from designer.drawing.diagram.legibility import PAPER_TEXT, SCREEN_TEXT, fitting
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.marks import text_bounds, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.model.storage_change import StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 from tests.support.designs import changed
 
 RULER = BundledRuler()

@@ -17,10 +17,10 @@ from designer.drawing.symbols.display_state import AS_DESIGNED, Condition, Healt
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
 from designer.inventory.parsing.contents import Contents
-from designer.model.blueprint import WitnessPlace
 from designer.model.layout import Layout
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
-from designer.model.storage_change import MediatorPlace
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.storage_change import MediatorPlace
 from designer.report.diagram.files import DIAGRAM_KINDS, diagram
 from tests.support.product_designs import design_on
 

@@ -8,7 +8,7 @@ from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Mark, Path, bounds_of, texts_of
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 from tests.support.pictures import RULER
 
 LETTERING = Lettering(RULER, translator("en"))

@@ -5,7 +5,7 @@ import pytest
 from designer.base.texts import ENGLISH, Message, msg
 from designer.drawing.graphics.scene import BADGE_Z
 from designer.drawing.overlays.badges import badges_of, findings_overlay
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 from tests.support.pictures import RULER, drawn, texts_in
 
 MESSAGE = msg("RAM")

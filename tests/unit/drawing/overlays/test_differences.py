@@ -6,7 +6,7 @@ from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.overlays.differences import Missing, Sign, marked_differences, missing_from
-from designer.model.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, build
 
 LETTERING = Lettering(BundledRuler(), ENGLISH)
 SCENE = compose(build(Blueprint(2, 1)), LETTERING.ruler, LETTERING.translator)

@@ -16,9 +16,9 @@ from designer.editing.support.allowed_connections import (
 )
 from designer.editing.support.new_elements import ElementKind
 from designer.model.array import Array
-from designer.model.blueprint import WitnessPlace
 from designer.model.node import Node
 from designer.model.site import Site
+from designer.planning.blueprint import WitnessPlace
 from tests.support.builders import project_of, two_plus_one
 
 D = "two-plus-one"

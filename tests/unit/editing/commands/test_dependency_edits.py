@@ -6,9 +6,9 @@ from designer.base.errors import EditRefused
 from designer.base.texts import ENGLISH
 from designer.editing.commands.dependencies import AddDependency, RemoveDependency
 from designer.editing.commands.resources import AddResource
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.workload import FurtherKind, WorkloadKind
+from designer.planning.blueprint import Blueprint, build
 from designer.resilience.failover.dependencies import resources_of
 
 _PLAIN = build(Blueprint(2, 1, vms=1))

@@ -7,7 +7,6 @@ from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import AddElement, AddVms, ClusterVm, RemoveElements, RenameElement
 from designer.editing.layout.bounds import boxes
 from designer.editing.support.new_elements import ElementKind
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.layout import Layout
@@ -15,6 +14,7 @@ from designer.model.policy import QuorumMode
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
+from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of, two_plus_one
 
 D = "two-plus-one"

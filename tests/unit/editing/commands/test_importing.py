@@ -1,9 +1,9 @@
 """A design from outside comes into a project as one step."""
 
 from designer.editing.commands.importing import ImportDesign
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.register import DocumentDetails, RegisterKind, Translation
+from designer.planning.blueprint import Blueprint, build
 
 
 def test_a_design_joins_the_others_with_an_id_and_a_label_of_its_own():

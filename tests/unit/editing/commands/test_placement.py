@@ -23,11 +23,11 @@ from designer.editing.commands.placement import (
 )
 from designer.editing.commands.properties import SetProperty
 from designer.editing.layout.bounds import Box, boxes, members_of, site_at
-from designer.model.auto_layout import arrange
-from designer.model.blueprint import Blueprint, build
 from designer.model.layout import Layout, Place, Route, Waypoint
 from designer.model.note import Note
 from designer.model.project import Project
+from designer.planning.auto_layout import arrange
+from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of, two_plus_one
 
 D = "two-plus-one"

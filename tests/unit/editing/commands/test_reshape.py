@@ -4,10 +4,10 @@ import pytest
 
 from designer.base.errors import EditRefused
 from designer.editing.commands.reshape import AddShape
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.reshape import Shape, shape_of
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.reshape import Shape, shape_of
 
 
 @pytest.fixture

@@ -10,9 +10,9 @@ from designer.editing.commands.resources import (
     SetDependencies,
     allowed_dependencies,
 )
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.model.workload import FurtherKind, ResourceGroup
+from designer.planning.blueprint import Blueprint, build
 
 DESIGN, GROUP = "one-plus-one", "group-01"
 

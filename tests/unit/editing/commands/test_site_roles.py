@@ -7,8 +7,8 @@ from designer.base.errors import EditRefused
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty
 from designer.editing.commands.site_roles import SwapSiteRoles
-from designer.model.blueprint import Blueprint, build
 from designer.model.site import SiteRole
+from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of
 
 D = "two-plus-two"

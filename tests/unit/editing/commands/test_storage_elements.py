@@ -7,13 +7,13 @@ from designer.editing.commands.elements import AddElement, RemoveElements, Renam
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.support.new_elements import ElementKind
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.products import product_of
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
-from designer.model.storage_change import StorageChoice
 from designer.model.workload import WorkloadKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_change import StorageChoice
 
 SHARING = [product for product in OFFERED if product.uses_csv]
 

@@ -21,11 +21,11 @@ from designer.editing.commands.variants import (
     ReplaceRegisterEntry,
     ReplaceScenario,
 )
-from designer.model.blueprint import Blueprint, build
 from designer.model.note import Waiver
 from designer.model.project import Project
 from designer.model.register import RegisterKind
 from designer.model.scenario import Movement, MovementKind
+from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of, two_plus_one
 
 D = "two-plus-one"

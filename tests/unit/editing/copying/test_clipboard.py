@@ -10,11 +10,11 @@ from designer.editing.commands.placement import SetWaypoints
 from designer.editing.commands.variants import AddEmptyDesign
 from designer.editing.copying.clipboard import FORMAT, Paste, copy, cut, left_out
 from designer.editing.layout.bounds import boxes
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.layout import Layout
 from designer.model.policy import QuorumMode
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.builders import project_of, two_plus_one
 
 D = "two-plus-one"

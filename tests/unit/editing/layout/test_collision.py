@@ -8,10 +8,10 @@ from designer.editing.commands.placement import MoveElements, MoveIntoSite
 from designer.editing.copying.duplicate import CopyElements
 from designer.editing.layout.bounds import Box, boxes, members_of
 from designer.editing.layout.collision import FreeSpace, free_space_for
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.witness import WitnessKind
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.builders import blueprints, project_of, two_plus_one
 
 steps = st.integers(-700, 700)

@@ -5,8 +5,8 @@ from designer.editing.commands.placement import MoveIntoSite
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import with_element, with_new
-from designer.model.blueprint import Blueprint, build
 from designer.model.link import SanLink
+from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of, two_plus_one
 
 

@@ -5,10 +5,10 @@ import pytest
 from designer.base.errors import EditRefused
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.copying.cut_restore import Cutting, restore_cut
-from designer.model.blueprint import WitnessPlace
 from designer.model.design import check_integrity
 from designer.model.note import Waiver
 from designer.model.policy import QuorumMode
+from designer.planning.blueprint import WitnessPlace
 from tests.support.builders import project_of, two_plus_one
 
 D = "two-plus-one"

@@ -9,8 +9,8 @@ from designer.editing.commands.properties import SetMemory
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.macro import MacroCommand, PrecomputedCommand
 from designer.editing.undo.session import Session
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
 
 DESIGN = "two-plus-one"
 ADD = AddElement(DESIGN, ElementKind.NODE, inside="site-s")

@@ -6,9 +6,9 @@ See docs/model/timings.md; S7.
 import pytest
 
 from designer.engine.kernel.state import NodeCondition, VmCondition
-from designer.model.blueprint import Blueprint, build
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy, Isolation
+from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.support.scripts import fails, moves, ran, repairs

@@ -1,9 +1,9 @@
 """The watch over pending resources: PendingTimeout, DeadlockTimeout, and what follows (docs/model/failover.md)."""
 
 from designer.engine.kernel.state import ResourceKind, Waiting
-from designer.model.blueprint import WitnessPlace
 from designer.model.design import Design
 from designer.model.scenario import MovementKind
+from designer.planning.blueprint import WitnessPlace
 from tests.support.scripts import changes, design, fails, moves, ran, running_on
 
 SWAP_MS = 200_000

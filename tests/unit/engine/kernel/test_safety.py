@@ -21,9 +21,9 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.run import run
 from designer.model.array import PairState
-from designer.model.blueprint import Blueprint, build
 from designer.model.era import Era
 from designer.model.scenario import Action, ActionKind, Scenario
+from designer.planning.blueprint import Blueprint, build
 from tests.support.designs import changed_all
 from tests.support.scripts import design, with_share
 

@@ -13,10 +13,10 @@ from designer.engine.kernel.safety import INVARIANTS, Change, violations
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, VmCondition
 from designer.engine.kernel.tracking import storage
 from designer.engine.kernel.tracking.differences import changed_places, exchanged, spliced
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage_choice import StorageChoice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_choice import StorageChoice
 from designer.resilience.cluster.admission import can_start
 from designer.resilience.cluster.condition import Case
 from designer.resilience.failover.options import keeps_storage

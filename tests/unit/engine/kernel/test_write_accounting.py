@@ -11,8 +11,8 @@ from designer.engine.kernel.timeline import Timeline
 from designer.engine.kernel.write_accounting import changed_kib, wholly_stale
 from designer.engine.serialize import run_json
 from designer.model.array import PairState, ReplicationMode
-from designer.model.blueprint import WitnessPlace
 from designer.model.design import Design
+from designer.planning.blueprint import WitnessPlace
 from tests.support.scripts import design, fails, ran, repairs, with_share, writing
 
 US = 1_000_000

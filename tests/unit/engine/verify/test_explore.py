@@ -18,7 +18,7 @@ from designer.engine.verify.explore import (
     tasks,
     with_first_vms,
 )
-from designer.model.blueprint import WitnessPlace
+from designer.planning.blueprint import WitnessPlace
 from tests.support.scripts import design, fails, moves, repairs, script, with_share
 
 OUTCOMES = {"completed", "cancelled", "failed", "refused", "unaffected", "recovered", "stopped"}

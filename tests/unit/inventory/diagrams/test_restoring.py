@@ -10,8 +10,8 @@ from designer.inventory.formats import read
 from designer.inventory.inventory import Subject
 from designer.inventory.parsing.contents import Contents
 from designer.inventory.parsing.errors import InventoryUnreadable
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.site import SiteRole
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.diagram.files import diagram
 from tests.support.drawings import vertex
 

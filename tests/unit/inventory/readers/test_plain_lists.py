@@ -9,7 +9,7 @@ from designer.inventory.import_summary import describe
 from designer.inventory.kinds import Kind
 from designer.inventory.parsing.contents import Contents
 from designer.inventory.parsing.errors import InventoryUnreadable
-from designer.model.sizing.usage import volume_usage
+from designer.storage.capacity.usage import volume_usage
 from tests.support.workbooks import rvtools, workbook
 
 HEADS = ["Name", "RAM (GB)", "vCPU"]

@@ -16,15 +16,15 @@ from designer.inventory.inventory import Host, Inventory, Machine, Origin
 from designer.inventory.reimport import known_in
 from designer.inventory.target.proposal import preview
 from designer.inventory.target_options import Target
-from designer.model.blueprint import WitnessPlace
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.model.sizing.hardware import NodeSize
-from designer.model.sizing.usage import volume_usage
 from designer.model.storage.catalogue import OFFERED
 from designer.model.workload import StartPriority
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.sizing.hardware import NodeSize
 from designer.resilience.evaluation.matrix import row
+from designer.storage.capacity.usage import volume_usage
 
 GIB = 1024
 

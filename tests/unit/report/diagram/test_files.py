@@ -6,9 +6,9 @@ from xml.etree.ElementTree import Element, fromstring
 import networkx as nx
 import pytest
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.note import Note
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.diagram.files import diagram
 
 

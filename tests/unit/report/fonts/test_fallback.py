@@ -12,9 +12,9 @@ from designer.cli.main import main
 from designer.drawing.diagram.compose import compose
 from designer.drawing.graphics.ink import Face
 from designer.drawing.graphics.ruler import BundledRuler, _unicode_table, font_bytes
-from designer.model.blueprint import Blueprint, build
 from designer.model.project import Project
 from designer.persistence.files import save
+from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Code, Commands, Paragraph, Prose, Section, Span
 from designer.report.fonts.installed import FOLDERS_VARIABLE
 from designer.report.fonts.ruler import FallbackRuler, screen_warnings

@@ -16,11 +16,11 @@ from reportlab.platypus import Paragraph as PdfParagraph
 from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH, Translator
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.blueprint import Blueprint, build
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.register import DocumentDetails, RegisterEntry, RegisterKind, Revision
 from designer.persistence.codec import decode
+from designer.planning.blueprint import Blueprint, build
 from designer.report.content import (
     Align,
     Bullets,

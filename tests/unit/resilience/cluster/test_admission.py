@@ -2,10 +2,10 @@
 
 import pytest
 
-from designer.model.blueprint import Blueprint, build
 from designer.model.era import Era
 from designer.model.node import Node
 from designer.model.workload import MemoryKind, StartPriority, VirtualMachine, VmMemory
+from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.admission import (
     Loads,
     can_receive,

@@ -3,7 +3,7 @@
 import pytest
 
 from designer.base.errors import UnknownElement
-from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by, format_target, parse_target
 
 DESIGN = build(Blueprint(2, 1, witness=WitnessPlace.THIRD))

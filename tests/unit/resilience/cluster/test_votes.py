@@ -2,10 +2,10 @@
 
 import pytest
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import QuorumMode
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
 from designer.resilience.cluster.votes import count_votes, favoured_site, initial_votes, settled_votes
 from designer.topology.down import Down

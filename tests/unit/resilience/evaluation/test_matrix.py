@@ -6,9 +6,9 @@ A trailing ``u`` says that the arrays no longer replicate afterwards.
 
 import pytest
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 

@@ -3,8 +3,8 @@
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.name_lists import hosts_text, named, nodes_opening, nodes_text
 

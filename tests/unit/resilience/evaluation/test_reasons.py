@@ -5,10 +5,10 @@ import re
 import pytest
 
 from designer.model.array import ReplicationTechnology
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.workload import RestartAction
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import matrix, row
 from tests.support.designs import changed, changed_all, with_settings
 

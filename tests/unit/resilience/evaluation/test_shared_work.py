@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.persistence.files import load
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.condition import Case
 from designer.resilience.evaluation import verdict
 from designer.resilience.evaluation.matrix import events_of, matrix, row

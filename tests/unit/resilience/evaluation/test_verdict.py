@@ -4,11 +4,11 @@ import pytest
 
 from designer.base.errors import UnknownElement
 from designer.model.array import PairState
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import EnablerProduct
 from designer.model.workload import StartPriority
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import Outcome

@@ -5,7 +5,7 @@ See docs/model/failover.md, docs/model/timings.md.
 
 import pytest
 
-from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 

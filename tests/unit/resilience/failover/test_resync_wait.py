@@ -6,7 +6,7 @@ See docs/model/storage.md#decision-table rows D5, D11; 7.3, 9.5.
 import pytest
 
 from designer.model.array import PairState
-from designer.model.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.support.agreement import started

@@ -3,8 +3,8 @@
 import pytest
 
 from designer.compat.retired import goodput_mbit
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.link import LinkProtocol, Network, NetworkRole
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.verdict import evaluate
 from designer.resilience.network.link_quality import Quality

@@ -37,8 +37,8 @@ from designer.drawing.graphics.scene import Scene
 from designer.editing.commands.reshape import AddShape
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.planning.advice import products_for
-from designer.model.reshape import Shape, reshape, shape_of, shapes
+from designer.planning.advice import products_for
+from designer.planning.reshape import Shape, reshape, shape_of, shapes
 
 CHANNEL = "own variants"
 _MAX_NODES = 8

@@ -11,7 +11,7 @@ from designer.comparison.sweep import Point, evaluate_shapes
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.reliability import TypedReliability
-from designer.model.reshape import Shape
+from designer.planning.reshape import Shape
 
 CHANNEL = "sweep"
 _BATCH_SIZE = 4

@@ -19,8 +19,8 @@ from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import US_PER_S, duration_text, percent_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import PairWrites, VmState
-from designer.model.help.role_texts import has_only_vms
-from designer.model.help.role_wording import worded_for
+from designer.help.role_texts import has_only_vms
+from designer.help.role_wording import worded_for
 from designer.resilience.network.migration_options import saving_percent
 
 _NONE = "–"

@@ -27,8 +27,8 @@ from designer.engine.kernel.state import (
     VmState,
 )
 from designer.engine.kernel.timeline import Moment, Outcome, Step, Timeline
+from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.model.help.role_texts import has_only_vms
 
 KIB_PER_MIB = 1024
 _NONE = "–"

@@ -11,10 +11,10 @@ from designer.analysis.availability.logic import symmetry
 from designer.analysis.availability.monte_carlo import _steps, estimate
 from designer.analysis.availability.open_psa import open_psa
 from designer.assets.reliability import reliability
-from designer.model.blueprint import WitnessPlace
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
-from designer.model.storage_change import MediatorPlace
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.storage_change import MediatorPlace
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.pool_designs import campus
 from tests.support.storage_findings import on

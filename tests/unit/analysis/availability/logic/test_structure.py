@@ -16,11 +16,11 @@ from designer.analysis.availability.logic.structure import derive_structure
 from designer.analysis.availability.texts import assumption_texts
 from designer.assets.reliability import reliability
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
-from designer.model.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
 from designer.model.era import Era
 from designer.model.link import NetworkLink
 from designer.model.node import Nic
 from designer.model.policy import FailoverPolicy
+from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import with_share

@@ -8,8 +8,8 @@ from designer.analysis.availability.assess import Study
 from designer.analysis.availability.logic import symmetry
 from designer.analysis.availability.monte_carlo import estimate
 from designer.assets.reliability import reliability
-from designer.model.blueprint import Blueprint, WitnessPlace, build
 from designer.model.design import Design
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed
 
 

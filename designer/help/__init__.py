@@ -1,0 +1,1 @@
+"""Labels, help texts and the glossary for the fields of the model."""

@@ -1,0 +1,311 @@
+"""Help texts for the cluster-wide settings, with their sources."""
+
+from designer.base.texts import msg
+from designer.help.field_help import Meaning
+from designer.model.reference.limits import Standing
+
+JUDGEMENT = Standing.JUDGEMENT
+PUBLISHED = Standing.PUBLISHED
+TO_VERIFY = Standing.TO_VERIFY
+
+CLUSTER_MEANINGS: dict[str, Meaning] = {
+    "ClusterSettings.name": Meaning(msg("The name of the cluster in the domain."), standing=JUDGEMENT),
+    "ClusterSettings.auto_start": Meaning(
+        msg("The Cluster service starts automatically when a node boots. Otherwise an administrator starts it."),
+        standing=JUDGEMENT,
+    ),
+    "ClusterSettings.validation": Meaning(
+        msg(
+            "The result of the Validate a Configuration Wizard. Microsoft supports only clusters that have passed "
+            "validation."
+        ),
+        ("S49",),
+        JUDGEMENT,
+    ),
+    "ClusterSettings.name_services_outside": Meaning(
+        msg("A domain controller and a DNS server run outside this cluster, so that it can cold-start."),
+        standing=JUDGEMENT,
+    ),
+    "ClusterSettings.metro_witness": Meaning(
+        msg(
+            "Assumes a mediator outside all sites that never fails. Add a mediator to the diagram to give it a "
+            "location."
+        ),
+        ("S28", "S36"),
+        JUDGEMENT,
+    ),
+    "Targets.data_loss_s": Meaning(
+        msg(
+            "Recovery point objective: the maximum acceptable data loss after any single failure, as a time. Zero: no "
+            "data loss. Empty: not checked."
+        )
+    ),
+    "Targets.recovery_s": Meaning(
+        msg("Recovery time objective: the longest acceptable VM downtime after any single failure. Empty: not checked.")
+    ),
+    "Targets.blackout_ms": Meaning(msg("The longest acceptable pause of a VM during a planned migration.")),
+    "Targets.write_ms": Meaning(
+        msg(
+            "The highest write latency that the applications tolerate. Distance increases the latency of mirrored "
+            "writes."
+        )
+    ),
+    "Targets.availability_percent": Meaning(
+        msg("The availability that the client requires of a VM. The document compares the estimate with it.")
+    ),
+    "Targets.headroom_percent": Meaning(
+        msg(
+            "The share of the surviving nodes' memory that must stay free after the worst failure. Empty: not checked."
+        ),
+        standing=JUDGEMENT,
+    ),
+    "EnablerSettings.product": Meaning(
+        msg("SRDF/CE is for Symmetrix arrays; MirrorView/CE is for CLARiiON and VNX."), ("S37", "S38"), JUDGEMENT
+    ),
+    "EnablerSettings.version": Meaning(
+        msg("The release determines support for Live Migration, Cluster Shared Volumes and Windows versions."),
+        standing=TO_VERIFY,
+    ),
+    "EnablerSettings.policy": Meaning(
+        msg("Whether cross-site failover is automatic or must be started by an administrator."),
+        standing=JUDGEMENT,
+    ),
+    "EnablerSettings.takeover_link_down": Meaning(
+        msg("Groups fail over even if the other array is unreachable. The copies may then diverge."),
+        ("S35",),
+        JUDGEMENT,
+    ),
+    "EnablerSettings.delay_failback": Meaning(
+        msg("Groups do not fail back immediately when a node rejoins."), standing=JUDGEMENT
+    ),
+    "QuorumSettings.mode": Meaning(
+        msg(
+            "The quorum voters: the nodes only, or also a file share, disk or cloud witness. An even number of nodes "
+            "needs a witness."
+        ),
+        ("S42", "S43"),
+        JUDGEMENT,
+    ),
+    "QuorumSettings.dynamic": Meaning(
+        msg(
+            "Votes are recalculated after each failure. Available from 2012 on; it does not help if half of the votes "
+            "are lost at once."
+        ),
+        ("S42",),
+        JUDGEMENT,
+    ),
+    "QuorumSettings.automatic_failover_wanted": Meaning(
+        msg(
+            "Cross-site failover must work without manual intervention. The rules check the votes and witness against "
+            "this."
+        ),
+        ("S42",),
+        JUDGEMENT,
+    ),
+    "QuorumSettings.preferred_site": Meaning(
+        msg(
+            "The site that keeps quorum when the votes split evenly: PreferredSite from 2016 on, "
+            "LowerQuorumPriorityNodeID in 2012 R2. Without it the cluster picks at random. It has no effect on the "
+            "racks of a campus cluster."
+        ),
+        ("S46",),
+    ),
+    "QuorumSettings.core_group_site": Meaning(
+        msg("The site that hosts the core cluster group. It usually wins a race for the witness."), ("S10",)
+    ),
+    "HeartbeatSettings.same_subnet_delay_ms": Meaning(
+        msg("The heartbeat interval within a subnet (SameSubnetDelay). Windows accepts 250 to 2000 ms."),
+        ("S47",),
+        PUBLISHED,
+    ),
+    "HeartbeatSettings.same_subnet_threshold": Meaning(
+        msg(
+            "Consecutive missed heartbeats before a node is declared down (SameSubnetThreshold): 3 to 120, in 2008 R2 "
+            "up to 10. The default is 5, with Hyper-V 10 from 2012 R2 on, and 20 in 2019 (assumed for later versions)."
+        ),
+        ("S47", "S74"),
+        PUBLISHED,
+    ),
+    "HeartbeatSettings.cross_subnet_delay_ms": Meaning(
+        msg("The heartbeat interval across subnets (CrossSubnetDelay). Windows accepts 250 to 4000 ms."),
+        ("S47",),
+        PUBLISHED,
+    ),
+    "HeartbeatSettings.cross_subnet_threshold": Meaning(
+        msg(
+            "Consecutive missed heartbeats allowed across subnets (CrossSubnetThreshold): 3 to 120, in 2008 R2 up to "
+            "20. A lossy link needs a higher value."
+        ),
+        ("S47", "S74"),
+        PUBLISHED,
+    ),
+    "HeartbeatSettings.cross_site_delay_ms": Meaning(
+        msg("The heartbeat interval across sites (CrossSiteDelay), for site-aware clusters from 2016 on."),
+        ("S47",),
+        PUBLISHED,
+    ),
+    "HeartbeatSettings.cross_site_threshold": Meaning(
+        msg("Consecutive missed heartbeats allowed across sites (CrossSiteThreshold), from 2016 on."),
+        ("S47",),
+        PUBLISHED,
+    ),
+    "ResiliencySettings.isolation": Meaning(
+        msg(
+            "Whether a running node that loses contact with the cluster is isolated and keeps its VMs for a time "
+            "(ResiliencyLevel, 2016 and later)."
+        ),
+        ("S7",),
+        PUBLISHED,
+    ),
+    "ResiliencySettings.period_s": Meaning(
+        msg(
+            "How long the cluster waits for a failed or isolated node before it fails its VMs over "
+            "(ResiliencyDefaultPeriod). The default is 240 s; Microsoft advises 10 s for stretched clusters."
+        ),
+        ("S7", "S56"),
+        PUBLISHED,
+    ),
+    "ResiliencySettings.quarantine_threshold": Meaning(
+        msg("How many times a node may fail within an hour before it is quarantined."), ("S7",), PUBLISHED
+    ),
+    "ResiliencySettings.quarantine_s": Meaning(
+        msg("How long a quarantined node is prevented from rejoining the cluster."), ("S7",), JUDGEMENT
+    ),
+    "ResiliencySettings.storage_timeout_s": Meaning(
+        msg(
+            "How long a VM stays paused while its CSV does not respond, before it is turned off "
+            "(AutomaticCriticalErrorActionTimeout, 2016 and later). Zero: it fails when its I/O times out."
+        ),
+        ("S13",),
+        PUBLISHED,
+    ),
+    "AccessPoint.address": Meaning(
+        msg("The IP addresses of the cluster name, one per client subnet, separated by commas.")
+    ),
+    "AccessPoint.host_record_ttl_s": Meaning(
+        msg("How long clients cache the DNS record. If addresses differ between sites, 300 s is recommended."),
+        ("S50",),
+        PUBLISHED,
+    ),
+    "AccessPoint.register_all_addresses": Meaning(
+        msg(
+            "The addresses at both sites are registered in DNS. Clients that try only the first one may face long "
+            "timeouts."
+        ),
+        ("S50",),
+        PUBLISHED,
+    ),
+    "AccessPoint.clients_try_all_addresses": Meaning(
+        msg("The clients try all addresses of a name, as with MultiSubnetFailover."), ("S50",), JUDGEMENT
+    ),
+    "MigrationSettings.efficiency_percent": Meaning(
+        msg("Goodput as a share of the link's bandwidth. On 1 Gbit/s Ethernet, 94 % was measured."), standing=PUBLISHED
+    ),
+    "MigrationSettings.rounds": Meaning(
+        msg(
+            "The maximum number of pre-copy rounds before the VM is paused for the final copy. Empty: the limit of "
+            "the Windows version."
+        ),
+        ("S10",),
+    ),
+    "MigrationSettings.parallel": Meaning(
+        msg(
+            "How many live migrations run at once. Empty: the default, which is two from 2012 to 2019 and otherwise "
+            "one. 2008 R2 cannot run more."
+        ),
+        ("S11", "S13", "S71"),
+    ),
+    "MigrationSettings.transport": Meaning(
+        msg("How memory is sent. Empty: the default, which is compression from 2012 R2 on and TCP/IP before."),
+        ("S13", "S72"),
+    ),
+    "MigrationSettings.compression_saving_percent": Meaning(
+        msg(
+            "The share of the copy time that compression is assumed to save. Published tests show 25 to 50 %; it "
+            "depends on the guest's memory and on spare CPU."
+        ),
+        standing=JUDGEMENT,
+    ),
+    "MigrationSettings.smb_saving_percent": Meaning(
+        msg("The share of the copy time that SMB is assumed to save over TCP/IP, for example with RDMA adapters."),
+        standing=JUDGEMENT,
+    ),
+    "MigrationSettings.law": Meaning(
+        msg(
+            "How memory dirtied between rounds is predicted. The saturating model allows for the same pages being "
+            "written repeatedly."
+        ),
+        standing=JUDGEMENT,
+    ),
+    "MigrationSettings.downtime_target_ms": Meaning(
+        msg("Pre-copy ends when the remaining memory can be sent within this time."), standing=JUDGEMENT
+    ),
+    "MigrationSettings.tcp_tolerance_ms": Meaning(
+        msg("How long TCP sessions survive while the VM does not respond."), ("S18",), JUDGEMENT
+    ),
+    "MigrationSettings.tcp_window_kib": Meaning(
+        msg("The maximum data in flight per TCP stream; it limits throughput on high-latency links. Empty: no limit."),
+        standing=PUBLISHED,
+    ),
+    "Timings.pre_check_ms": Meaning(
+        msg("Checks before a live migration: owner, memory and pair state."), standing=JUDGEMENT
+    ),
+    "Timings.setup_ms": Meaning(msg("Creating the planned VM on the target node."), standing=JUDGEMENT),
+    "Timings.final_state_ms": Meaning(
+        msg("Transferring CPU and device state while the VM is paused."), standing=JUDGEMENT
+    ),
+    "Timings.disk_off_ms": Meaning(msg("Taking the disk offline at the source."), standing=JUDGEMENT),
+    "Timings.role_change_ms": Meaning(msg("The R1/R2 swap for a group with one device."), standing=JUDGEMENT),
+    "Timings.role_change_per_device_ms": Meaning(
+        msg("The extra time for each additional device in the group."), standing=JUDGEMENT
+    ),
+    "Timings.disk_on_ms": Meaning(msg("Bringing the disk online at the target."), standing=JUDGEMENT),
+    "Timings.lateral_disk_ms": Meaning(
+        msg("Moving the disk to another node at the same site, without an R1/R2 swap."), standing=JUDGEMENT
+    ),
+    "Timings.resume_ms": Meaning(msg("Resuming the VM on the target node."), standing=JUDGEMENT),
+    "Timings.clean_up_ms": Meaning(
+        msg("Cleaning up on the source node; the VM is already running."), standing=JUDGEMENT
+    ),
+    "Timings.regroup_ms": Meaning(
+        msg("The surviving nodes agree on cluster membership after a failure."), standing=JUDGEMENT
+    ),
+    "Timings.arbitration_ms": Meaning(msg("Arbitrating for the witness."), standing=JUDGEMENT),
+    "Timings.disk_io_timeout_ms": Meaning(
+        msg("How long Windows waits for a disk before it reports an error."), standing=JUDGEMENT
+    ),
+    "Timings.local_restart_ms": Meaning(msg("Restarting a failed VM on the same node."), standing=JUDGEMENT),
+    "Timings.lateral_try_ms": Meaning(
+        msg("The duration of a failed attempt on another node at the same site."), standing=JUDGEMENT
+    ),
+    "Timings.takeover_link_up_ms": Meaning(
+        msg("Storage failover while the other array is reachable."), standing=JUDGEMENT
+    ),
+    "Timings.takeover_link_down_ms": Meaning(
+        msg("Storage failover while the other array is unreachable."), standing=JUDGEMENT
+    ),
+    "Timings.io_pause_ms": Meaning(
+        msg("How long I/O stops while active-active arrays arbitrate. Empty: the figure for the product."),
+        standing=JUDGEMENT,
+    ),
+    "Timings.disk_online_ms": Meaning(msg("Bringing a disk online when a VM restarts."), standing=JUDGEMENT),
+    "Timings.config_online_ms": Meaning(msg("Bringing the VM configuration online."), standing=JUDGEMENT),
+    "Timings.vm_boot_ms": Meaning(msg("The time from starting a VM until it responds."), standing=JUDGEMENT),
+    "Timings.storage_per_group_ms": Meaning(
+        msg("The arrays' processing time per group when many groups fail over at once."), standing=JUDGEMENT
+    ),
+    "Timings.manual_decision_ms": Meaning(
+        msg("The time for an administrator to assess the situation and decide."), standing=JUDGEMENT
+    ),
+    "Timings.manual_storage_ms": Meaning(
+        msg("The time for an administrator to make the copy writable on the arrays."), standing=JUDGEMENT
+    ),
+    "Timings.parallel_starts": Meaning(msg("How many VMs start concurrently on one node."), standing=JUDGEMENT),
+    "Timings.save_rate_mib_s": Meaning(
+        msg(
+            "How fast memory is saved to disk during a quick migration. Replication over a slow link reduces this rate."
+        ),
+        standing=JUDGEMENT,
+    ),
+}
+"""By ``Class.field``."""

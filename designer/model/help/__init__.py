@@ -1,1 +1,0 @@
-"""Labels, help texts and the glossary for the model's fields."""

@@ -1,0 +1,103 @@
+"""Advised values for a new design, and the check that a storage product fits the other choices."""
+
+from dataclasses import replace
+
+from designer.base.errors import DesignerError
+from designer.base.texts import Message, msg
+from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.era import Era, facts
+from designer.model.reference import limits
+from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import StorageProduct, Switching
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from designer.planning.sizing.hardware import hardware_of
+from designer.planning.sizing.packing import replication_mbit
+from designer.planning.sizing.vm_mix import GENERAL
+from designer.planning.storage_change import port_mbit
+from designer.planning.storage_choice import MOST_RACK_NODES, StorageChoice, misfit, runs_on, usual_choice
+
+__all__ = [
+    "advised",
+    "check_fit",
+    "products_for",
+    "todays_blueprint",
+    "usual_choice",
+    "usual_witness",
+    "witnesses_for",
+]
+
+_USUAL_RTT_US = 1000
+
+
+def advised(blueprint: Blueprint) -> Blueprint:
+    """Return the blueprint with the bandwidths and the latency that suit its version, product, VMs and distance."""
+    product = None if blueprint.storage is None else blueprint.storage.product
+    return replace(
+        blueprint,
+        link_mbit=replication_mbit(blueprint.vms, port_mbit(product, blueprint.era)),
+        migration_mbit=hardware_of(blueprint.era).nic_mbit,
+        rtt_us=_rtt_us(blueprint.distance_km, product),
+    )
+
+
+def todays_blueprint(words: DefaultNames = ENGLISH_NAMES) -> Blueprint:
+    """Return the cluster that the New cluster dialog opens on."""
+    storage = usual_choice(OFFERED[0], 2, 2)
+    usual = Blueprint(2, 2, WitnessPlace.THIRD, vms=40, era=storage.product.usual_era, wording=words)
+    return advised(replace(usual, storage=storage, spread=True, distance_km=20, mix=GENERAL))
+
+
+def products_for(era: Era) -> tuple[StorageProduct, ...]:
+    """Return the offered products that run on this Windows version."""
+    return tuple(product for product in OFFERED if runs_on(product, era))
+
+
+def witnesses_for(era: Era, product: StorageProduct | None) -> tuple[WitnessPlace, ...]:
+    """Return the witnesses that this Windows version and this product support."""
+    lacking = set() if facts(era).cloud_witness else {WitnessPlace.CLOUD}
+    if product is not None and product.switching is Switching.POOL:
+        lacking.add(WitnessPlace.DISK)
+    return tuple(place for place in WitnessPlace if place not in lacking)
+
+
+def usual_witness(era: Era, votes: int) -> WitnessPlace:
+    """Return a file share at a third site, or none where its fixed vote would make the count even."""
+    return WitnessPlace.THIRD if facts(era).dynamic_witness or votes % 2 == 0 else WitnessPlace.NONE
+
+
+def check_fit(blueprint: Blueprint) -> None:
+    """Raise ``DesignerError`` if the storage product cannot be built with the blueprint's other choices."""
+    choice = blueprint.storage
+    if choice is None:
+        return
+    reason = misfit(choice, blueprint.era) or _misfit(blueprint, choice)
+    if reason is not None:
+        raise DesignerError("storage-misfit", reason)
+
+
+def _misfit(blueprint: Blueprint, choice: StorageChoice) -> Message | None:
+    product = choice.product
+    if product.switching is Switching.POOL:
+        if blueprint.primary != blueprint.secondary or blueprint.primary > MOST_RACK_NODES:
+            return msg(
+                "{product} needs two equal racks, from 1+1 to {most}+{most} nodes, not {label}.",
+                product=product.label,
+                most=MOST_RACK_NODES,
+                label=blueprint.label,
+            )
+        if blueprint.witness is WitnessPlace.DISK:
+            return msg("{product} has no disk witness; use a file share or a cloud witness.", product=product.label)
+    if product.switching is Switching.CLUSTER and blueprint.spread and choice.volumes == 1:
+        return msg(
+            "With {product} a volume is writable at one site, so VMs at both sites need at least two volumes.",
+            product=product.label,
+        )
+    return None
+
+
+def _rtt_us(distance_km: int, product: StorageProduct | None) -> int:
+    """Return the latency of this much fibre; without a distance, a usual value well within the product's limit."""
+    if distance_km:
+        return round(1000 * (distance_km * limits.WAY_MS_PER_KM.value + limits.EQUIPMENT_MS.value))
+    limit = None if product is None else product.max_rtt_us
+    return _USUAL_RTT_US if limit is None else min(_USUAL_RTT_US, limit.value // 4)

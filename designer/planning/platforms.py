@@ -1,0 +1,49 @@
+"""The platform of a design, and the parts that the New cluster wizard would use on it."""
+
+from dataclasses import replace
+from functools import cache
+
+from designer.base.texts import Message, msg
+from designer.model.design import Design
+from designer.model.design_platform import Platform
+from designer.model.era import Era, facts
+from designer.model.products import native_product, product_of, products_of
+from designer.model.site import Site, SiteRole
+from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import StorageProduct
+from designer.planning.advice import advised, todays_blueprint
+from designer.planning.blueprint import build
+from designer.planning.storage_change import oldest_era
+from designer.planning.storage_choice import runs_on, usual_choice
+
+
+def platform_of(design: Design) -> Platform:
+    """Return the version of the nodes and the product of the volumes; while there are none, the chosen ones."""
+    chosen = design.platform or Platform()
+    products = [*products_of(design)]
+    if design.platform is None:
+        products += [product_of(design, lun) for lun in design.luns[:1]]
+        products += [native_product(array.family) for array in design.arrays]
+    return Platform(
+        era=oldest_era(design) if design.nodes else chosen.era, storage=products[0].id if products else chosen.storage
+    )
+
+
+def product_label(product: StorageProduct, era: Era) -> Message | str:
+    """Name the product in a list of choices, with the version that it needs if it does not run on this one."""
+    if runs_on(product, era):
+        return product.label
+    return msg("{product} (needs {first} or later)", product=product.label, first=facts(product.first_era).label)
+
+
+@cache
+def template(platform: Platform) -> Design:
+    """Return the wizard's default cluster on this platform, whose parts a drawn design copies."""
+    storage = usual_choice(platform.product, 2, 2) if platform.product in OFFERED else None
+    return build(advised(replace(todays_blueprint(), era=platform.era, storage=storage)))
+
+
+def main_sites(design: Design) -> tuple[Site, ...]:
+    """Return the primary and the secondary site, as far as they exist."""
+    sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
+    return tuple(site for site in sites if site is not None)

@@ -1,0 +1,358 @@
+"""Derive another configuration (shape) of a design: m+n nodes, witness, votes and storage product.
+
+VMs, links and settings stay, and a pool follows the node count. Added nodes copy the existing ones.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from designer.base.errors import DesignerError
+from designer.base.ids import next_id
+from designer.base.record import record
+from designer.base.texts import msg
+from designer.model.design import Design
+from designer.model.era import facts
+from designer.model.link import SanLink, WitnessPath
+from designer.model.node import Node
+from designer.model.products import product_named, products_of
+from designer.model.site import Site, SiteRole
+from designer.model.storage.product import StorageProduct, Switching
+from designer.model.witness import Witness, WitnessKind
+from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.auto_layout import arrange
+from designer.planning.blueprint import MAX_NODES_PER_SITE, QUORUM_MODES, WitnessPlace, design_id_of
+from designer.planning.sizing.packing import local_owners, rack_link_mbit
+from designer.planning.storage_change import oldest_era, with_enough_drives, with_storage
+from designer.planning.storage_choice import (
+    MOST_RACK_NODES,
+    MediatorPlace,
+    misfit,
+    storage_choice_of,
+    usual_choice,
+    usual_copies,
+)
+
+
+@record
+class Shape:
+    """A configuration that a sweep explores.
+
+    ``primary`` and ``secondary`` are the node counts. ``silent_primary`` and ``silent_secondary`` count the nodes
+    without a vote, which are the last of their site. ``storage`` is a product id; empty keeps the design's.
+    """
+
+    primary: int
+    secondary: int
+    witness: WitnessPlace = WitnessPlace.NONE
+    silent_primary: int = 0
+    silent_secondary: int = 0
+    storage: str = ""
+
+    @property
+    def label(self) -> str:
+        """``2+1``."""
+        return f"{self.primary}+{self.secondary}"
+
+
+def shapes(design: Design, most_primary: int, most_secondary: int, storage: Sequence[str] = ()) -> tuple[Shape, ...]:
+    """List every combination of the ``storage`` products, node counts, supported witness and votes, in this order.
+
+    Nodes of a site are interchangeable, so only the number without a vote varies; at least one vote remains. A pool
+    has equal racks and no disk witness. Raises ``DesignerError`` for a node count out of range, and for a product that
+    is unknown or needs a later Windows version.
+    """
+    _check_counts(most_primary, most_secondary)
+    _main_sites(design)
+    pooled = {key: _product_for(design, key).switching is Switching.POOL for key in storage}
+    return tuple(
+        replace(shape, storage=product_id)
+        for product_id, is_pool in (pooled or {"": design.pool is not None}).items()
+        for primary in range(1, most_primary + 1)
+        for secondary in range(1, most_secondary + 1)
+        if not is_pool or primary == secondary <= MOST_RACK_NODES
+        for witness in _witnesses(design)
+        if not is_pool or witness is not WitnessPlace.DISK
+        for shape in _votes(primary, secondary, witness)
+    )
+
+
+def shape_of(design: Design) -> Shape:
+    """Return the design's current configuration, whichever nodes of a site lack a vote."""
+    ends = _main_sites(design)
+    primary, secondary = design.nodes_in(ends.primary.id), design.nodes_in(ends.secondary.id)
+    return Shape(
+        len(primary),
+        len(secondary),
+        witness_place(design),
+        sum(node.votes == 0 for node in primary),
+        sum(node.votes == 0 for node in secondary),
+    )
+
+
+def witness_place(design: Design) -> WitnessPlace:
+    """Classify the witness; a file share outside both sites counts as at a third site."""
+    witness = design.witness
+    if witness is None:
+        return WitnessPlace.NONE
+    if witness.kind is WitnessKind.DISK:
+        return WitnessPlace.DISK
+    if witness.kind is WitnessKind.CLOUD:
+        return WitnessPlace.CLOUD
+    role = SiteRole.THIRD if witness.site is None else design.site(witness.site).role
+    return {SiteRole.PRIMARY: WitnessPlace.PRIMARY, SiteRole.SECONDARY: WitnessPlace.SECONDARY}.get(
+        role, WitnessPlace.THIRD
+    )
+
+
+def reshape(design: Design, shape: Shape) -> Design:
+    """Return the design in another configuration, with a new layout and the matching blueprint id and label.
+
+    Existing nodes are kept in order; added ones copy the last of their site. VMs stay at their site and are distributed
+    round-robin; owner lists follow, local nodes first. Raises ``DesignerError`` unless both sites have nodes and the
+    counts are in range.
+    """
+    _check_counts(shape.primary, shape.secondary)
+    if shape.storage:
+        design = _on_product(design, _product_for(design, shape.storage))
+    ends = _main_sites(design)
+    site_nodes = (
+        *_site_nodes(design, ends.primary, shape.primary, shape.silent_primary),
+        *_site_nodes(design, ends.secondary, shape.secondary, shape.silent_secondary),
+    )
+    elsewhere = tuple(node for node in design.nodes if node.site not in {ends.primary.id, ends.secondary.id})
+    nodes = (*site_nodes, *elsewhere)
+    vms = _distribute_vms(design, nodes)
+    san_links, witness_parts = _san_links(design, nodes), _witness_parts(design, shape.witness, ends)
+    reshaped = design.evolve(
+        id=design_id_of(shape.primary, shape.secondary),
+        label=shape.label,
+        nodes=nodes,
+        san_links=san_links,
+        notes=tuple(note.evolve(about=None) for note in design.notes),
+        vms=vms,
+        groups=groups_for(design, nodes, vms),
+        layout=design.layout.evolve(places=(), routes=()),
+        waivers=(),
+        **witness_parts,
+    )
+    notes = tuple(note if note.about in reshaped.by_id else note.evolve(about=None) for note in design.notes)
+    if design.pool is not None:
+        reshaped = _with_fitting_pool(reshaped, shape_of(design), shape)
+    return reshaped.evolve(notes=notes, layout=arrange(reshaped))
+
+
+def _product_for(design: Design, product_id: str) -> StorageProduct:
+    product = product_named(product_id)
+    reason = misfit(usual_choice(product, 1, 1), oldest_era(design))
+    if reason is not None:
+        raise DesignerError("storage-misfit", reason, subjects=(design.id,))
+    return product
+
+
+def _on_product(design: Design, product: StorageProduct) -> Design:
+    """Return the design on this product, with its present options where the product has them."""
+    if products_of(design) == (product,):
+        return design
+    now, before = shape_of(design), storage_choice_of(design)
+    choice = usual_choice(product, now.primary, now.secondary)
+    if before is not None:
+        choice = replace(choice, volumes=before.volumes)
+        if product.arbitration is not None and before.product.arbitration is not None:
+            paths = before.paths if before.paths in product.arbitration.host_paths else choice.paths
+            lacks_place = before.mediator is MediatorPlace.CLOUD and not product.arbitration.in_cloud
+            choice = replace(choice, paths=paths, mediator=choice.mediator if lacks_place else before.mediator)
+    return with_storage(design, choice)
+
+
+def _with_fitting_pool(design: Design, before: Shape, after: Shape) -> Design:
+    """Let the copies and the inter-rack link follow the rack size where they had the usual values, and add drives."""
+    old, new = (usual_copies(min(shape.primary, shape.secondary)) for shape in (before, after))
+    pools = tuple(pool.evolve(copies=new if pool.copies == old else pool.copies) for pool in design.pools)
+    port = max((nic.rate_mbit for nic in design.nodes[0].nics), default=0)
+    usual, wanted = (rack_link_mbit(max(shape.primary, shape.secondary), port) for shape in (before, after))
+    links = tuple(link.evolve(rate_mbit=wanted) if link.rate_mbit == usual else link for link in design.network_links)
+    return with_enough_drives(design.evolve(pools=pools, network_links=links))
+
+
+def _check_counts(*counts: int) -> None:
+    for count in counts:
+        if not 1 <= count <= MAX_NODES_PER_SITE:
+            raise DesignerError(
+                "shape-nodes",
+                msg("A site must have 1 to {most} nodes, not {count}.", most=MAX_NODES_PER_SITE, count=count),
+            )
+
+
+class _MainSites(NamedTuple):
+    primary: Site
+    secondary: Site
+
+
+def _main_sites(design: Design) -> _MainSites:
+    primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
+    if primary is None or secondary is None or not design.nodes_in(primary.id) or not design.nodes_in(secondary.id):
+        raise DesignerError(
+            "shape-sites",
+            msg(
+                "To explore configurations, {design} needs a primary and a secondary site with at least one node each.",
+                design=design.label,
+            ),
+            subjects=(design.id,),
+        )
+    return _MainSites(primary, secondary)
+
+
+def _witnesses(design: Design) -> tuple[WitnessPlace, ...]:
+    knows_cloud = all(facts(node.os).cloud_witness for node in design.nodes)
+    return tuple(place for place in WitnessPlace if place is not WitnessPlace.CLOUD or knows_cloud)
+
+
+def _votes(primary: int, secondary: int, witness: WitnessPlace) -> Iterator[Shape]:
+    for silent_primary in range(primary + 1):
+        for silent_secondary in range(secondary + 1):
+            if silent_primary + silent_secondary < primary + secondary:
+                yield Shape(primary, secondary, witness, silent_primary, silent_secondary)
+
+
+def _site_nodes(design: Design, site: Site, count: int, silent: int) -> tuple[Node, ...]:
+    """Return ``count`` nodes of a site, padded with copies of its last; the last ``silent`` have no vote."""
+    nodes = list(design.nodes_in(site.id)[:count])
+    taken = set(design.by_id)
+    names = {node.name for node in design.nodes}
+    model = design.nodes_in(site.id)[-1]
+    while len(nodes) < count:
+        node_id = next_id(model.id.rstrip("0123456789") or model.id, taken)
+        taken.add(node_id)
+        name = _next_name(model.name, names)
+        names.add(name)
+        nodes.append(model.without_addresses().evolve(id=node_id, name=name))
+    return tuple(node.evolve(votes=0 if index >= count - silent else 1) for index, node in enumerate(nodes))
+
+
+def _next_name(model: str, taken: set[str]) -> str:
+    stem = model.rstrip("0123456789") or model
+    width = len(model) - len(stem)
+    number = 1
+    while (name := f"{stem}{number:0{width}d}") in taken:
+        number += 1
+    return name
+
+
+def _san_links(design: Design, nodes: tuple[Node, ...]) -> tuple[SanLink, ...]:
+    """Keep the SAN links of existing nodes; added nodes copy those of the site's last node."""
+    taken = set(design.by_id)
+    found: list[SanLink] = []
+    for node in nodes:
+        if design.find(node.id) is not None:
+            found += (link for link in design.san_links if link.node == node.id)
+            continue
+        model = design.nodes_in(node.site)[-1].id
+        for link in design.san_links:
+            if link.node == model:
+                link_id = link.id.replace(model, node.id)
+                link_id = next_id(f"san-{node.id}-", taken) if link_id in taken else link_id
+                taken.add(link_id)
+                found.append(link.evolve(id=link_id, node=node.id))
+    return tuple(found)
+
+
+def _distribute_vms(design: Design, nodes: tuple[Node, ...]) -> tuple[VirtualMachine, ...]:
+    """Distribute the VMs round-robin over the nodes of their site."""
+    nodes_by_site: dict[str, list[str]] = {}
+    for node in nodes:
+        nodes_by_site.setdefault(node.site, []).append(node.id)
+    placed: dict[str, int] = dict.fromkeys(nodes_by_site, 0)
+    vms = []
+    for vm in design.vms:
+        site = design.node(vm.node).site
+        hosts = nodes_by_site[site]
+        vms.append(vm.evolve(node=hosts[placed[site] % len(hosts)]))
+        placed[site] += 1
+    return tuple(vms)
+
+
+def groups_for(design: Design, nodes: tuple[Node, ...], vms: tuple[VirtualMachine, ...]) -> tuple[ResourceGroup, ...]:
+    """Rebuild owner lists: preferred owners local first, from the VM's node; possible owners at the same sites."""
+    home = {vm.id: vm.node for vm in vms}
+    site_of = {node.id: node.site for node in nodes}
+    local = local_owners(vms, ([node.id for node in nodes if node.site == site] for site in set(site_of.values())))
+    turn: dict[str, int] = {}
+    groups = []
+    for group in design.groups:
+        own = site_of[home[group.vm]]
+        allowed = {design.node(owner).site for owner in group.possible_owners} or set(site_of.values())
+        away = [node.id for node in nodes if node.site != own and node.site in allowed]
+        number = turn.get(own, 0)
+        turn[own] = number + 1
+        shift = number % len(away) if away else 0
+        preferred = (*local[group.vm], *away[shift:], *away[:shift])
+        possible = tuple(node.id for node in nodes if node.id in preferred)
+        kept = group.with_hosts(lambda hosts: tuple(node.id for node in nodes if node.id in hosts))
+        groups.append(kept.evolve(preferred_owners=preferred, possible_owners=possible))
+    return tuple(groups)
+
+
+def _witness_parts(design: Design, place: WitnessPlace, ends: _MainSites) -> dict[str, object]:
+    """Return the design fields to change for this witness; empty if it stays the same."""
+    if place is witness_place(design) and _has_independent_witness(design):
+        return {}
+    quorum = design.cluster.quorum.evolve(mode=QUORUM_MODES[place])
+    sites = tuple(site for site in design.sites if site.role is not SiteRole.THIRD or _is_used(design, site))
+    mediates_outside = design.mediator is not None and design.mediator.site not in {site.id for site in ends}
+    paths = design.witness_paths if mediates_outside else ()
+    witness: Witness | None = None
+    match place:
+        case WitnessPlace.NONE:
+            pass
+        case WitnessPlace.DISK:
+            arrays = design.arrays_in(ends.primary.id)
+            witness = Witness(
+                name="Witness disk",
+                kind=WitnessKind.DISK,
+                array=arrays[0].id if arrays else None,
+                size_mib=1024,
+                mirrored=bool(arrays) and any(product.arbitration for product in products_of(design)),
+            )
+        case WitnessPlace.CLOUD:
+            witness, paths = Witness(name="Cloud witness", kind=WitnessKind.CLOUD), _paths(design, ends)
+        case WitnessPlace.THIRD:
+            third = design.site_with_role(SiteRole.THIRD) or Site(
+                id=next_id("site-w", set(design.by_id)) if "site-w" in design.by_id else "site-w",
+                name="Third site",
+                role=SiteRole.THIRD,
+            )
+            sites = (*(site for site in sites if site.id != third.id), third)
+            witness, paths = Witness(name="File share witness", site=third.id), _paths(design, ends)
+        case WitnessPlace.PRIMARY | WitnessPlace.SECONDARY:
+            home = ends.primary if place is WitnessPlace.PRIMARY else ends.secondary
+            witness = Witness(name="File share witness", site=home.id)
+    return {
+        "cluster": design.cluster.evolve(quorum=quorum),
+        "sites": sites,
+        "witness": witness,
+        "witness_paths": paths,
+    }
+
+
+def _has_independent_witness(design: Design) -> bool:
+    """Whether the witness is independent of the design's nodes and VMs, which reshaping may change."""
+    return design.witness is None or design.witness.hosted_by is None
+
+
+def _is_used(design: Design, site: Site) -> bool:
+    """Whether anything other than the witness refers to the site."""
+    quorum = design.cluster.quorum
+    named = site.id in {quorum.preferred_site, quorum.core_group_site, design.mediator and design.mediator.site}
+    lines = any(site.id in {link.a, link.b} for link in design.network_links)
+    return bool(design.nodes_in(site.id) or design.arrays_in(site.id)) or lines or named
+
+
+def _paths(design: Design, ends: _MainSites) -> tuple[WitnessPath, ...]:
+    if design.witness_paths:
+        return design.witness_paths
+    taken = set(design.by_id)
+    return tuple(
+        WitnessPath(id=next_id("path-", taken) if f"path-{letter}" in taken else f"path-{letter}", name=name, site=site)
+        for letter, name, site in (("p", "Path P", ends.primary.id), ("s", "Path S", ends.secondary.id))
+    )

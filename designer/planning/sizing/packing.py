@@ -1,0 +1,162 @@
+"""Distribute VMs over sites, nodes and volumes, and size nodes, volumes, drives and links for them.
+
+The functions take plain values, so they serve a generated design, a changed one and an imported inventory alike. All
+margins are assumptions (docs/new-cluster.md).
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from math import ceil
+
+from designer.model.era import Era, facts
+from designer.model.node import root_reserve_mib
+from designer.model.workload import VirtualMachine
+from designer.planning.sizing.hardware import GIB, NodeSize, hardware_of
+
+VOLUME_FILL_PERCENT = 80
+"""How full a new volume is."""
+USUAL_DISK_GIB = 80
+"""The disks of a VM whose size is not known."""
+USUAL_CSV_GIB = 16_000
+"""The size above which the data is divided among more CSVs."""
+_VCPUS_PER_CORE = 4
+_MEMORY_GIB = (96, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096, 6144, 8192, 12_288, 16_384)
+_DRIVE_GIB = (1788, 3576, 7153, 14_305, 28_610)
+"""Flash drives of 1.92 to 30.72 TB."""
+_FEWEST_DRIVES, _USUAL_DRIVES, _MOST_DRIVES = 4, 12, 256
+_PATH_MBIT_PER_VM = 40
+"""That write peak, with a replication link's default margins for growth, safety and utilisation."""
+REPLICATION_PATHS = 2
+_MOST_NEIGHBOURS = 7
+"""The nodes that share a failed node's VMs. More gain little, and each owner order is a VM class to evaluate."""
+
+
+def apportion(weights: Mapping[str, int], count: int) -> tuple[str, ...]:
+    """Return ``count`` keys, interleaved in proportion to their positive weights; each comes once first."""
+    given = {key: 0 for key, weight in weights.items() if weight > 0}
+    turns = []
+    for _ in range(count if given else 0):
+        key = min(given, key=lambda key: (given[key] > 0, given[key] and (2 * given[key] + 1) / weights[key]))
+        given[key] += 1
+        turns.append(key)
+    return tuple(turns)
+
+
+def deal(homes: Sequence[str], places: Mapping[str, Sequence[str]]) -> tuple[str, ...]:
+    """Deal items round the places of their home, such as VMs round the nodes or the volumes of their site."""
+    turns = dict.fromkeys(places, 0)
+    dealt = []
+    for home in homes:
+        dealt.append(places[home][turns[home] % len(places[home])])
+        turns[home] += 1
+    return tuple(dealt)
+
+
+def balance(loads: Mapping[str, int], capacities: Mapping[str, int], used: Mapping[str, int]) -> dict[str, str]:
+    """Map each load, largest first, to the place that is then least full. ``used`` is what the places already hold."""
+    held = {place: used.get(place, 0) for place in capacities}
+    placed = {}
+    for key, load in sorted(loads.items(), key=lambda item: -item[1]):
+        fill = {place: (held[place] + load) / max(capacity, 1) for place, capacity in capacities.items()}
+        placed[key] = min(fill, key=fill.__getitem__)
+        held[placed[key]] += load
+    return placed
+
+
+def local_owners(vms: Iterable[VirtualMachine], sites: Iterable[Sequence[str]]) -> dict[str, tuple[str, ...]]:
+    """Return each VM's preferred owners at its own site, given the node ids of each site. Its node comes first.
+
+    The VMs of a node differ in their second owner, so that the node's failure spreads their memory evenly.
+    """
+    needs: defaultdict[str, dict[str, int]] = defaultdict(dict)
+    for vm in vms:
+        needs[vm.node][vm.id] = memory_need_mib(vm)
+    owners: dict[str, tuple[str, ...]] = {}
+    for node_ids in sites:
+        for home in node_ids:
+            neighbours = starting_at(node_ids, home)[1:]
+            if not neighbours:
+                owners |= dict.fromkeys(needs[home], (home,))
+                continue
+            for vm_id, second in balance(needs[home], dict.fromkeys(neighbours[:_MOST_NEIGHBOURS], 1), {}).items():
+                owners[vm_id] = (home, *starting_at(neighbours, second))
+    return owners
+
+
+def owners_by_turn(node_ids: Sequence[str], home: str, turn: int) -> tuple[str, ...]:
+    """Return the preferred owners at its site for a node's VM number ``turn``; the neighbours take turns as second."""
+    neighbours = starting_at(node_ids, home)[1:]
+    shift = turn % min(len(neighbours), _MOST_NEIGHBOURS) if neighbours else 0
+    return (home, *neighbours[shift:], *neighbours[:shift])
+
+
+def starting_at(node_ids: Sequence[str], first: str) -> tuple[str, ...]:
+    """Rotate the ids so that ``first`` leads."""
+    start = node_ids.index(first)
+    return (*node_ids[start:], *node_ids[:start])
+
+
+def memory_need_mib(vm: VirtualMachine) -> int:
+    """Return the host memory that a VM takes: its overhead, and its startup memory or its buffered demand."""
+    memory = vm.memory
+    wanted = (memory.demand_mib or 0) * (100 + memory.buffer_percent) // 100 if memory.is_dynamic else 0
+    return max(memory.startup_mib, min(wanted, memory.largest_mib)) + memory.overhead_mib
+
+
+def node_memory_mib(vms: Sequence[VirtualMachine], survivors: int, headroom_percent: int) -> int:
+    """Return the smallest usual memory size at which ``survivors`` equal nodes run all VMs and keep the headroom."""
+    return memory_step_mib(memory_for_vms_mib([memory_need_mib(vm) for vm in vms], survivors, headroom_percent))
+
+
+def memory_for_vms_mib(needs: Sequence[int], survivors: int, headroom_percent: int, growth_percent: int = 0) -> int:
+    """Return the memory that each survivor must offer to VMs with these needs, in whatever order they start."""
+    share = sum(needs) / survivors
+    # VMs are indivisible: an even share plus the largest VM always fits.
+    unevenness = max(needs, default=0) * (survivors - 1) / survivors
+    return ceil(max(share * (100 + growth_percent) / (100 - headroom_percent), share + unevenness))
+
+
+def memory_step_mib(needed: int) -> int:
+    """Return the smallest usual memory size that leaves ``needed`` MiB after the host reserve."""
+    for size in (gib * GIB for gib in _MEMORY_GIB):
+        if size - root_reserve_mib(size) >= needed:
+            return size
+    step = 1024 * GIB
+    return ceil(needed / (step - root_reserve_mib(step))) * step
+
+
+def node_size_for(vms: Sequence[VirtualMachine], survivors: int, headroom_percent: int, era: Era) -> NodeSize:
+    """Return the node size at which ``survivors`` nodes carry all VMs, within what the Windows version supports."""
+    sizes = hardware_of(era).sizes
+    cores = sum(vm.vcpus for vm in vms) / survivors / _VCPUS_PER_CORE
+    cpus = next((size for size in sizes if size.sockets * size.cores_per_socket >= cores), sizes[-1])
+    memory = max(sizes[0].memory_mib, node_memory_mib(vms, survivors, headroom_percent))
+    return NodeSize(cpus.sockets, cpus.cores_per_socket, min(memory, facts(era).max_host_memory_mib))
+
+
+def volume_size_gib(used_gib: float, *, shared: bool) -> int:
+    """Return the size of a volume for this much data: in steps of 500 GiB for a CSV, of 10 GiB for a VM's own LUN."""
+    step = 500 if shared else 10
+    return max(1, ceil(used_gib * 100 / VOLUME_FILL_PERCENT / step)) * step
+
+
+def drives_needed(volumes_gib: int, copies: int, rack_nodes: int, drive_gib: int) -> int:
+    """Return the drives per node at which a rack holds its half of the copies, with a spare drive's space per node."""
+    return max(_FEWEST_DRIVES, ceil(volumes_gib * (copies // 2) / rack_nodes / drive_gib) + 1)
+
+
+def drives_for(volumes_gib: int, copies: int, rack_nodes: int) -> tuple[int, int]:
+    """Return the number of drives per node and their size in GiB, preferring small drives."""
+    options = [(drives_needed(volumes_gib, copies, rack_nodes, size), size) for size in _DRIVE_GIB]
+    count, size = next((option for option in options if option[0] <= _USUAL_DRIVES), options[-1])
+    return min(count, _MOST_DRIVES), size
+
+
+def replication_mbit(vms: int, port_mbit: int) -> int:
+    """Return the bandwidth of a replication link, in whole ports, at which each path alone carries the write peak."""
+    return REPLICATION_PATHS * port_mbit * max(1, ceil(vms * _PATH_MBIT_PER_VM / port_mbit))
+
+
+def rack_link_mbit(rack_nodes: int, port_mbit: int) -> int:
+    """Return the bandwidth between the racks of a pool: two storage ports for each node of a rack (S88)."""
+    return min(2 * rack_nodes * port_mbit, 10_000_000)

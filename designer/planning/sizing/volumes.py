@@ -1,0 +1,257 @@
+"""The volumes of a design on another storage product: kept, packed onto CSVs, or split into a LUN for each VM."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import count
+
+from designer.base.record import record
+from designer.model.array import LunCopy, LunPair, PairState, ReplicationMode
+from designer.model.design import Design
+from designer.model.products import product_of, products_of
+from designer.model.reference import limits
+from designer.model.storage.product import StorageProduct, Switching
+from designer.model.workload import VirtualMachine
+from designer.planning.sizing.packing import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, apportion, deal, volume_size_gib
+from designer.planning.storage_choice import StorageChoice
+from designer.storage.capacity.logs import log_volumes, possible_logs
+
+
+@record
+class Stores:
+    """Where new volumes go: ``by_site`` maps the primary, then the secondary site to an array or the pool."""
+
+    product: StorageProduct
+    by_site: Mapping[str, str]
+
+    @property
+    def is_pool(self) -> bool:
+        return self.product.switching is Switching.POOL
+
+    @property
+    def is_one_sided(self) -> bool:
+        """Whether a volume is writable at one site only, which should then be that of its VMs."""
+        return self.product.switching not in {Switching.POOL, Switching.BOTH_ACTIVE}
+
+    def home(self, site_id: str) -> str:
+        """Return the site that is the source or the preferred side for a VM at this site."""
+        return site_id if self.is_one_sided and site_id in self.by_site else next(iter(self.by_site))
+
+    def copies(self, site_id: str, size_gib: int) -> dict[str, LunCopy | None]:
+        """Return ``r1`` and ``r2`` of a volume for VMs at this site."""
+        source = self.by_site[self.home(site_id)]
+        other = next((store for store in self.by_site.values() if store != source), None)
+        return {
+            "r1": LunCopy(array=source, size_gib=size_gib),
+            "r2": None if other is None else LunCopy(array=other, size_gib=size_gib),
+        }
+
+
+@record
+class Volumes:
+    """The new LUNs and the VMs on them. ``replaced`` are the ids of the dropped LUNs, which new ones may reuse."""
+
+    luns: tuple[LunPair, ...]
+    vms: tuple[VirtualMachine, ...]
+    replaced: frozenset[str]
+
+
+def volumes_on(design: Design, choice: StorageChoice, stores: Stores) -> Volumes:
+    """Return the design's volumes on the chosen product.
+
+    Roles other than VMs keep their own disks. Unreplicated LUNs stay so, unless nothing was replicated before.
+    """
+    used = {lun_id for vm in design.vms for lun_id in vm.luns}
+    protected = [lun for lun in design.luns if lun.r2 is not None or design.is_pooled(lun)]
+    protected = protected or [lun for lun in design.luns if lun.csv or lun.id in used]
+    replaced = _replaced(design, choice, protected)
+    logs = _old_logs(design, stores.product)
+    protected_ids, sites = {lun.id for lun in protected}, _majority_sites(design)
+    kept = [
+        _converted(design, lun, stores, sites.get(lun.id, "")) if stores.is_pool or lun.id in protected_ids else lun
+        for lun in design.luns
+        if lun.id not in replaced and lun.id not in logs
+    ]
+    movers = [vm for vm in design.vms if replaced.intersection(vm.luns) or (vm.is_vm and not vm.luns)]
+    taken = design.by_id.keys() - replaced - logs
+    shared = [lun for lun in kept if lun.csv and lun.id in protected_ids]
+    packer = _Packer(design, stores, replaced, taken)
+    if not stores.product.uses_csv:
+        made, homes = packer.own_luns(movers)
+    elif shared:
+        made, homes = packer.onto(shared, movers)
+    else:
+        made, homes = packer.new_csvs(movers, choice.volumes)
+    changed = {lun.id: lun for lun in made}
+    kept = [changed.pop(lun.id, lun) for lun in kept]
+    luns = (*changed.values(), *kept) if stores.product.uses_csv else (*kept, *changed.values())
+    vms = tuple(
+        vm.evolve(luns=(homes[vm.id], *(key for key in vm.luns if key not in replaced))) if vm.id in homes else vm
+        for vm in design.vms
+    )
+    if stores.product.switching is Switching.CLUSTER:
+        luns += missing_logs(luns, vms, taken | changed.keys())
+    return Volumes(luns, vms, replaced | logs)
+
+
+def missing_logs(luns: Sequence[LunPair], vms: Sequence[VirtualMachine], taken: Iterable[str]) -> tuple[LunPair, ...]:
+    """Return the log volumes that host-based replication lacks: one for each replication group on each array."""
+    groups = dict.fromkeys(
+        (copy.array, lun.consistency_group or lun.id) for lun in luns if lun.r2 is not None for copy in lun.copies
+    )
+    lacking = Counter(array for array, _ in groups) - Counter(lun.r1.array for lun in possible_logs(luns, vms))
+    ids, logs = set(taken), []
+    for array, number in lacking.items():
+        free = _free_ids(f"log-{array.removeprefix('array-')[:40]}-", ids)
+        copy = LunCopy(array=array, size_gib=limits.REPLICA_LOG_GIB.value)
+        logs += [LunPair(id=(key := next(free)), name=key.upper(), r1=copy) for _ in range(number)]
+    return tuple(logs)
+
+
+def resized(lun: LunPair, size_gib: int) -> LunPair:
+    return lun.evolve(r1=lun.r1.evolve(size_gib=size_gib), r2=lun.r2 and lun.r2.evolve(size_gib=size_gib))
+
+
+def _old_logs(design: Design, product: StorageProduct) -> frozenset[str]:
+    """Return the ids of the log volumes that the new product does not need."""
+    return frozenset() if product.switching is Switching.CLUSTER else log_volumes(design)
+
+
+def _replaced(design: Design, choice: StorageChoice, protected: Sequence[LunPair]) -> frozenset[str]:
+    """Return the ids of the LUNs whose VMs move to other volumes."""
+    csvs = frozenset(lun.id for lun in protected if lun.csv)
+    unchanged = products_of(design) == (choice.product,)
+    if not choice.product.uses_csv:
+        return frozenset() if unchanged else csvs
+    if len(csvs) == choice.volumes and unchanged:
+        return frozenset()
+    of_vms = {lun_id for vm in design.vms if vm.is_vm for lun_id in vm.luns}
+    of_roles = {lun_id for vm in design.vms if not vm.is_vm for lun_id in vm.luns}
+    own = frozenset(lun.id for lun in protected if not lun.csv and lun.id in of_vms and lun.id not in of_roles)
+    return own if len(csvs) == choice.volumes else own | csvs
+
+
+def _majority_sites(design: Design) -> dict[str, str]:
+    """Map each used LUN to the site where most of its VMs run."""
+    sites: dict[str, Counter[str]] = {}
+    for vm in design.vms:
+        for lun_id in vm.luns:
+            sites.setdefault(lun_id, Counter())[design.node(vm.node).site] += 1
+    return {lun_id: counts.most_common(1)[0][0] for lun_id, counts in sites.items()}
+
+
+def _converted(design: Design, lun: LunPair, stores: Stores, site_id: str) -> LunPair:
+    """Return a kept LUN on the new product, synchronized and without the old product's settings."""
+    product = stores.product
+    if (lun.r2 is not None or design.is_pooled(lun)) and product_of(design, lun) == product:
+        return lun
+    copies = stores.copies(site_id, lun.r1.size_gib)
+    if lun.r2 is not None and not stores.is_pool:
+        at_home = design.array(lun.r2.array).site == stores.home(site_id)
+        copies = {"r1": lun.r2, "r2": lun.r1} if at_home else {"r1": lun.r1, "r2": lun.r2}
+    return lun.evolve(
+        **copies,
+        technology=product.technology,
+        mode=lun.mode if stores.is_one_sided else ReplicationMode.SYNC,
+        state=PairState.SYNCHRONIZED,
+        writable=None,
+        domino=False,
+        stale_s=0,
+        link_limbo_ms=0,
+        autolink_recovery=False,
+        no_preference=False,
+        consistency_group=None if stores.is_pool else lun.consistency_group,
+    )
+
+
+def _free_ids(prefix: str, taken: set[str]) -> Iterator[str]:
+    return (key for key in (f"{prefix}{number:02d}" for number in count(1)) if key not in taken)
+
+
+_Packed = tuple[list[LunPair], dict[str, str]]
+"""New or changed LUNs, and the id of each moved VM's new LUN."""
+
+
+class _Packer:
+    """Puts VMs on volumes, carrying over their share of the size and the write load of the LUNs that they leave."""
+
+    def __init__(self, design: Design, stores: Stores, replaced: frozenset[str], taken: set[str]) -> None:
+        self._design, self._stores, self._replaced = design, stores, replaced
+        self._users = Counter(lun_id for vm in design.vms for lun_id in vm.luns)
+        self._ids = _free_ids("lun-", taken)
+
+    def own_luns(self, vms: Sequence[VirtualMachine]) -> _Packed:
+        luns = [self._volume([vm], self._home(vm), shared=False) for vm in vms]
+        return luns, {vm.id: lun.id for vm, lun in zip(vms, luns, strict=True)}
+
+    def new_csvs(self, vms: Sequence[VirtualMachine], number: int) -> _Packed:
+        homes = Counter(self._home(vm) for vm in vms)
+        sites = apportion({site: homes[site] for site in self._stores.by_site}, number)
+        sites = sites or (self._stores.home(""),) * number
+        members = self._members(vms, sites)
+        luns = [self._volume(group, site, shared=True) for group, site in zip(members, sites, strict=True)]
+        names = {lun.id: lun.name for lun in self._design.luns if lun.csv}
+        luns = [lun.evolve(name=names[lun.id]) if lun.id in names else lun for lun in luns]
+        return luns, {vm.id: lun.id for lun, group in zip(luns, members, strict=True) for vm in group}
+
+    def onto(self, csvs: Sequence[LunPair], vms: Sequence[VirtualMachine]) -> _Packed:
+        """Add the VMs to existing CSVs, which grow by their size."""
+        site_of = {store: site for site, store in self._stores.by_site.items()}
+        members = self._members(vms, [self._stores.home(site_of.get(lun.writable_array, "")) for lun in csvs])
+        filled = [(lun, group) for lun, group in zip(csvs, members, strict=True) if group]
+        luns = [
+            resized(lun, lun.r1.size_gib + volume_size_gib(self._used_gib(group), shared=True)).evolve(
+                **self._writes(group, lun)
+            )
+            for lun, group in filled
+        ]
+        return luns, {vm.id: lun.id for lun, group in filled for vm in group}
+
+    def _members(self, vms: Sequence[VirtualMachine], sites: Sequence[str]) -> list[list[VirtualMachine]]:
+        """Deal the VMs round the volumes of their site, or round all volumes if it has none."""
+        every = [str(index) for index in range(len(sites))]
+        places = {site: [key for key in every if sites[int(key)] == site] or every for site in self._stores.by_site}
+        members: list[list[VirtualMachine]] = [[] for _ in sites]
+        for vm, key in zip(vms, deal([self._home(vm) for vm in vms], places), strict=True):
+            members[int(key)].append(vm)
+        return members
+
+    def _volume(self, vms: Sequence[VirtualMachine], site_id: str, *, shared: bool) -> LunPair:
+        lun_id = next(self._ids)
+        modes = {lun.mode for vm in vms for lun in self._left_by(vm)}
+        stays_async = self._stores.is_one_sided and modes == {ReplicationMode.ASYNC}
+        return LunPair.model_validate(
+            {
+                "id": lun_id,
+                "name": lun_id.replace("lun", "CSV" if shared else "LUN"),
+                "csv": shared,
+                "mode": ReplicationMode.ASYNC if stays_async else ReplicationMode.SYNC,
+                "technology": self._stores.product.technology,
+                **self._stores.copies(site_id, volume_size_gib(self._used_gib(vms), shared=shared)),
+                **self._writes(vms, None),
+            }
+        )
+
+    def _home(self, vm: VirtualMachine) -> str:
+        return self._stores.home(self._design.node(vm.node).site)
+
+    def _left_by(self, vm: VirtualMachine) -> list[LunPair]:
+        return [self._design.lun(lun_id) for lun_id in vm.luns if lun_id in self._replaced]
+
+    def _used_gib(self, vms: Sequence[VirtualMachine]) -> float:
+        """Return the VMs' disk sizes; a VM without one counts with its share of the LUNs that it leaves."""
+
+        def share(vm: VirtualMachine) -> float:
+            size = sum(lun.r1.size_gib / self._users[lun.id] for lun in self._left_by(vm))
+            return size * VOLUME_FILL_PERCENT / 100 or USUAL_DISK_GIB
+
+        return sum(share(vm) if vm.disk_gib is None else vm.disk_gib for vm in vms)
+
+    def _writes(self, vms: Sequence[VirtualMachine], joined: LunPair | None) -> dict[str, float | None]:
+        """Return the measured write rates of the VMs together with that of the volume they join."""
+        shares = [(lun, self._users[lun.id]) for vm in vms for lun in self._left_by(vm)]
+        shares += [] if joined is None else [(joined, 1)]
+        rates: dict[str, float | None] = {}
+        for name in ("write_mib_s", "peak_write_mib_s"):
+            known = [rate / users for lun, users in shares if (rate := getattr(lun, name)) is not None]
+            rates[name] = min(round(sum(known), 3), 1_000_000.0) if known else None
+        return rates

@@ -1,0 +1,325 @@
+"""Give a design another storage product: arrays or pool, volumes, host paths, replication link and mediator.
+
+Whatever still applies stays: ids, names, prices, positions, and settings that do not belong to the old product.
+"""
+
+from collections.abc import Container, Sequence
+
+from designer.base.errors import DesignerError
+from designer.base.ids import next_id
+from designer.base.texts import msg
+from designer.model.array import Array, ReplicationMode
+from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.design import COLLECTIONS, Design
+from designer.model.era import Era, facts
+from designer.model.layout import Layout
+from designer.model.link import IP_PROTOCOLS, LinkProtocol, ReplicationLink, SanLink, WitnessPath
+from designer.model.mediator import Mediator
+from designer.model.node import Node
+from designer.model.note import Waiver
+from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
+from designer.model.pool import StoragePool
+from designer.model.products import products_of
+from designer.model.reference import limits
+from designer.model.site import Site, SiteRole
+from designer.model.storage.product import HostPaths, StorageProduct, Switching
+from designer.model.witness import Witness, WitnessKind
+from designer.model.workload import ResourceGroup, change_by_class
+from designer.planning.layout_update import updated_layout
+from designer.planning.sizing.hardware import hardware_of
+from designer.planning.sizing.packing import drives_for, drives_needed, replication_mbit
+from designer.planning.sizing.volumes import Stores, Volumes, volumes_on
+from designer.planning.storage_choice import MAX_VOLUMES, MediatorPlace, StorageChoice, storage_choice_of
+
+__all__ = [
+    "MAX_VOLUMES",
+    "MediatorPlace",
+    "StorageChoice",
+    "oldest_era",
+    "port_mbit",
+    "remaining_waivers",
+    "storage_choice_of",
+    "with_enough_drives",
+    "with_storage",
+]
+
+
+def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = ENGLISH_NAMES) -> Design:
+    """Return the design on this storage; raises ``DesignerError`` unless it has a primary and a secondary site."""
+    if choice.product.uses_csv and not 1 <= choice.volumes <= MAX_VOLUMES:
+        message = msg("A design must have 1 to {most} CSVs, not {count}.", most=MAX_VOLUMES, count=choice.volumes)
+        raise DesignerError("storage-volumes", message)
+    changed = with_enough_drives(_Change(design, choice, words).result())
+    return changed.evolve(layout=updated_layout(design, changed))
+
+
+def with_enough_drives(design: Design) -> Design:
+    """Return the design with enough equal drives for its pool's volumes; sufficient drives stay as they are."""
+    if design.pool is None or not design.nodes:
+        return design
+    volumes_gib, copies = sum(lun.r1.size_gib for lun in design.luns_on(design.pool.id)), design.pool.copies
+    rack_nodes = min(len(design.nodes_in(node.site)) for node in design.nodes)
+    if all(node.drives >= drives_needed(volumes_gib, copies, rack_nodes, node.drive_gib) for node in design.nodes):
+        return design
+    drives, drive_gib = drives_for(volumes_gib, copies, rack_nodes)
+    return design.evolve(nodes=tuple(node.evolve(drives=drives, drive_gib=drive_gib) for node in design.nodes))
+
+
+def port_mbit(product: StorageProduct | None, era: Era) -> int:
+    """Return the speed of one replication port: a network adapter's for replication over IP, else Fibre Channel's."""
+    hardware = hardware_of(era)
+    return hardware.nic_mbit if product is not None and product.protocol in IP_PROTOCOLS else hardware.hba_mbit
+
+
+def oldest_era(design: Design) -> Era:
+    """Return the oldest Windows version among the nodes; the newest of all for a design without nodes."""
+    order = list(Era)
+    return min((node.os for node in design.nodes), key=order.index, default=order[-1])
+
+
+def remaining_waivers(waivers: Sequence[Waiver], present: Container[str]) -> tuple[Waiver, ...]:
+    """Narrow the waivers to the subjects that are present; a waiver goes with its last subject."""
+    found: dict[tuple[str, tuple[str, ...]], Waiver] = {}
+    for waiver in waivers:
+        subjects = tuple(subject for subject in waiver.subjects if subject in present)
+        if subjects or not waiver.subjects:
+            found.setdefault((waiver.rule, subjects), waiver.evolve(subjects=subjects))
+    return tuple(found.values())
+
+
+class _Change:
+    """One change of product. Each method returns one part of the new design."""
+
+    def __init__(self, design: Design, choice: StorageChoice, words: DefaultNames) -> None:
+        primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
+        if primary is None or secondary is None:
+            message = msg(
+                "To choose a storage product, {design} needs a primary and a secondary site.", design=design.label
+            )
+            raise DesignerError("storage-sites", message, subjects=(design.id,))
+        self._design, self._choice, self._product, self._words = design, choice, choice.product, words
+        self._ends = {"P": primary.id, "S": secondary.id}
+        self._pooled = choice.product.switching is Switching.POOL
+        self._same_product = products_of(design) == (choice.product,)
+        self._before = storage_choice_of(design) if self._same_product else None
+        self._taken = set(design.by_id)
+
+    def result(self) -> Design:
+        design, pools, arrays = self._design, self._pools(), self._arrays()
+        first = {array.site: array.id for array in reversed(arrays)}
+        stores = Stores(self._product, {site: pools[0].id if pools else first[site] for site in self._ends.values()})
+        volumes = volumes_on(design, self._choice, stores)
+        links, witness = self._replication_links(stores), self._witness()
+        sites, mediators = self._sites_and_mediators()
+        grouped = {lun.consistency_group for lun in volumes.luns}
+        emptied = {lun.consistency_group for lun in design.luns} - grouped
+        parts = {name: getattr(design, name) for name in COLLECTIONS} | {
+            "sites": sites,
+            "nodes": tuple(map(self._node, design.nodes)),
+            "arrays": self._licensed(arrays, volumes),
+            "pools": pools,
+            "mediators": mediators,
+            "luns": volumes.luns,
+            "consistency_groups": tuple(group for group in design.consistency_groups if group.id not in emptied),
+            "vms": volumes.vms,
+            "groups": change_by_class(design.groups, self._group),
+            "replication_links": links,
+            "san_links": self._host_paths(stores, links),
+            "witness_paths": self._witness_paths(witness, mediators),
+        }
+        present = {element.id for elements in parts.values() for element in elements} - volumes.replaced
+        present |= set() if witness is None else {witness.id}
+        parts["notes"] = tuple(note if note.about in present else note.evolve(about=None) for note in design.notes)
+        waivers = remaining_waivers(design.waivers, present)
+        return design.evolve(**parts, witness=witness, cluster=self._cluster(witness), waivers=waivers, layout=Layout())
+
+    def _new_id(self, wanted: str) -> str:
+        wanted = wanted[:60]
+        found = next_id(f"{wanted}-", self._taken) if wanted in self._taken else wanted
+        self._taken.add(found)
+        return found
+
+    def _pools(self) -> tuple[StoragePool, ...]:
+        if not self._pooled:
+            return ()
+        pool = self._design.pool or StoragePool(id=self._new_id("pool"), name="S2D pool")
+        return (pool.evolve(copies=self._choice.copies),)
+
+    def _arrays(self) -> tuple[Array, ...]:
+        """Keep the arrays that offer the product, replace the others' hardware, and add those that are missing."""
+        product = self._product
+        if product.array is None:
+            return ()
+        family, model = product.array
+        arrays = []
+        for array in self._design.arrays:
+            if self._same_product or array.family in product.families or product.switching is Switching.CLUSTER:
+                arrays.append(array)
+                continue
+            fresh = Array(id=array.id, name=self._array_name(array), site=array.site, family=family, model=model)
+            arrays.append(fresh.evolve(usable_gib=array.usable_gib))
+        for letter, site in self._ends.items():
+            if not self._design.arrays_in(site):
+                array_id, name = self._new_id(f"array-{letter.lower()}"), self._words.array_at(letter)
+                arrays.append(Array(id=array_id, name=name, site=site, family=family, model=model))
+        return tuple(arrays)
+
+    def _array_name(self, array: Array) -> str:
+        """Keep a replaced array's name, unless it names the old hardware."""
+        old = {array.family.value, *array.model.casefold().split()[:1]}
+        letter = next((letter for letter, site in self._ends.items() if site == array.site), None)
+        is_only = len(self._design.arrays_in(array.site)) == 1
+        outdated = not old.isdisjoint(array.name.casefold().split())
+        return self._words.array_at(letter) if letter and is_only and outdated else array.name
+
+    def _licensed(self, arrays: tuple[Array, ...], volumes: Volumes) -> tuple[Array, ...]:
+        if self._same_product:
+            return arrays
+        modes = {lun.mode for lun in volumes.luns if lun.r2 is not None} or {ReplicationMode.SYNC}
+        licences = tuple(licence for mode, licence in self._product.licences if mode in modes)
+        return tuple(array.evolve(licences=licences) for array in arrays)
+
+    def _node(self, node: Node) -> Node:
+        if self._same_product:
+            return node
+        hbas = node.hbas or (limits.MIN_HOST_PATHS.value if self._design.pools else 0)
+        return node.evolve(
+            hbas=0 if self._pooled else hbas,
+            drives=node.drives if self._pooled else 0,
+            cluster_enabler_installed=self._product.enabler is not EnablerProduct.NONE,
+        )
+
+    def _group(self, group: ResourceGroup) -> ResourceGroup:
+        if self._same_product:
+            return group
+        has_enabler = self._product.enabler is not EnablerProduct.NONE
+        policy = group.policy if has_enabler else None
+        return group.evolve(cluster_enabler_resource=has_enabler, disk_depends_on_enabler=has_enabler, policy=policy)
+
+    def _replication_links(self, stores: Stores) -> tuple[ReplicationLink, ...]:
+        design, protocol = self._design, self._product.protocol
+        if protocol is None:
+            return ()
+        links = tuple(
+            link.evolve(protocol=protocol, round_trips=None, shares_host_fabric=False)
+            if not self._same_product and {LinkProtocol.SMB, LinkProtocol.IP} & {protocol, link.protocol}
+            else link
+            for link in design.replication_links
+        )
+        a, b = stores.by_site.values()
+        if any({link.a, link.b} == {a, b} for link in links):
+            return links
+        rate = replication_mbit(len(design.vms), port_mbit(self._product, oldest_era(design)))
+        link_id = self._new_id("link-replication")
+        added = ReplicationLink(id=link_id, name="Replication", a=a, b=b, rate_mbit=rate, protocol=protocol)
+        lan = next((link for link in design.network_links if {link.a, link.b} == stores.by_site.keys()), None)
+        return (*links, added if lan is None else added.evolve(rtt_us=lan.rtt_us, distance_km=lan.distance_km))
+
+    def _host_paths(self, stores: Stores, links: tuple[ReplicationLink, ...]) -> tuple[SanLink, ...]:
+        """Give each node paths to its site's arrays and, if uniform, to their partners over the replication link."""
+        design = self._design
+        if self._pooled:
+            return ()
+        uniform = self._product.arbitration is not None and self._choice.paths is HostPaths.UNIFORM
+        partners = {end: (other, link.id) for link in links for end, other in ((link.a, link.b), (link.b, link.a))}
+        paths: list[SanLink] = []
+        for node in design.nodes:
+            own = design.san_links_of(node.id)
+            local = [path for path in own if design.array(path.array).site == node.site]
+            if not local and node.site in stores.by_site:
+                path_id, array = self._new_id(f"san-{node.id}"), stores.by_site[node.site]
+                local = [SanLink(id=path_id, node=node.id, array=array, rate_mbit=node.hba_rate_mbit)]
+            paths += local
+            remote = [path for path in own if path not in local]
+            if uniform and not remote:
+                remote = [
+                    path.evolve(id=self._new_id(f"{path.id}-remote"), array=partner[0], carried_by=partner[1])
+                    for path in local
+                    if (partner := partners.get(path.array)) is not None
+                ]
+            paths += remote if uniform else []
+        return design.san_links if set(paths) == set(design.san_links) else tuple(paths)
+
+    def _witness(self) -> Witness | None:
+        """Mirror a disk witness on active-active arrays. A pool has none, so a cloud witness takes its place."""
+        witness = self._design.witness
+        if witness is None or witness.kind is not WitnessKind.DISK or self._same_product:
+            return witness
+        if self._pooled:
+            return Witness(id=witness.id, name="Cloud witness", kind=WitnessKind.CLOUD)
+        return witness.evolve(mirrored=self._product.arbitration is not None and witness.array is not None)
+
+    def _sites_and_mediators(self) -> tuple[tuple[Site, ...], tuple[Mediator, ...]]:
+        design, arbitration, place = self._design, self._product.arbitration, self._choice.mediator
+        sites, old = tuple(map(self._site, design.sites)), design.mediator
+        if old is not None and self._before is not None and self._before.mediator is place:
+            return sites, (old,)
+        mediators: tuple[Mediator, ...] = ()
+        if arbitration is not None and place is not MediatorPlace.NONE:
+            site_id = {MediatorPlace.PRIMARY: self._ends["P"], MediatorPlace.SECONDARY: self._ends["S"]}.get(place)
+            if place is MediatorPlace.THIRD:
+                third = design.site_with_role(SiteRole.THIRD)
+                if third is None:
+                    third = Site(id=self._new_id("site-w"), name=self._words.third_site, role=SiteRole.THIRD)
+                    sites += (third,)
+                site_id = third.id
+            vendors = {product.arbitration.mediator for product in products_of(design) if product.arbitration}
+            name = arbitration.mediator if old is None or old.name in vendors else old.name
+            mediators = (Mediator(id=self._new_id("mediator") if old is None else old.id, name=name, site=site_id),)
+        if old is not None and old.site is not None and all(new.site != old.site for new in mediators):
+            sites = tuple(site for site in sites if site.id != old.site or self._is_needed(site))
+        return sites, mediators
+
+    def _is_needed(self, site: Site) -> bool:
+        """Whether anything but the mediator is at the site or refers to it."""
+        design, quorum = self._design, self._design.cluster.quorum
+        named = {quorum.preferred_site, quorum.core_group_site, design.witness and design.witness.site}
+        named |= {end for link in design.network_links for end in (link.a, link.b)}
+        named |= {node.site for node in design.nodes} | {array.site for array in design.arrays}
+        return site.role is not SiteRole.THIRD or site.id in named | {path.site for path in design.witness_paths}
+
+    def _site(self, site: Site) -> Site:
+        """Call sites with default names racks while they hold a pool."""
+        if site.role is SiteRole.THIRD or self._same_product:
+            return site
+        defaults = {name(site.role) for words in (self._words, ENGLISH_NAMES) for name in (words.site, words.rack)}
+        if site.name not in defaults or self._pooled == bool(self._design.pools):
+            return site
+        return site.evolve(name=self._words.rack(site.role) if self._pooled else self._words.site(site.role))
+
+    def _witness_paths(self, witness: Witness | None, mediators: tuple[Mediator, ...]) -> tuple[WitnessPath, ...]:
+        """Give both sites a path while the witness or the mediator is outside them."""
+        design, ends = self._design, self._ends.values()
+        outside = any(mediator.site not in ends for mediator in mediators)
+        outside |= witness is not None and witness.kind is not WitnessKind.DISK and witness.site not in ends
+        if (witness, mediators) == (design.witness, design.mediators):
+            return design.witness_paths
+        if not outside:
+            return ()
+        return design.witness_paths or tuple(
+            WitnessPath(id=self._new_id(f"path-{letter.lower()}"), name=f"Path {letter}", site=site)
+            for letter, site in self._ends.items()
+        )
+
+    def _preferred_site(self) -> str | None:
+        """Drop the preference for racks, which share one site, and prefer the primary when they become sites again."""
+        design, preferred = self._design, self._design.cluster.quorum.preferred_site
+        if self._pooled:
+            return None
+        if preferred is None and design.pools and facts(oldest_era(design)).preferred_site:
+            return self._ends["P"]
+        return preferred
+
+    def _cluster(self, witness: Witness | None) -> ClusterSettings:
+        cluster = self._design.cluster.evolve(metro_witness=False)
+        if self._same_product and cluster.enabler.product is self._product.enabler:
+            return cluster
+        enabler = cluster.enabler.evolve(product=self._product.enabler)
+        eras = {node.os for node in self._design.nodes}
+        fitting = [release for release in limits.ENABLER_RELEASES if eras <= release.eras]
+        if enabler.product is not EnablerProduct.NONE and limits.enabler_release(enabler.version) not in fitting:
+            enabler = enabler.evolve(version=fitting[0].text)
+        quorum = cluster.quorum.evolve(preferred_site=self._preferred_site())
+        if witness is not None and self._design.witness is not None and witness.kind is not self._design.witness.kind:
+            quorum = quorum.evolve(mode=QuorumMode.NODE_AND_CLOUD)
+        return cluster.evolve(enabler=enabler, quorum=quorum, timings=cluster.timings.evolve(io_pause_ms=None))

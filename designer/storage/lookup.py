@@ -1,0 +1,38 @@
+"""Find the kind of storage of a product, a volume or a design."""
+
+from designer.model.array import LunPair, ReplicationMode
+from designer.model.design import Design
+from designer.model.products import products_of, switching_of
+from designer.model.storage.product import StorageProduct, Switching
+from designer.storage.kind import StorageKind
+from designer.storage.kinds.active_active import ActiveActive
+from designer.storage.kinds.cluster_enabler import ArrayPair, ClusterEnabler
+from designer.storage.kinds.pool import CampusPool
+from designer.storage.kinds.storage_replica import StorageReplica
+
+_UNREPLICATED = StorageKind()
+_KINDS: dict[Switching, StorageKind] = {
+    Switching.ENABLER: ClusterEnabler(),
+    Switching.EXTERNAL: ArrayPair(),
+    Switching.CLUSTER: StorageReplica(),
+    Switching.BOTH_ACTIVE: ActiveActive(),
+    Switching.POOL: CampusPool(),
+}
+
+
+def kind_for(product: StorageProduct) -> StorageKind:
+    return _KINDS[product.switching]
+
+
+def kind_of(design: Design, lun: LunPair) -> StorageKind:
+    """Return the kind that the volume behaves as. Asynchronous replication has one source on any array."""
+    if lun.r2 is None:
+        return _KINDS[Switching.POOL] if design.is_pooled(lun) else _UNREPLICATED
+    switching = switching_of(lun)
+    lags = switching is Switching.BOTH_ACTIVE and lun.mode is ReplicationMode.ASYNC
+    return _KINDS[Switching.EXTERNAL if lags else switching]
+
+
+def kinds_of(design: Design) -> tuple[StorageKind, ...]:
+    """Return the kinds of the design's products, in the order of their first use."""
+    return tuple(dict.fromkeys(map(kind_for, products_of(design))))
