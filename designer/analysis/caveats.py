@@ -15,8 +15,8 @@ from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
 from designer.resilience.storage.active_active import is_active_active
 from designer.resilience.storage.storage_replica import is_replica
-from designer.topology.mediation import lacks_preference
-from designer.topology.pool import copies_per_node, has_four_copies
+from designer.storage.arbitration import lacks_preference
+from designer.storage.pool_quorum import copies_per_node, has_four_copies
 
 
 class Result(Enum):

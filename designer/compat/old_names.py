@@ -911,5 +911,11 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "Words": "runbook.products.storage:StorageCommands",
         "turn_replica": "runbook.products.storage:reverse_replica",
     },
+    "topology.reach": {
+        "arrays_at_paths": "storage.access:arrays_at_paths",
+        "reachable_arrays": "storage.access:reachable_arrays",
+        "reaches_witness": "storage.access:reaches_witness",
+        "replication_up": "storage.access:replication_up",
+    },
 }
 """By current module: the released names that it no longer has, each with its ``module:name`` now."""

@@ -55,9 +55,9 @@ from designer.model.workload import MemoryKind, ResourceGroup, ResourceSettings,
 from designer.resilience.cluster.isolation import STRETCHED_PERIOD_S
 from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.resilience.network.ports import needed_ports
+from designer.storage.arbitration import is_remote, witness_mirror
 from designer.topology.down import Down
 from designer.topology.links import connected_sites
-from designer.topology.mediation import is_remote, witness_mirror
 
 
 def fix_for(

@@ -42,8 +42,8 @@ from designer.model.design import Design
 from designer.model.products import product_of, switching_of, words_of
 from designer.model.storage.product import Switching
 from designer.resilience.storage.active_active import is_active_active
-from designer.topology.mediation import lacks_preference
-from designer.topology.reach import reachable_arrays
+from designer.storage.access import reachable_arrays
+from designer.storage.arbitration import lacks_preference
 
 _REPLICATING = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT, PairState.SYNC_IN_PROGRESS})
 _UPDATING = frozenset({PairState.R1_UPDATING, PairState.R1_UPDATED})

@@ -16,7 +16,7 @@ from designer.model.scenario import Action, ActionKind, Movement, MovementKind, 
 from designer.resilience.cluster.condition import handled_together
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
 from designer.resilience.failover.durations import AWAY_MS
-from designer.topology.reach import reachable_arrays, replication_up
+from designer.storage.access import reachable_arrays, replication_up
 
 _NEED_NO_REPAIR = frozenset({LossKind.VM, LossKind.PAIR, LossKind.SPLIT, LossKind.RACE})
 _RESUMABLE = frozenset({PairState.PARTITIONED, PairState.SUSPENDED, PairState.FAILED_OVER, PairState.R1_UPDATED})

@@ -18,7 +18,7 @@ from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.terms import outage_text
 from designer.resilience.evaluation.matrix import matrix
-from designer.topology.mediation import is_active_active
+from designer.storage.arbitration import is_active_active
 from tests.support.clusters import real_cluster, uneven
 from tests.support.designs import changed, with_settings
 from tests.support.mixed_workloads import on_volumes

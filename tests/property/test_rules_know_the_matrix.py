@@ -19,8 +19,8 @@ from designer.model.storage.catalogue import OFFERED
 from designer.resilience.cluster.fault_syntax import failing
 from designer.resilience.cluster.votes import initial_quorum, reachable_witness_vote
 from designer.resilience.evaluation.verdict import evaluate
+from designer.storage.access import reaches_witness
 from designer.topology.down import Down
-from designer.topology.reach import reaches_witness
 from tests.support.product_designs import design_on
 
 SEED, ALTERATIONS = 2026, 40

@@ -17,8 +17,8 @@ from designer.model.storage.product import Arbitration, HostPaths, StorageProduc
 from designer.resilience.cluster.array_race import site_with_quorum_after_split
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.storage.active_active import is_active_active
+from designer.storage.arbitration import lacks_preference, witness_mirror
 from designer.topology.down import Down
-from designer.topology.mediation import lacks_preference, witness_mirror
 from designer.topology.reach import connected_sites
 
 

@@ -26,9 +26,9 @@ from designer.model.storage.product import Switching
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import idle_vms, pairs_at_start
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.access import reachable_arrays
 from designer.storage.capacity.usage import volume_usage
 from designer.topology.down import Down
-from designer.topology.reach import reachable_arrays
 
 _STEADY = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 """Healthy pair states; products use either name for an asynchronous pair."""

@@ -30,7 +30,7 @@ from designer.resilience.cluster.votes import (
 )
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.vote_texts import chance_text
-from designer.topology.mediation import mirror_on, witness_arrays, witness_mirror
+from designer.storage.arbitration import mirror_on, witness_arrays, witness_mirror
 
 _ORDER = list(Era)
 

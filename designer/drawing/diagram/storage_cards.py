@@ -22,10 +22,10 @@ from designer.model.products import product_for, product_of
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import Switching
 from designer.resilience.storage.active_active import is_active_active
+from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import pool_capacity
 from designer.storage.capacity.usage import volume_usage
-from designer.topology.mediation import lacks_preference
 
 _GIB_PER_TIB = 1024
 

@@ -10,8 +10,8 @@ from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import Act, ClusterState, PairCondition, VmCondition
 from designer.model.design import Design
 from designer.resilience.storage.active_active import is_active_active
-from designer.topology.mediation import reaches_mediator
-from designer.topology.pool import complete_racks
+from designer.storage.arbitration import reaches_mediator
+from designer.storage.pool_quorum import complete_racks
 
 
 def storage_healths(design: Design, state: ClusterState) -> Iterator[tuple[str, Health]]:

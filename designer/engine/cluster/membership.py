@@ -42,8 +42,8 @@ from designer.model.workload import StartPriority
 from designer.resilience.cluster.votes import Quorum, core_group_site, has_preferred_site, settled_votes
 from designer.resilience.evaluation.vote_texts import tie_break_text
 from designer.resilience.failover.durations import detection_us
+from designer.storage.access import reaches_witness
 from designer.topology.down import Down
-from designer.topology.reach import reaches_witness
 
 CLUSTER = "cluster"
 

@@ -11,9 +11,9 @@ from designer.engine.kernel.state import Access, PairCondition
 from designer.model.array import LunPair, PairState
 from designer.resilience.cluster.array_race import favoured_array
 from designer.resilience.storage.active_active import is_active_active, open_sides
+from designer.storage.arbitration import arbitration_of, other_side
 from designer.topology.down import Down
 from designer.topology.links import arrays_connected
-from designer.topology.mediation import arbitration_of, other_side
 
 _NOT_REPLICATING = frozenset({PairState.PARTITIONED, PairState.SUSPENDED})
 

@@ -45,8 +45,9 @@ from designer.resilience.failover.resync import backlog_kib, write_rate_kib_s
 from designer.resilience.storage.active_active import is_active_active
 from designer.resilience.storage.failover_table import CopyAge
 from designer.resilience.storage.shared_volumes import on_shared_volumes
+from designer.storage.access import reachable_arrays
 from designer.topology.down import Down
-from designer.topology.reach import partitions, reachable_arrays
+from designer.topology.reach import partitions
 
 
 @dataclass(frozen=True)

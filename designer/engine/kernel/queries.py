@@ -25,8 +25,8 @@ from designer.resilience.storage.active_active import is_active_active
 from designer.resilience.storage.failover_table import Request, RoleAction, RoleDecision, Situation, decide
 from designer.resilience.storage.shared_volumes import on_shared_volumes
 from designer.resilience.storage.storage_replica import is_replica, leaves_volumes_behind, reverses_automatically
+from designer.storage.access import reachable_arrays, replication_up
 from designer.topology.down import Down
-from designer.topology.reach import reachable_arrays, replication_up
 
 
 def is_up(state: ClusterState, node_id: str) -> bool:

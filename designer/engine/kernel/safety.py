@@ -32,7 +32,7 @@ from designer.model.array import PairState
 from designer.resilience.cluster.admission import held_at_least_mib
 from designer.resilience.cluster.votes import has_dynamic_witness
 from designer.resilience.storage.active_active import is_active_active
-from designer.topology.pool import complete_racks
+from designer.storage.pool_quorum import complete_racks
 
 _Part = TypeVar("_Part", PairCondition, PairWrites, GroupState, VmState)
 

@@ -58,7 +58,7 @@ from designer.resilience.cluster.condition import R2_WRITABLE
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.network.migration_options import parallel_migrations
 from designer.resilience.network.migration_path import path_over, quality_of
-from designer.topology.reach import reachable_arrays
+from designer.storage.access import reachable_arrays
 
 _KINDS = {
     MovementKind.LIVE: ProcedureKind.LIVE,

@@ -3,8 +3,8 @@
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.resilience.cluster.votes import count_votes, initial_votes
+from designer.storage.arbitration import Ruling, arbitrate, lacks_preference, other_side
 from designer.topology.down import Down
-from designer.topology.mediation import Ruling, arbitrate, lacks_preference, other_side
 
 
 def ruling_on(design: Design, down: Down, lun: LunPair, preferred: str) -> Ruling:

@@ -19,8 +19,9 @@ from designer.resilience.storage.failover_table import CopyAge
 from designer.resilience.storage.pool import is_pool_unprotected
 from designer.resilience.storage.shared_volumes import carries
 from designer.resilience.storage.storage_replica import is_replica, resumes_automatically
+from designer.storage.access import arrays_at_paths, nodes_with_pool, replication_up
 from designer.topology.down import Down
-from designer.topology.reach import arrays_at_paths, nodes_with_pool, partitions, replication_up
+from designer.topology.reach import partitions
 
 COPYING = frozenset({PairState.SYNC_IN_PROGRESS, PairState.R1_UPDATING})
 REPLICATING_STATES = frozenset({PairState.SYNCHRONIZED, PairState.SYNC_IN_PROGRESS, PairState.CONSISTENT})

@@ -25,8 +25,8 @@ from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import handled_together
 from designer.resilience.network.link_quality import Quality
+from designer.storage.arbitration import witness_mirror
 from designer.topology.down import Down
-from designer.topology.mediation import witness_mirror
 
 
 class LossKind(StrEnum):

@@ -12,8 +12,9 @@ from designer.base.record import record
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import QuorumMode
+from designer.storage.access import reaches_witness
 from designer.topology.down import Down
-from designer.topology.reach import partitions, reaches_witness
+from designer.topology.reach import partitions
 
 
 @record

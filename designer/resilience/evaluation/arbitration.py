@@ -19,7 +19,7 @@ from designer.resilience.storage.io_pause import (
     io_pause_us,
     ruling_text,
 )
-from designer.topology.mediation import Ruling, is_active_active
+from designer.storage.arbitration import Ruling, is_active_active
 
 
 def rulings(case: Case) -> dict[str, Ruling]:

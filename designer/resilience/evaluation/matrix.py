@@ -10,7 +10,7 @@ from designer.model.site import SiteRole
 from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import describe, parse_target
 from designer.resilience.evaluation.verdict import Verdict, evaluate
-from designer.topology.mediation import is_active_active
+from designer.storage.arbitration import is_active_active
 
 
 @record

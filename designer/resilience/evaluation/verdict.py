@@ -74,7 +74,7 @@ from designer.resilience.failover.stand_ins import as_own, leaders, stand_in
 from designer.resilience.storage.active_active import is_active_active
 from designer.resilience.storage.failover_table import LOSS_RANK, CopyAge, DataLoss
 from designer.resilience.storage.pool import is_pool_data_lost, settled_pool, uses_pool
-from designer.topology.mediation import remembered
+from designer.storage.arbitration import remembered
 
 
 @record

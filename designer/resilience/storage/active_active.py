@@ -1,8 +1,8 @@
 """Active-active pairs, which are writable on both sides.
 
 There is no role swap: hosts use whichever side they reach, and Cluster Enabler is not involved. When the arrays lose
-contact, at most one side continues, which prevents split brain (:mod:`designer.topology.mediation`). The preferred side
-is the design's writable side.
+contact, at most one side continues, which prevents split brain (:mod:`designer.storage.arbitration`). The preferred
+side is the design's writable side.
 
 See docs/model/storage.md#decision-table rows D14 to D16, and docs/storage/active-active.md.
 """
@@ -11,9 +11,9 @@ from collections.abc import Collection
 
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
+from designer.storage.arbitration import arbitrate, other_side
+from designer.storage.arbitration import is_active_active as is_active_active  # noqa: PLC0414 - also public here
 from designer.topology.down import Down
-from designer.topology.mediation import arbitrate, other_side
-from designer.topology.mediation import is_active_active as is_active_active  # noqa: PLC0414 - also public here
 
 
 def open_sides(  # noqa: PLR0917 - the result depends on all of them

@@ -9,8 +9,8 @@ from collections.abc import Collection, Iterable
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.resilience.storage.active_active import is_active_active
+from designer.storage.access import reachable_arrays
 from designer.topology.down import Down
-from designer.topology.reach import reachable_arrays
 
 _HEALTHY = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 

@@ -9,7 +9,7 @@ from designer.model.default_names import mediator_text
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of
 from designer.model.reference.limits import Standing
-from designer.topology.mediation import Ground, Ruling, arbitration_of, is_active_active, lacks_preference, other_side
+from designer.storage.arbitration import Ground, Ruling, arbitration_of, is_active_active, lacks_preference, other_side
 
 
 def io_pause_us(design: Design, lun: LunPair) -> int:

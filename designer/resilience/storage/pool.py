@@ -1,6 +1,6 @@
 """A Storage Spaces Direct pool after a failure: which copies fall behind, and what a repair takes.
 
-See docs/storage/s2d-campus.md. Who can use the pool is decided in :mod:`designer.topology.pool`.
+See docs/storage/s2d-campus.md. Who can use the pool is decided in :mod:`designer.storage.pool_quorum`.
 """
 
 from collections.abc import Collection
@@ -11,8 +11,8 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 from designer.storage.capacity.pool_capacity import racks_of
+from designer.storage.pool_quorum import complete_racks, copies_per_node, copies_per_rack, serves_pool
 from designer.topology.down import Down
-from designer.topology.pool import complete_racks, copies_per_node, copies_per_rack, serves_pool
 from designer.topology.reach import partitions
 
 

@@ -19,7 +19,7 @@ from designer.runbook.products.vendor_commands import ArrayCommands, Instruction
 from designer.runbook.steps import EVERY_NODE, Command, Role, Step
 from designer.runbook.timing.rehearsal import Loss, copies_at
 from designer.runbook.timing.waits import resync_wait
-from designer.topology.mediation import arbitration_of, lacks_preference
+from designer.storage.arbitration import arbitration_of, lacks_preference
 
 
 def mirrored_volumes(design: Design) -> tuple[LunPair, ...]:

@@ -13,7 +13,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import Command, Role, Step, Wait
-from designer.topology.pool import copies_per_node
+from designer.storage.pool_quorum import copies_per_node
 
 _SOURCES = ("S87", "S60")
 _HEALTH = Command("Get-VirtualDisk\nGet-StorageJob", ("S151", "S60"))

@@ -16,8 +16,8 @@ from designer.model.storage.catalogue import OFFERED
 from designer.planning.storage_change import MediatorPlace
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
 from designer.resilience.evaluation.matrix import events_of, row
+from designer.storage.arbitration import other_side, reaches_mediator
 from designer.topology.links import arrays_connected
-from designer.topology.mediation import other_side, reaches_mediator
 from tests.support.agreement import differences
 from tests.support.designs import changed_all, with_settings
 from tests.support.scripts import fails, ran, repairs

@@ -8,7 +8,7 @@ from designer.engine.kernel.timeline import Timeline
 from designer.model.array import ReplicationMode, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.scenario import Action
-from designer.topology.mediation import is_active_active
+from designer.storage.arbitration import is_active_active
 from tests.support.designs import with_settings
 from tests.support.scripts import fails, ran, repairs, with_share
 

@@ -12,7 +12,7 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.witness import WitnessKind
 from designer.resilience.cluster.votes import Votes
-from designer.topology.mediation import is_remote, mediator_site
+from designer.storage.arbitration import is_remote, mediator_site
 
 _ANY = ""
 AMPLE_SPARE_VOTES = 6

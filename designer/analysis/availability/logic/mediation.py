@@ -8,8 +8,7 @@ from designer.analysis.availability.logic.site_links import SiteLinks
 from designer.model.array import LunPair
 from designer.model.products import mediator_of
 from designer.resilience.cluster.array_race import favoured_array
-from designer.topology.down import Down
-from designer.topology.mediation import (
+from designer.storage.arbitration import (
     is_frozen,
     is_mediated,
     is_remote,
@@ -19,10 +18,11 @@ from designer.topology.mediation import (
     witness_arrays,
     witness_mirror,
 )
+from designer.topology.down import Down
 
 
 class Mediation:
-    """BDDs for which array continues when two active ones lose contact. Mirrors :mod:`designer.topology.mediation`."""
+    """BDDs for which array continues when two active ones lose contact. Mirrors :mod:`designer.storage.arbitration`."""
 
     def __init__(self, lost: ElementStates, sites: SiteLinks) -> None:
         self._lost = lost

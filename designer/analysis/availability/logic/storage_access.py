@@ -5,8 +5,8 @@ from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ArrayPair
 from designer.model.node import Node
 from designer.storage.capacity.pool_capacity import racks_of
+from designer.storage.pool_quorum import copies_per_rack, has_four_copies, serves_pool
 from designer.topology.down import Down
-from designer.topology.pool import copies_per_rack, has_four_copies, serves_pool
 
 
 class StorageAccess:

@@ -11,7 +11,7 @@ from designer.model.products import product_for, product_of, products_of
 from designer.model.storage.product import StorageProduct, Switching
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
-from designer.topology.mediation import lacks_preference
+from designer.storage.arbitration import lacks_preference
 
 _LINK_FAILURE = frozenset({"domino", "link_limbo_ms", "autolink_recovery"})
 _REPLICATION = _LINK_FAILURE | {"mode", "state", "writable", "stale_s", "cycle_s", "consistency_group", "technology"}

@@ -36,7 +36,7 @@ from designer.engine.narration.group import (
     stopped_saying,
 )
 from designer.model.workload import RestartAction
-from designer.topology.reach import reachable_arrays
+from designer.storage.access import reachable_arrays
 
 
 def stall(turn: EventContext, procedure: Procedure, stage: Stage) -> None:

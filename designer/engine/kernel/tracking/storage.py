@@ -10,8 +10,8 @@ from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.condition import PairCondition as JudgedPair
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.options import moved_together
+from designer.storage.access import replication_up
 from designer.topology.down import Down
-from designer.topology.reach import replication_up
 
 _Answer = TypeVar("_Answer")
 Question = Callable[[Case, VmState], _Answer | None]

@@ -21,9 +21,9 @@ from designer.model.storage.product import Arbitration, StorageProduct, Switchin
 from designer.report.citations import citations
 from designer.report.content import Block, Facts, Look, Paragraph, Text
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.pool_capacity import pool_capacity
-from designer.topology.mediation import lacks_preference
-from designer.topology.pool import has_four_copies
+from designer.storage.pool_quorum import has_four_copies
 
 _Fact = tuple[Text, Text]
 _EXPLAINED = frozenset({Switching.BOTH_ACTIVE, Switching.CLUSTER, Switching.POOL})

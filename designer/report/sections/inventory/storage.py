@@ -21,9 +21,9 @@ from designer.report.sections.inventory.products import explained_products, prod
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.report.terms import ENABLER, MODE, POLICY, pair_state_text
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.usage import VolumeUsage, volume_usage
-from designer.topology.mediation import lacks_preference
 
 _TYPED = Origin.TYPED
 

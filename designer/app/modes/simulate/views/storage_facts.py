@@ -19,7 +19,7 @@ from designer.engine.kernel.state import (
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of, words_of
-from designer.topology.mediation import lacks_preference
+from designer.storage.arbitration import lacks_preference
 
 _PAIR_STATES = frozenset(state.value for state in PairState)
 _HEALTHY_PAIRS = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
