@@ -54,6 +54,7 @@ def step_json(step: Step, translator: Translator) -> dict[str, Any]:
         "n": step.n,
         "time_s": _seconds(step.time_us),
         "duration_s": _seconds(step.duration_us),
+        "kind": step.kind.value,
         "phase": step.phase.value,
         "subject": step.subject,
         "from": step.before,

@@ -38,6 +38,7 @@ from designer.engine.kernel.state import (
     Stage,
     Waiting,
 )
+from designer.engine.kernel.step_kind import StepKind
 from designer.model.workload import StartPriority
 from designer.resilience.cluster.votes import Quorum, core_group_site, has_preferred_site, settled_votes
 from designer.resilience.evaluation.vote_texts import tie_break_text
@@ -117,6 +118,7 @@ def force(turn: EventContext, node_id: str) -> None:
             problem,
             msg("Two partitions would run on diverging copies (split brain)."),
             "docs/model/quorum.md; S42",
+            StepKind.FORCED_QUORUM_REFUSED,
         )
         turn.tell(saying, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
         return
@@ -129,6 +131,7 @@ def force(turn: EventContext, node_id: str) -> None:
         msg("The administrator has verified that the other side is down, which the cluster cannot determine."),
         msg("The VMs would stay off until a majority of votes is restored."),
         "docs/model/quorum.md; S42, S60",
+        StepKind.QUORUM_FORCED,
     )
     turn.tell(saying, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
     turn.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(plan, 0)))
@@ -146,6 +149,7 @@ def start_to_join(turn: EventContext, node_id: str) -> None:
         msg("It joins a running cluster or waits for one, even if the waiting nodes have a majority of votes."),
         msg("If quorum was forced in another partition, nodes with a majority would form a second cluster."),
         "docs/model/quorum.md; S42, S45",
+        StepKind.QUORUM_PREVENTED,
     )
     after = turn.state.node(node_id).condition.value
     turn.tell(saying, phase=Phase.MANUAL, subject=node_id, before=before, after=after)
@@ -161,6 +165,7 @@ def detect(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # n
         msg("The timeout is delay times threshold, so a single lost packet causes no failover."),
         msg("Every transient network error would cause a failover."),
         "docs/model/quorum.md; S47",
+        StepKind.HEARTBEATS_MISSED,
     )
     state = _membership_text(turn)
     turn.tell_stage(saying, stage, subject=CLUSTER, before=state)
@@ -187,6 +192,7 @@ def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         msg("Only a strict majority of the configured votes keeps quorum, so two halves can never both continue."),
         msg("Both sides would run the same VMs on diverging copies."),
         "docs/model/quorum.md; S42, S43",
+        StepKind.REGROUP,
     )
     state = _membership_text(turn)
     turn.tell_stage(saying, stage, subject=CLUSTER, before=state)
@@ -219,7 +225,7 @@ def arbitrate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  
         why = msg("The node votes alone are not a majority; the witness vote goes to the partition that locks it.")
         otherwise = msg("No partition would have a majority, and the cluster would stop.")
     state = _membership_text(turn)
-    saying = Narration(text, why, otherwise, "docs/model/quorum.md; S10, S42")
+    saying = Narration(text, why, otherwise, "docs/model/quorum.md; S10, S42", StepKind.WITNESS_LOCKED)
     turn.tell_stage(saying, stage, subject=CLUSTER, before=state)
 
 
@@ -241,6 +247,7 @@ def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # n
             msg("All of them were started with prevent quorum."),
             msg("They would form a second cluster if quorum had been forced in a partition they cannot reach."),
             "docs/model/quorum.md; S42, S45",
+            StepKind.CLUSTER_AWAITED,
         )
     else:
         saying = Narration(
@@ -248,6 +255,7 @@ def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # n
             sentences(_no_quorum_why(count), tie_break_text(turn.plan.design, count)),
             msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
             "docs/model/quorum.md, docs/model/failures.md; S42",
+            StepKind.QUORUM_LOST,
         )
     turn.tell(saying, phase=stage.phase, subject=CLUSTER, before=before, after=after)
     _record_stopped(turn, stopped, stage.phase)
@@ -284,6 +292,7 @@ def _keep_off(turn: EventContext) -> None:
             msg("Its persistent state, its priority or the cluster setting requires a manual start."),
             msg("It would come online with the others, in priority order."),
             "docs/model/failover.md; S6, S7",
+            StepKind.VM_STAYS_OFF,
         )
         state = vm.condition.value
         turn.tell(saying, phase=Phase.MANUAL, subject=vm.id, before=state, after=state)
@@ -345,6 +354,7 @@ def _record_stopped(turn: EventContext, stopped: tuple[str, ...], phase: Phase) 
             msg("No clustered VM may run outside the partition with quorum, because another node may start it."),
             msg("The VM would run on both sides, on diverging copies (split brain)."),
             "docs/model/quorum.md, docs/model/failures.md",
+            StepKind.VM_DOWN,
         )
         turn.tell(saying, phase=phase, subject=vm_id, before="running", after="failed")
 
@@ -358,6 +368,7 @@ def _record_quorum_lost(turn: EventContext) -> None:
         ),
         msg("An automatic start on both sides would cause split brain."),
         "docs/model/quorum.md, docs/model/failures.md; S42",
+        StepKind.ADMINISTRATOR_NEEDED,
     )
     text = _membership_text(turn)
     turn.tell(saying, phase=Phase.MANUAL, subject=CLUSTER, before=text, after=text)
@@ -392,6 +403,7 @@ def _quorum_retained_saying(turn: EventContext, count: Quorum) -> Narration:
         why if turn.state.quorum.forced_by else sentences(why, tie_break_text(turn.plan.design, count)),
         msg("Without a majority every node would stop, and an administrator would have to force quorum."),
         "docs/model/quorum.md; S42, S43",
+        StepKind.QUORUM_RETAINED,
     )
 
 

@@ -26,6 +26,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     Waiting,
 )
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.transfer.resync import bring_up_to_date, lacks_changes
 from designer.model.era import facts
 from designer.model.node import Node
@@ -166,6 +167,7 @@ def _restart_without_resource(
         msg("No other node has enough memory left, and the VM does not depend on the failed resource."),
         msg("The VM would stay off because of a resource that it does not need."),
         "docs/model/failover.md; S5",
+        StepKind.GROUP_RESTARTED,
     )
     state = turn.vm(vm.id).condition.value
     turn.tell(saying, phase=Phase.RESTART, subject=vm.id, before=state, after=state)
@@ -276,6 +278,7 @@ def _storage_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting) -> 
         msg("Both VMs use that storage, which is writable on one side only. It is assumed that the first VM keeps it."),
         msg("With dedicated storage it could start on the other side."),
         "ST06, ST10; assumed",
+        StepKind.VM_STAYS_OFF,
     )
 
 
@@ -285,6 +288,7 @@ def _without_lun_saying(turn: EventContext, vm: VirtualMachine) -> Narration:
         msg("It has no LUN, so no other node has its data."),
         msg("With a LUN of its own it would restart on another node."),
         "docs/model/migration.md; S8",
+        StepKind.VM_STAYS_OFF,
     )
 
 
@@ -312,6 +316,7 @@ def _waiting_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting, opt
                 ),
                 msg("With more memory on a surviving node, or less startup memory, it would start."),
                 "docs/model/memory.md; S51",
+                StepKind.VM_STAYS_OFF,
             )
         case Waiting.PERSON:
             assert option is not None
@@ -324,6 +329,7 @@ def _waiting_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting, opt
                 why,
                 msg("An automatic start could bring a stale copy online or violate the group's policy."),
                 row,
+                StepKind.DECISION_NEEDED,
             )
         case Waiting.COPY:
             return Narration(
@@ -331,6 +337,7 @@ def _waiting_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting, opt
                 why,
                 msg("It would start on incomplete data."),
                 row,
+                StepKind.VM_AWAITS_RESYNC,
             )
         case Waiting.ENABLER:
             return Narration(
@@ -341,6 +348,7 @@ def _waiting_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting, opt
                 msg("Its disk depends on the Cluster Enabler resource, which needs the service on the node."),
                 msg("With the service started the VM would come online."),
                 "docs/model/storage.md; S1",
+                StepKind.VM_STAYS_OFF,
             )
         case Waiting.THRESHOLD:
             group = turn.group(vm.id)
@@ -354,6 +362,7 @@ def _waiting_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting, opt
                 ),
                 msg("A group that fails on every node would fail over endlessly."),
                 "docs/model/failover.md; S5, S6",
+                StepKind.VM_STAYS_OFF,
             )
         case Waiting.OWNERS:
             return Narration(
@@ -361,6 +370,7 @@ def _waiting_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting, opt
                 msg("A group comes online only on a node that is a possible owner of all its resources."),
                 msg("It would start if one of them rejoined, or with more possible owners."),
                 "docs/model/failover.md; S8, S60",
+                StepKind.VM_STAYS_OFF,
             )
         case Waiting.STORAGE:
             return Narration(
@@ -368,6 +378,7 @@ def _waiting_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting, opt
                 msg("Each node either has no path to a copy or can access only an unusable one."),
                 msg("If the surviving nodes had a usable copy, it would restart there."),
                 "docs/model/failures.md",
+                StepKind.VM_STAYS_OFF,
             )
         case Waiting.START:
             return Narration(
@@ -375,6 +386,7 @@ def _waiting_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting, opt
                 msg("A surviving node now owns its group, but it must be brought online manually."),
                 msg("With a start priority, it would start after the VMs of higher priority."),
                 "docs/model/failover.md; S7, S67",
+                StepKind.VM_STAYS_OFF,
             )
         case Waiting.RESTARTS:
             raise AssertionError(f"{reason} is recorded by the restart policy")

@@ -49,6 +49,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     Waiting,
 )
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.group import status_text
 from designer.model.array import PairState
 from designer.model.workload import RestartAction
@@ -126,6 +127,7 @@ def _record_vm_down(turn: EventContext, vm_id: str, label: str) -> None:
         ),
         msg("It would run with a dependency missing."),
         "docs/model/failover.md; S8, S60",
+        StepKind.VM_DOWN,
     )
     turn.tell(saying, phase=Phase.RESTART, subject=vm_id, before="running", after="failed")
 
@@ -287,6 +289,7 @@ def _record_restart(turn: EventContext, group: GroupState, key: str) -> None:
         ),
         msg("A transient fault would cause a failover."),
         _RULE,
+        StepKind.RESOURCE_RESTARTED,
     )
     state = status_text(label, ResourceStatus.FAILED)
     turn.tell(saying, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
@@ -307,6 +310,7 @@ def _fail_over(turn: EventContext, group: GroupState, key: str) -> None:
         msg("Dependents go offline first, then providers; a running VM is saved, according to its offline action."),
         msg("The resource would be restarted endlessly on a node that cannot bring it online."),
         _RULE,
+        StepKind.RESTARTS_EXHAUSTED,
     )
     state = status_text(label, ResourceStatus.FAILED)
     turn.tell(saying, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
@@ -335,6 +339,7 @@ def _hold(turn: EventContext, group: GroupState, key: str, why: Message, *, last
         why,
         _retry_text(wait if tried_again else None, lasting=lasting),
         _RULE,
+        StepKind.RESOURCE_LEFT_FAILED,
     )
     state = status_text(label, ResourceStatus.FAILED)
     turn.tell(saying, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
@@ -486,6 +491,7 @@ def fault_saying(turn: EventContext, vm_id: str, key: str) -> Narration:
         msg("The resource does not respond to the cluster's health check, or reports failure."),
         msg("It would still be considered online, and no recovery would start."),
         "docs/model/failover.md; S5",
+        StepKind.RESOURCE_FAILED,
     )
 
 

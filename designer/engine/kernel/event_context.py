@@ -37,6 +37,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome, Step
 from designer.engine.kernel.tracking.differences import spliced
 from designer.engine.kernel.tracking.procedures import ProcedureIndex, serial_of
@@ -73,10 +74,11 @@ class Narration:
     why: Message
     otherwise: Message
     source: str
+    kind: StepKind = StepKind.OTHER
 
     def reworded(self, reword: Callable[[Message], Message]) -> "Narration":
         """Return the narration with ``reword`` applied to each of its texts."""
-        return Narration(reword(self.text), reword(self.why), reword(self.otherwise), self.source)
+        return Narration(reword(self.text), reword(self.why), reword(self.otherwise), self.source, self.kind)
 
 
 @record
@@ -125,6 +127,7 @@ class EventContext:
             otherwise=saying.otherwise,
             source=saying.source,
             state=self.state,
+            kind=saying.kind,
         )
         self.steps.append(step)
         self.cause = step.n

@@ -10,6 +10,7 @@ from designer.base.texts import Message
 from designer.engine.kernel.fingerprint import state_digest, states_digest
 from designer.engine.kernel.safety import Violation
 from designer.engine.kernel.state import ClusterState, Phase, Procedure, ProcedureKind, Stage, VmCondition
+from designer.engine.kernel.step_kind import StepKind
 
 _WITHOUT_SESSIONS = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
 
@@ -36,8 +37,8 @@ class Step:
     """Something that happened at ``time_us``, with the state right after it.
 
     ``duration_us`` is the duration of what begins here (0 if instantaneous). ``subject`` is an element's id; ``before``
-    and ``after`` are its state names. ``cause`` is the number of the step that led here. ``text`` says what happens,
-    ``why`` the reason, ``otherwise`` what would happen without it, and ``source`` the rule's source.
+    and ``after`` are its state names. ``cause`` is the number of the step that led here. ``kind`` is what happens and
+    ``text`` says it; ``why`` is the reason, ``otherwise`` what would happen without it, ``source`` the rule's source.
     """
 
     n: int
@@ -53,6 +54,7 @@ class Step:
     otherwise: Message
     source: str
     state: ClusterState
+    kind: StepKind = StepKind.OTHER
 
     @property
     def end_us(self) -> int:

@@ -6,6 +6,7 @@ from designer.base.texts import msg
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.state import PairCondition
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.pair import caught_up_saying, pair_saying, partitioned_saying, stopped_saying
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
@@ -38,6 +39,7 @@ def no_side_serves_saying(vm: str, node: str) -> Narration:
         msg("Neither array serves its volume to any node of the cluster."),
         msg("With one array serving the volume, the VM would start on a node that reaches it."),
         "docs/storage/active-active.md; S5, S6",
+        StepKind.RESTARTS_EXHAUSTED,
     )
 
 

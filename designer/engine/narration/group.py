@@ -8,8 +8,15 @@ from designer.base.units import seconds_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.state import Phase, ResourceKind, ResourceStatus
+from designer.engine.kernel.step_kind import StepKind
 
 _MOVE_SOURCE = "docs/model/migration.md; S1, S12"
+_RESOURCE_STEPS = {
+    ResourceTrigger.TAKE_OFFLINE: StepKind.RESOURCE_GOING_OFFLINE,
+    ResourceTrigger.REPORT_OFFLINE: StepKind.RESOURCE_OFFLINE,
+    ResourceTrigger.BRING_ONLINE: StepKind.RESOURCE_GOING_ONLINE,
+    ResourceTrigger.REPORT_ONLINE: StepKind.RESOURCE_ONLINE,
+}
 
 
 def status_text(name: str, status: ResourceStatus) -> str:
@@ -34,7 +41,8 @@ def resource_saying(vm: str, node: str, kind: str, trigger: str, *, phase: Phase
     }
     down = trigger in {ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE}
     source = "docs/model/failover.md; S8" if phase is Phase.RESTART else _MOVE_SOURCE
-    return Narration(texts[ResourceTrigger(trigger)], *_why_and_otherwise(kind, down=down), source)
+    change = ResourceTrigger(trigger)
+    return Narration(texts[change], *_why_and_otherwise(kind, down=down), source, _RESOURCE_STEPS[change])
 
 
 def _why_and_otherwise(kind: str, *, down: bool) -> tuple[Message, Message]:
@@ -101,6 +109,7 @@ def owner_saying(vm: str, source: str, target: str) -> Narration:
         msg("All resources of a group are on one node, and all of them are offline now."),
         msg("The resources could not come online on the other node."),
         "docs/model/failover.md; S8",
+        StepKind.OWNER_CHANGED,
     )
 
 
@@ -110,6 +119,7 @@ def group_offline_saying(vm: str, node: str) -> Narration:
         msg("All resources of a group are on one node, so all go offline before the owner changes."),
         msg("Two nodes would use the same resources."),
         "docs/model/failover.md; S8",
+        StepKind.GROUP_OFFLINE,
     )
 
 
@@ -138,7 +148,7 @@ def terminated_saying(vm: str, node: str, name: str, *, limit_us: int, deadlock:
         if online
         else msg("The group could not leave the node.")
     )
-    return Narration(text, why, otherwise, "docs/model/failover.md; S5")
+    return Narration(text, why, otherwise, "docs/model/failover.md; S5", StepKind.RESOURCE_TERMINATED)
 
 
 def left_failed_saying(vm: str, kind: str, node: str) -> Narration:
@@ -148,6 +158,7 @@ def left_failed_saying(vm: str, kind: str, node: str) -> Narration:
         msg("Its restart action does not fail the group over."),
         msg("If the restart action allowed failover, another node would be tried."),
         "docs/model/failover.md; S5",
+        StepKind.RESOURCE_LEFT_FAILED,
     )
 
 
@@ -157,6 +168,7 @@ def given_up_saying(vm: str) -> Narration:
         msg("Neither the node nor another node on this array regained access to the disk."),
         msg("The cluster would keep retrying with no chance of success."),
         "docs/model/failover.md, docs/model/failures.md; S5, S6",
+        StepKind.RESTARTS_EXHAUSTED,
     )
 
 
@@ -167,6 +179,7 @@ def disk_back_saying(vm: str, node: str) -> Narration:
         msg("The current restart attempt succeeds as soon as the disk responds."),
         msg("The group would have failed over to another node."),
         "docs/model/failover.md; S5",
+        StepKind.DISK_RECOVERED,
     )
 
 
@@ -176,6 +189,7 @@ def restarts_over_saying(vm: str, node: str) -> Narration:
         msg("Only this node has lost its storage paths; another node can still access the disk."),
         msg("The cluster would keep retrying with no chance of success."),
         "docs/model/failover.md; S5, S6",
+        StepKind.RESTARTS_EXHAUSTED,
     )
 
 
@@ -185,6 +199,7 @@ def no_copy_reached_saying(vm: str, node: str) -> Narration:
         msg("No node of the cluster can access a copy of its disk."),
         msg("Its group would fail over to a node that can access the disk."),
         "docs/model/failover.md; S5, S6",
+        StepKind.RESTARTS_EXHAUSTED,
     )
 
 
@@ -194,6 +209,7 @@ def retry_saying(vm: str) -> Narration:
         msg("The retry period after failure has elapsed; failovers older than the failover period no longer count."),
         msg("A failed group would stay offline permanently."),
         "docs/model/failover.md; S5, S6",
+        StepKind.GROUP_RETRIED,
     )
 
 
@@ -203,6 +219,7 @@ def failback_window_saying(vm: str) -> Narration:
         msg("The cluster now checks whether the preferred owner is available."),
         msg("The group would stay on its current node until moved manually."),
         "docs/model/failover.md; S6",
+        StepKind.FAILBACK_WINDOW_OPENED,
     )
 
 
@@ -215,6 +232,7 @@ def service_restart_saying(vm: str, node: str) -> Narration:
         ),
         msg("An agent crash would take down a VM whose storage is healthy."),
         "docs/model/failures.md; S5",
+        StepKind.ENABLER_RESTARTED,
     )
 
 
@@ -228,6 +246,7 @@ def no_service_saying(vm: str, node: str) -> Narration:
         msg("The resource was restarted on the same node, and its service did not respond."),
         msg("The cluster would keep retrying with no chance of success."),
         "docs/model/failover.md, docs/model/storage.md; S5",
+        StepKind.RESTARTS_EXHAUSTED,
     )
 
 
@@ -237,6 +256,7 @@ def service_back_saying(vm: str, node: str) -> Narration:
         msg("The service recovered before its resource ran out of restart attempts."),
         msg("The resource would have failed and the VM gone down."),
         "docs/model/failover.md; S5",
+        StepKind.ENABLER_RECOVERED,
     )
 
 
@@ -246,6 +266,7 @@ def boot_saying(vm: str, node: str) -> Narration:
         msg("Its memory state is lost; the disk is crash-consistent, or as the shutdown left it."),
         msg("The VM would stay down until started manually."),
         "docs/model/migration.md, docs/model/timings.md",
+        StepKind.VM_BOOTING,
     )
 
 
@@ -265,6 +286,7 @@ def running_saying(vm: str, node: str, outage_us: int, *, kept_us: int | None = 
             ),
             msg("A shorter blackout would have been transparent to clients."),
             "docs/model/migration.md; S18",
+            StepKind.VM_RUNNING,
         )
     return Narration(
         msg(
@@ -276,8 +298,9 @@ def running_saying(vm: str, node: str, outage_us: int, *, kept_us: int | None = 
         msg("All its dependencies are online on this node."),
         msg("The outage would continue."),
         "docs/model/timings.md",
+        StepKind.VM_RUNNING,
     )
 
 
-def stopped_saying(vm: str, text: Message, why: Message) -> Narration:
-    return Narration(text, why, msg("{vm} would still be running.", vm=vm), "docs/model/failures.md")
+def stopped_saying(vm: str, text: Message, why: Message, kind: StepKind = StepKind.VM_DOWN) -> Narration:
+    return Narration(text, why, msg("{vm} would still be running.", vm=vm), "docs/model/failures.md", kind)

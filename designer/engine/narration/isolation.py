@@ -6,6 +6,7 @@ S-numbers in a source refer to the list of sources.
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_S, seconds_text
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
 
 _SOURCE = "docs/model/failover.md, docs/model/timings.md; S7"
 
@@ -19,6 +20,7 @@ def isolated_saying(node: str, time_us: int) -> Narration:
         ),
         msg("The VMs would restart on other nodes immediately, although the node might rejoin moments later."),
         _SOURCE,
+        StepKind.NODE_ISOLATED,
     )
 
 
@@ -32,6 +34,7 @@ def unmonitored_saying(node: str, time_us: int) -> Narration:
         ),
         msg("With a period of 0 the VMs would restart at once. Microsoft suggests 10 s for stretched clusters."),
         "S7, S56",
+        StepKind.NODE_AWAITED,
     )
 
 
@@ -41,6 +44,7 @@ def paused_saying(vm: str, node: str) -> Narration:
         msg("An isolated node cannot access cluster disks. With its files on an SMB share, the VM would keep running."),
         msg("It would keep writing to a disk that another node may be about to mount."),
         _SOURCE,
+        StepKind.VM_PAUSED,
     )
 
 
@@ -51,6 +55,7 @@ def resumed_saying(vm: str, node: str, outage_us: int) -> Narration:
         msg("Its node rejoined within the resiliency period; the guest has kept its memory."),
         msg("The VM would have restarted on another node."),
         _SOURCE,
+        StepKind.VM_CONTINUED,
     )
 
 
@@ -70,7 +75,7 @@ def given_up_saying(node: str, vms: tuple[str, ...], *, lives: bool) -> Narratio
         )
     else:
         text = msg("{node} turns off {vms}", node=node, vms=vms)
-    return Narration(text, why, otherwise, _SOURCE)
+    return Narration(text, why, otherwise, _SOURCE, StepKind.NODE_GIVEN_UP)
 
 
 def aborted_saying(vm: str, node: str) -> Narration:
@@ -79,6 +84,7 @@ def aborted_saying(vm: str, node: str) -> Narration:
         msg("A node outside the cluster cannot take part in a migration; the VM stays paused on its current node."),
         msg("With both nodes in the cluster, the migration would continue."),
         "docs/model/migration.md, docs/model/timings.md; S7",
+        StepKind.MOVE_ABORTED,
     )
 
 
@@ -88,6 +94,7 @@ def quarantined_saying(node: str, times: int, time_us: int) -> Narration:
         _times_text(times),
         msg("A flapping node would interrupt its VMs repeatedly."),
         "docs/model/failover.md; S7",
+        StepKind.NODE_QUARANTINED,
     )
 
 
@@ -108,4 +115,5 @@ def quarantine_ended_saying(node: str, *, by_hand: bool) -> Narration:
         why,
         msg("It would stay out of the cluster although it is healthy."),
         "docs/model/failover.md, docs/runbook.md; S7, S60",
+        StepKind.QUARANTINE_ENDED,
     )

@@ -7,6 +7,7 @@ from designer.base.texts import Decimal, Message, msg
 from designer.base.units import memory_text, percent_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import VmCondition
+from designer.engine.kernel.step_kind import StepKind
 from designer.help.choice_labels import name_of_choice
 from designer.model.policy import MigrationTransport
 from designer.resilience.network.migration_path import MigrationPath
@@ -24,7 +25,7 @@ def check_saying(what: str, vm: str, source: str, target: str, **facts: Message 
             )
             why = msg("A migration requires both nodes to be in the cluster and the target to be a possible owner.")
             otherwise = msg("The cluster would refuse the request as invalid in this state.")
-            return Narration(text, why, otherwise, "docs/model/migration.md; S9")
+            return Narration(text, why, otherwise, "docs/model/migration.md; S9", StepKind.STATE_CHECKED)
         case "hosts":
             text = msg(
                 "Check: the CPUs of {source} and {target} are compatible, and {network} connects the nodes",
@@ -36,7 +37,7 @@ def check_saying(what: str, vm: str, source: str, target: str, **facts: Message 
                 "A running guest cannot move to a CPU from another vendor, and its memory transfer needs a network."
             )
             otherwise = msg("The guest would use instructions that the target CPU does not support.")
-            return Narration(text, why, otherwise, "docs/model/migration.md; S14, S16")
+            return Narration(text, why, otherwise, "docs/model/migration.md; S14, S16", StepKind.HOSTS_CHECKED)
         case "memory":
             text = msg(
                 "Check: {target} can provide the {memory} currently assigned to {vm}", target=target, vm=vm, **facts
@@ -48,7 +49,7 @@ def check_saying(what: str, vm: str, source: str, target: str, **facts: Message 
             otherwise = msg(
                 "The migration would be refused, although a failover, which boots with startup memory, may fit."
             )
-            return Narration(text, why, otherwise, "docs/model/memory.md; assumed")
+            return Narration(text, why, otherwise, "docs/model/memory.md; assumed", StepKind.MEMORY_CHECKED)
         case _:
             text = msg("Check: the storage of {vm} can move to {target}", vm=vm, target=target)
             why = msg(
@@ -60,6 +61,7 @@ def check_saying(what: str, vm: str, source: str, target: str, **facts: Message 
                 why,
                 otherwise,
                 "docs/model/migration.md, docs/model/storage.md#decision-table rows D1, D3; S21, S23",
+                StepKind.STORAGE_CHECKED,
             )
 
 
@@ -91,6 +93,7 @@ def connect_saying(vm: str, source: str, target: str, memory_mib: int, *, way: M
         why,
         msg("The target could run out of memory during the transfer."),
         "docs/model/migration.md; S14",
+        StepKind.MIGRATION_SET_UP,
     )
 
 
@@ -127,12 +130,14 @@ def round_saying(  # noqa: PLR0913 - the facts of one round
             msg("The guest keeps running; pages that it modifies are tracked and sent again."),
             msg("The guest would be paused for the whole transfer, as in a quick migration."),
             "docs/model/migration.md; S10, S12",
+            StepKind.FIRST_ROUND,
         )
     return Narration(
         msg("Round {n}: {volume} of dirty pages of {vm} are sent again", n=number, volume=volume, vm=vm),
         msg("Each round is shorter than the previous one, until the remainder fits into a short blackout."),
         msg("All of it would have to be sent during the blackout."),
         "docs/model/migration.md; S10",
+        StepKind.LATER_ROUND,
     )
 
 
@@ -148,6 +153,7 @@ def share_saying(subject: str, left_kib: int, rate: Message, why: Message) -> Na
         why,
         msg("The transfer would keep its original duration, and the links would be oversubscribed or underused."),
         "docs/model/migration.md; assumed",
+        StepKind.BANDWIDTH_CHANGED,
     )
 
 
@@ -162,6 +168,7 @@ def pause_saying(vm: str, target: str, volume_kib: int) -> Narration:
         msg("Memory must not change during the final transfer. The blackout begins here."),
         msg("The copy would never finish, because the guest would keep modifying memory."),
         "docs/model/migration.md; S12",
+        StepKind.FINAL_COPY,
     )
 
 
@@ -171,6 +178,7 @@ def save_saying(vm: str, memory_mib: int) -> Narration:
         msg("A quick migration saves the memory to the LUN that moves with the VM. The blackout begins here."),
         msg("The guest would have to be shut down and booted."),
         "docs/model/migration.md; S11, S17",
+        StepKind.VM_SAVED,
     )
 
 
@@ -182,6 +190,7 @@ def restore_saying(vm: str, node: str, memory_mib: int) -> Narration:
         msg("The guest resumes exactly where it was stopped."),
         msg("The guest would boot and lose its memory state."),
         "docs/model/migration.md; S11",
+        StepKind.VM_RESTORED,
     )
 
 
@@ -191,6 +200,7 @@ def shut_down_saying(vm: str) -> Narration:
         msg("A planned move is a normal shutdown and start: no memory is transferred. The blackout begins here."),
         msg("Turning the VM off without a shutdown would leave its file system in need of a check."),
         "docs/model/migration.md; S9",
+        StepKind.VM_SHUT_DOWN,
     )
 
 
@@ -200,6 +210,7 @@ def resume_saying(vm: str, target: str) -> Narration:
         msg("The gratuitous ARP updates the MAC address tables of the switches."),
         msg("The guest would run but be unreachable until the old switch entries age out."),
         "docs/model/migration.md; S10",
+        StepKind.VM_RESUMED,
     )
 
 
@@ -211,12 +222,14 @@ def cleanup_saying(vm: str, source: str, *, heard: bool = True) -> Narration:
             msg("The nodes cannot communicate; an orphaned configuration stays on the source until it is back."),
             msg("Its memory and configuration would be removed now."),
             "docs/model/migration.md; S10",
+            StepKind.CLEAN_UP_SKIPPED,
         )
     return Narration(
         msg("{source} frees the memory and removes the configuration of {vm}", source=source, vm=vm),
         msg("The VM runs on another node, so the source no longer needs them."),
         msg("An orphaned configuration would stay on the source, which causes only a warning."),
         "docs/model/migration.md; S10",
+        StepKind.CLEANED_UP,
     )
 
 
@@ -232,6 +245,7 @@ def update_first_saying(vm: str, source: str, target: str) -> Narration:
         msg("After the earlier storage failover, only the current array has the latest writes."),
         msg("The VM would be down until everything is copied."),
         "docs/model/storage.md#decision-table rows D10 and D11, docs/model/links.md; S30, S34",
+        StepKind.MOVE_AWAITS_RESYNC,
     )
 
 
@@ -249,6 +263,7 @@ def unreachable_saying(vm: str, source: str, target: str) -> Narration:
         ),
         msg("Both nodes could claim the group, and the VM would run twice (split brain)."),
         "docs/model/migration.md, docs/model/quorum.md; S12, S42",
+        StepKind.MOVE_AWAITS_NODES,
     )
 
 
@@ -258,6 +273,7 @@ def done_saying(vm: str, target: str) -> Narration:
         msg("All phases have finished."),
         msg("A queued migration could not start."),
         "docs/model/migration.md, docs/model/timings.md; S11",
+        StepKind.MOVE_COMPLETED,
     )
 
 
@@ -267,6 +283,7 @@ def refused_saying(vm: str, reason: Message) -> Narration:
         msg("The request is invalid in this state, so nothing starts."),
         msg("The cluster would report an error and change nothing."),
         "docs/model/migration.md; S9",
+        StepKind.MOVE_REFUSED,
     )
 
 
@@ -276,6 +293,7 @@ def nothing_to_drain_saying(node: str) -> Narration:
         msg("A paused node accepts no new groups."),
         msg("The next failover could place a VM on it."),
         "docs/model/migration.md; S11, S60",
+        StepKind.NODE_DRAINED,
     )
 
 
@@ -285,6 +303,7 @@ def not_drained_saying(node: str) -> Narration:
         msg("Only a cluster member can be paused or run clustered VMs."),
         msg("The cluster would report an error and change nothing."),
         "docs/model/migration.md; S60",
+        StepKind.DRAIN_REFUSED,
     )
 
 
@@ -294,6 +313,7 @@ def not_moved_along_saying(vm: str, node: str) -> Narration:
         msg("The cluster moves only its own groups; this VM must be moved or shut down manually."),
         msg("It would go down when the node is restarted."),
         "docs/model/migration.md; S60",
+        StepKind.VM_LEFT_BEHIND,
     )
 
 
@@ -303,6 +323,7 @@ def all_home_saying() -> Narration:
         msg("A VM's home node is its first preferred owner, or the node it is placed on in the design."),
         msg("A VM running elsewhere would be moved to its home node."),
         "docs/model/failover.md; S6",
+        StepKind.NOTHING_TO_FAIL_BACK,
     )
 
 
@@ -312,6 +333,7 @@ def cancelled_saying(vm: str, source: str, reason: Message) -> Narration:
         msg("The VM keeps running on {source}; nothing has been handed over yet.", source=source),
         msg("The VM would be stopped for a migration that cannot succeed."),
         "docs/model/migration.md; S21, S23",
+        StepKind.MOVE_CANCELLED,
     )
 
 
@@ -322,6 +344,7 @@ def rollback_saying(vm: str, source: str, reason: Message) -> Narration:
         msg("{source} still has the writable copy, so the group can come online there again.", source=source),
         msg("The VM would stay down until an administrator intervenes."),
         "docs/model/migration.md",
+        StepKind.ROLLBACK_STARTED,
     )
 
 
@@ -336,6 +359,7 @@ def service_stopped_saying(vm: str, source: str, reason: Message) -> Narration:
         ),
         msg("The R1/R2 roles could not be swapped, and the VM would be paused needlessly."),
         "docs/model/migration.md, docs/model/failures.md; S5",
+        StepKind.MOVE_CANCELLED,
     )
 
 
@@ -345,6 +369,7 @@ def not_cancelled_saying(what: str, reason: Message) -> Narration:
         msg("A live migration can be cancelled only between its setup and the pause of the VM."),
         msg("The handover would be left half finished."),
         "docs/model/migration.md; S9",
+        StepKind.CANCEL_REFUSED,
     )
 
 
@@ -363,6 +388,7 @@ def failed_saying(vm: str, reason: Message, condition: VmCondition = VmCondition
         why,
         otherwise,
         "docs/model/migration.md",
+        StepKind.MOVE_FAILED,
     )
 
 
@@ -372,4 +398,5 @@ def rolled_back_saying(vm: str, node: str) -> Narration:
         msg("The source still had the writable copy, so it could take the group back."),
         msg("The VM would have stayed down until an administrator intervened."),
         "docs/model/migration.md",
+        StepKind.MOVE_ROLLED_BACK,
     )

@@ -7,6 +7,28 @@ from designer.base.texts import Message, msg
 from designer.base.units import KIB_PER_MIB, US_PER_S, memory_text, seconds_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.machines.volume import PairTrigger
+from designer.engine.kernel.step_kind import StepKind
+
+_KINDS = {
+    PairTrigger.SEPARATE: StepKind.REPLICATION_STOPPED,
+    PairTrigger.SUSPEND: StepKind.WRITES_UNREPLICATED,
+    PairTrigger.FAIL_OVER: StepKind.STORAGE_FAILOVER,
+    PairTrigger.SWAP: StepKind.REPLICATION_REVERSED,
+    PairTrigger.SYNCHRONIZED: StepKind.IN_SYNC,
+    PairTrigger.TAKE_OVER: StepKind.STORAGE_TAKEOVER,
+    PairTrigger.TAKE_OVER_BESIDE: StepKind.STORAGE_TAKEOVER,
+    PairTrigger.TAKE_BACK: StepKind.STORAGE_TAKEOVER,
+    PairTrigger.TAKE_BACK_BESIDE: StepKind.STORAGE_TAKEOVER,
+    PairTrigger.RESUME: StepKind.RESYNC_STARTED,
+    PairTrigger.UPDATE: StepKind.SOURCE_UPDATING,
+    PairTrigger.RETURN: StepKind.STORAGE_FAILBACK,
+    PairTrigger.HALT: StepKind.DOMINO_HALT,
+    PairTrigger.LINE_BACK: StepKind.LINK_RESTORED,
+    PairTrigger.SPLIT: StepKind.PAIR_SPLIT,
+    PairTrigger.CAUGHT_UP: StepKind.IN_SYNC,
+    PairTrigger.PROMOTE_TARGET: StepKind.COPY_PROMOTED,
+    PairTrigger.PROMOTE_SOURCE: StepKind.COPY_PROMOTED,
+}
 
 
 def pair_saying(pair: str, trigger: str, source: str, target: str) -> Narration:
@@ -168,7 +190,7 @@ def pair_saying(pair: str, trigger: str, source: str, target: str) -> Narration:
             "docs/model/storage.md#decision-table rows D7, D8; S30, S33",
         ),
     }
-    return Narration(*texts[PairTrigger(trigger)])
+    return Narration(*texts[PairTrigger(trigger)], _KINDS[PairTrigger(trigger)])
 
 
 def replica_saying(pair: str, trigger: str, source: str, target: str) -> Narration:
@@ -207,7 +229,9 @@ def replica_saying(pair: str, trigger: str, source: str, target: str) -> Narrati
         ),
     }
     parts = texts.get(PairTrigger(trigger))
-    return pair_saying(pair, trigger, source, target) if parts is None else Narration(*parts)
+    return (
+        pair_saying(pair, trigger, source, target) if parts is None else Narration(*parts, _KINDS[PairTrigger(trigger)])
+    )
 
 
 def partitioned_saying(pair: str, left: str, suspended: str) -> Narration:
@@ -222,6 +246,7 @@ def partitioned_saying(pair: str, left: str, suspended: str) -> Narration:
         msg("Only one side may continue: the preferred side or, if a witness confirms its failure, the other."),
         msg("Both sides would accept writes and diverge (split brain)."),
         "docs/model/storage.md#decision-table rows D15, D16; S28, S41",
+        StepKind.ARRAYS_SEPARATED,
     )
 
 
@@ -240,6 +265,7 @@ def stopped_saying(pair: str, lost: str, suspended: str) -> Narration:
         ),
         msg("A link failure alone would leave both sides accepting writes."),
         "docs/model/storage.md#decision-table row D16; S28, S41",
+        StepKind.ARRAYS_SEPARATED,
     )
 
 
@@ -250,6 +276,7 @@ def caught_up_saying(pair: str, product: Message | str = msg("The storage")) -> 
         msg("{product} resumes replication automatically.", product=product),
         msg("Only one side would be writable until an administrator resumes the other."),
         "docs/model/storage.md; S41",
+        StepKind.AUTO_RESUME,
     )
 
 
@@ -260,6 +287,7 @@ def r1_updated_saying(pair: str, source: str, target: str) -> Narration:
         msg("Further writes to {target} are copied when the roles are swapped.", target=target),
         msg("The VM would be down for the whole resync during failback."),
         "docs/model/storage.md (R1 Updated); S26, S30",
+        StepKind.SOURCE_UPDATED,
     )
 
 
@@ -279,6 +307,7 @@ def limbo_saying(pair: str, wait_us: int) -> Narration:
         msg("The link limbo period rides out a short link outage, so no resync is needed afterwards."),
         msg("The pair would be partitioned immediately."),
         "docs/model/storage.md; S32",
+        StepKind.LINK_LIMBO,
     )
 
 
@@ -288,6 +317,7 @@ def limbo_over_saying(pair: str) -> Narration:
         msg("The outage was shorter than the link limbo period."),
         msg("The pair would have been partitioned and would need a manual resume."),
         "docs/model/storage.md; S32",
+        StepKind.LINK_LIMBO_ENDED,
     )
 
 
@@ -297,6 +327,7 @@ def autolink_saying(pair: str) -> Narration:
         msg("Auto link recovery is enabled for this pair."),
         msg("The pair would stay suspended until resumed manually."),
         "docs/model/storage.md; S32, S62",
+        StepKind.AUTO_RESUME,
     )
 
 
@@ -306,6 +337,7 @@ def resumed_saying(pair: str) -> Narration:
         msg("The source sends the changes in its log, and those that no longer fitted in it."),
         msg("The other site would keep a stale copy, which never comes online automatically."),
         "docs/model/links.md; S56",
+        StepKind.AUTO_RESUME,
     )
 
 
@@ -328,6 +360,7 @@ def resync_interrupted_saying(pair: str, newer: str, older: str, only_there: tup
             newer=newer,
         ),
         "docs/model/storage.md#decision-table rows D5 and D11",
+        StepKind.RESYNC_INTERRUPTED,
     )
 
 
@@ -346,6 +379,7 @@ def manual_suspend_saying(pair: str, source: str, target: str) -> Narration:
         ),
         msg("The pair would keep replicating."),
         "docs/model/storage.md#decision-table row D7; S30",
+        StepKind.MANUAL_SUSPEND,
     )
 
 
@@ -355,6 +389,7 @@ def manual_resume_saying(pair: str) -> Narration:
         msg("Resync does not start automatically when the link is restored."),
         msg("The pair state would not change, and the copy would be stale at the next failure."),
         "docs/model/storage.md#decision-table; S34",
+        StepKind.MANUAL_RESUME,
     )
 
 
@@ -364,6 +399,7 @@ def manual_promote_saying(pair: str, array: str) -> Narration:
         msg("This is a storage failover by hand. The R1/R2 roles are swapped only if the other array is reachable."),
         msg("That copy would stay inaccessible to hosts."),
         "docs/model/storage.md, docs/model/timings.md; S30",
+        StepKind.MANUAL_PROMOTION,
     )
 
 
@@ -374,6 +410,7 @@ def not_done_saying(what: Message, reason: Message) -> Narration:
         reason,
         msg("The arrays reject operations that the pair state does not allow."),
         "docs/model/storage.md; S30",
+        StepKind.OPERATION_REJECTED,
     )
 
 
@@ -384,6 +421,7 @@ def drain_saying(pair: str, target: str) -> Narration:
         msg("The pair is asynchronous, so its copy is up to two cycles behind. Nothing is written to it meanwhile."),
         msg("The VM would lose its most recent writes."),
         "docs/model/storage.md#decision-table row D12, docs/model/links.md; S32",
+        StepKind.PENDING_WRITES_SENT,
     )
 
 
@@ -394,6 +432,7 @@ def copy_back_saying(pair: str, first: str, second: str) -> Narration:
         msg("{first} becomes writable again only when it has all acknowledged writes.", first=first),
         msg("The VM would lose the writes it made on the other side."),
         "docs/model/storage.md#decision-table row D10, docs/model/timings.md, docs/model/links.md; S30, S34",
+        StepKind.CHANGES_COPIED_BACK,
     )
 
 
@@ -404,6 +443,7 @@ def copying_saying(pair: str, first: str, second: str) -> Narration:
         msg("The resync started earlier; it uses the bandwidth left over by the VMs' writes."),
         msg("The copy on {second} would stay incomplete, and no VM could use it.", second=second),
         "docs/model/storage.md, docs/model/links.md; S26",
+        StepKind.RESYNC_RUNNING,
     )
 
 
@@ -413,4 +453,5 @@ def swap_failed_saying(pair: str, writable: str, other: str) -> Narration:
         msg("The swap failed although the arrays are connected. The copies were in sync, so this one is safe to use."),
         msg("{array} would stay up to date and be available for the next failover.", array=other),
         "docs/model/storage.md#decision-table row D4; S35",
+        StepKind.REVERSAL_FAILED,
     )

@@ -3,6 +3,7 @@
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_S, seconds_text
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
 
 _SOURCE = "S7"
 
@@ -17,6 +18,7 @@ def paused_saying(vm: str, node: str, limit_us: int) -> Narration:
         ),
         msg("The VM would fail and would have to boot again."),
         _SOURCE,
+        StepKind.VM_PAUSED,
     )
 
 
@@ -26,6 +28,7 @@ def volume_failover_saying(vm: str, node: str) -> Narration:
         msg("The other array has every acknowledged write, so the VM can continue with redirected access."),
         msg("The VM would fail and would have to boot again."),
         _SOURCE,
+        StepKind.VOLUME_FAILOVER,
     )
 
 
@@ -36,6 +39,7 @@ def continued_saying(vm: str, node: str, outage_us: int) -> Narration:
         msg("Its CSV responds again; the guest has kept its memory."),
         msg("The VM would fail and would have to boot again."),
         _SOURCE,
+        StepKind.VM_CONTINUED,
     )
 
 
@@ -51,4 +55,5 @@ def turned_off_saying(vm: str, why: Message) -> Narration:
         why,
         msg("If its CSV had recovered in time with no data loss, it would resume without a reboot."),
         _SOURCE,
+        StepKind.VM_TURNED_OFF,
     )

@@ -3,6 +3,7 @@
 from designer.base.texts import Message, msg
 from designer.base.units import KIB_PER_MIB, duration_text, memory_text
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
 
 _SOURCE = "S87, S101"
 _REPAIR_SOURCE = "S100; assumed"
@@ -14,6 +15,7 @@ def left_behind_saying(pool: str, nodes: tuple[str, ...]) -> Narration:
         msg("The remaining nodes have pool quorum and a current copy of all data. The absent copies now miss writes."),
         msg("Without pool quorum or a complete copy, all volumes would go offline."),
         _SOURCE,
+        StepKind.POOL_DEGRADED,
     )
 
 
@@ -23,6 +25,7 @@ def offline_saying(pool: str, why: Message) -> Narration:
         why,
         msg("They would stay online with cluster quorum, pool quorum and a current copy of all data."),
         _SOURCE,
+        StepKind.POOL_OFFLINE,
     )
 
 
@@ -32,6 +35,7 @@ def online_saying(pool: str) -> Narration:
         msg("The cluster has pool quorum and a current copy of all data."),
         msg("The VMs would have no storage."),
         _SOURCE,
+        StepKind.POOL_ONLINE,
     )
 
 
@@ -43,7 +47,13 @@ def repair_saying(node: str, *, of_drive: bool, volume_kib: int, time_us: int) -
     else:
         text = msg("The pool repairs the copies on {node}: {size} in {time}", node=node, size=size, time=time)
         why = msg("Only the writes that the node has missed are copied, while the volumes stay online.")
-    return Narration(text, why, msg("A further failure could take the volumes offline."), _REPAIR_SOURCE)
+    return Narration(
+        text,
+        why,
+        msg("A further failure could take the volumes offline."),
+        _REPAIR_SOURCE,
+        StepKind.POOL_REPAIR_STARTED,
+    )
 
 
 def repaired_saying(node: str) -> Narration:
@@ -52,6 +62,7 @@ def repaired_saying(node: str) -> Narration:
         msg("The missing data has been copied from a current copy."),
         msg("A further failure could take the volumes offline."),
         _REPAIR_SOURCE,
+        StepKind.POOL_REPAIRED,
     )
 
 
@@ -61,6 +72,7 @@ def interrupted_saying(node: str) -> Narration:
         msg("Its source or target has changed. It is assumed to start again from the beginning."),
         msg("The missing data would have been copied."),
         _REPAIR_SOURCE,
+        StepKind.POOL_REPAIR_INTERRUPTED,
     )
 
 
@@ -70,6 +82,7 @@ def no_room_saying(node: str) -> Narration:
         msg("The other drives of its rack have too little free space."),
         msg("With reserve capacity, the repair would start at once."),
         "S100",
+        StepKind.POOL_REPAIR_BLOCKED,
     )
 
 
@@ -79,4 +92,5 @@ def storage_check_saying(vm: str, target: str) -> Narration:
         msg("Every node uses the same pool, so only memory is copied."),
         msg("The migration would be refused."),
         "S87",
+        StepKind.STORAGE_CHECKED,
     )

@@ -2,6 +2,7 @@
 
 from designer.base.texts import msg
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
 
 _SOURCE = "S68"
 
@@ -16,6 +17,7 @@ def redirected_saying(vm: str, node: str, carrier: str) -> Narration:
         ),
         msg("A non-CSV disk would fail, and its VM would be restarted on another node."),
         _SOURCE,
+        StepKind.IO_REDIRECTED,
     )
 
 
@@ -28,6 +30,7 @@ def other_carrier_saying(vm: str, carrier: str) -> Narration:
         ),
         msg("Without another node that reaches the volume the disk would fail, and the VM with it."),
         _SOURCE,
+        StepKind.REDIRECTION_CHANGED,
     )
 
 
@@ -37,4 +40,5 @@ def direct_saying(vm: str, node: str) -> Narration:
         msg("{node} reaches the Cluster Shared Volume over its own storage paths.", node=node),
         msg("Its I/O would still be redirected over the cluster network."),
         _SOURCE,
+        StepKind.REDIRECTION_ENDED,
     )

@@ -2,6 +2,7 @@
 
 from designer.base.texts import msg
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
 from designer.model.workload import VirtualMachine
 
 
@@ -24,4 +25,5 @@ def not_a_vm_saying(role: VirtualMachine, *, is_live: bool) -> Narration:
         msg("A planned move stops the service and starts it on the other node; its clients reconnect."),
         msg("The cluster would report an error and change nothing."),
         "docs/model/roles.md; S9",
+        StepKind.MOVE_REFUSED,
     )

@@ -2,6 +2,7 @@
 
 from designer.base.texts import msg
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
 
 
 def former_source_saying(volume: str, former: str) -> Narration:
@@ -11,4 +12,5 @@ def former_source_saying(volume: str, former: str) -> Narration:
         msg("The side that kept quorum owns the volume; writes that only the other side has are discarded."),
         msg("The two copies would stay different, and the volume unprotected."),
         "docs/storage/storage-replica.md; S56",
+        StepKind.FORMER_SOURCE_DEMOTED,
     )

@@ -3,6 +3,7 @@
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_S, seconds_text
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
 
 _SOURCE = "docs/storage/storage-replica.md; S56, S68"
 
@@ -16,6 +17,7 @@ def requested_saying(volumes: tuple[str, ...], node: str, *, reverses: bool) -> 
         why,
         msg("The volume would stay with its current owner."),
         _SOURCE,
+        StepKind.VOLUME_MOVE_REQUESTED,
     )
 
 
@@ -29,6 +31,7 @@ def io_paused_saying(volumes: tuple[str, ...], pause_us: int) -> Narration:
         msg("Only one copy can be mounted at a time. The VMs keep their memory and wait for their disks."),
         msg("Writes made during the change would reach only one copy."),
         "docs/storage/storage-replica.md; assumed",
+        StepKind.VOLUME_PAUSED,
     )
 
 
@@ -38,6 +41,7 @@ def io_resumed_saying(volumes: tuple[str, ...]) -> Narration:
         msg("The volume is mounted, and the queued I/O is processed."),
         msg("The VMs would wait until their I/O times out."),
         _SOURCE,
+        StepKind.VOLUME_RESUMED,
     )
 
 
@@ -47,6 +51,7 @@ def owned_saying(volume: str, node: str) -> Narration:
         msg("The owner coordinates the volume's metadata and serves nodes that use redirected access."),
         msg("The volume would stay with its current owner."),
         _SOURCE,
+        StepKind.VOLUME_OWNER_CHANGED,
     )
 
 
@@ -56,4 +61,5 @@ def not_moved_saying(volumes: tuple[str, ...], reason: Message) -> Narration:
         msg("A planned move must not lose data or leave a VM without its disk."),
         msg("The volume would change its owner."),
         _SOURCE,
+        StepKind.VOLUME_MOVE_REFUSED,
     )

@@ -9,6 +9,7 @@ from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EndIoPause
 from designer.engine.kernel.state import ClusterState, Phase, VmCondition
+from designer.engine.kernel.step_kind import StepKind
 from designer.model.array import PairState
 from designer.resilience.cluster.array_race import ruling_on
 from designer.resilience.storage.io_pause import io_pause_text, io_pause_us, ruling_text
@@ -35,6 +36,7 @@ def consult_mediator(turn: EventContext) -> None:
             msg("They still reach each other, so replication and host I/O go on."),
             msg("With the mediator, either array could continue after the loss of the other."),
             SOURCE,
+            StepKind.MEDIATOR_LOST,
         )
         turn.tell(saying, phase=Phase.ARBITRATE, subject="mediator", before="–", after="–")
     turn.cause = cause
@@ -71,6 +73,7 @@ def _end_deadlock(turn: EventContext, pair_id: str) -> None:
         ruling_text(design, lun, pair.source, ruling),
         msg("The volume would stay offline until an administrator resumes one side."),
         SOURCE,
+        StepKind.DEADLOCK_ENDED,
     )
     turn.tell(saying, phase=Phase.ARBITRATE, subject=pair_id, before=pair.state.value, after=pair.state.value)
 
@@ -87,6 +90,7 @@ def _begin_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> 
         why,
         msg("Both sides would accept writes and diverge (split brain)."),
         SOURCE,
+        StepKind.IO_PAUSED,
     )
     state = turn.pair(lun_ids[0]).state.value
     turn.tell(saying, phase=Phase.ARBITRATE, subject=lun_ids[0], before=state, after=state, duration_us=time_us)

@@ -13,6 +13,7 @@ from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.link_quality import arbitration_us, qualities, with_carrier
 from designer.engine.kernel.state import Act, Degraded, Phase, Procedure, ProcedureKind, Stage
+from designer.engine.kernel.step_kind import StepKind
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.failover.durations import heartbeat_between_sites
@@ -85,6 +86,7 @@ def await_silence(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
         ),
         msg("With less packet loss or a higher threshold, the nodes would stay connected."),
         "docs/model/quorum.md; S47; assumed",
+        StepKind.HEARTBEAT_LOSS_EXPECTED,
     )
     turn.tell_stage(saying, stage, subject=link.id, before="degraded")
 
@@ -98,6 +100,7 @@ def fall_silent(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         msg("The number of consecutive lost or late heartbeats has reached the cluster's threshold."),
         msg("A better link would keep the nodes of both sites connected."),
         "docs/model/quorum.md; S47; assumed",
+        StepKind.HEARTBEATS_LOST,
     )
     turn.tell(saying, phase=stage.phase, subject=link, before="degraded", after="silent")
     regroup_if_needed(turn, contact_changed=contact(turn) != before)
@@ -175,6 +178,7 @@ def _evaluate_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality
             ),
             msg("With a longer heartbeat interval, the nodes would stay connected."),
             "docs/model/quorum.md; S47; assumed",
+            StepKind.HEARTBEATS_LOST,
         )
         turn.tell(saying, phase=Phase.DETECT, subject=link.id, before="degraded", after="silent")
     else:
@@ -204,6 +208,7 @@ def _record_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality) 
         ),
         msg("With a lower threshold, a link of this quality would partition the cluster."),
         "docs/model/quorum.md; S47; assumed",
+        StepKind.HEARTBEATS_ARRIVE,
     )
     turn.tell(saying, phase=Phase.DETECT, subject=link.id, before="degraded", after="degraded")
 
@@ -265,7 +270,9 @@ def _evaluate_mirrors(turn: EventContext, link: ReplicationLink) -> None:
     otherwise = msg("Writes would be acknowledged as fast as before, and the copies would stay in sync.")
     before = "silent" if was_silent else "degraded"
     after = "silent" if is_silent else "sound" if quality == NO_DEGRADATION else "degraded"
-    saying = Narration(text, why, otherwise, "docs/model/links.md; S37, S57, S58; assumed")
+    saying = Narration(
+        text, why, otherwise, "docs/model/links.md; S37, S57, S58; assumed", StepKind.REPLICATION_LINK_QUALITY
+    )
     turn.tell(saying, phase=Phase.DETECT, subject=link.id, before=before, after=after)
 
 
@@ -293,6 +300,7 @@ def _evaluate_witness_path(turn: EventContext, path: WitnessPath, quality: Quali
         msg("A file share must respond within {limit}.", limit=milliseconds_text(WITNESS_RTT_US)),
         msg("Arbitration would take its normal time."),
         "docs/model/links.md; S48; assumed",
+        StepKind.WITNESS_PATH_QUALITY,
     )
     after = "silent" if too_far else "sound" if quality == NO_DEGRADATION else "degraded"
     turn.tell(saying, phase=Phase.DETECT, subject=path.id, before="silent" if was_silent else "degraded", after=after)
@@ -315,5 +323,6 @@ def _record_host_path(turn: EventContext, link_id: str) -> None:
         msg("Fibre Channel retries lost I/O, and the disk still responds within its timeout."),
         msg("The guests would be unaffected."),
         "docs/model/links.md; assumed",
+        StepKind.HOST_PATH_QUALITY,
     )
     turn.tell(saying, phase=Phase.DETECT, subject=link_id, before="degraded", after="degraded")

@@ -17,6 +17,7 @@ from designer.engine.kernel.state import (
     Stage,
     VmCondition,
 )
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.operations.movement import fail_back
 from designer.model.workload import ResourceGroup
 from designer.resilience.cluster.admission import can_receive
@@ -96,6 +97,7 @@ def _failback_saying(turn: EventContext, group: GroupState, home: str) -> Narrat
         ),
         msg("The VM would stay on the node it failed over to."),
         "docs/model/failover.md; S6, S8",
+        StepKind.AUTO_FAILBACK,
     )
 
 
@@ -107,6 +109,7 @@ def _outside_window_saying(turn: EventContext, group: GroupState, rule: Resource
         hours,
         msg("The failback would interrupt the VM while it is in use."),
         "docs/model/failover.md; S6",
+        StepKind.FAILBACK_DEFERRED,
     )
 
 
@@ -120,4 +123,5 @@ def _delay_failback_saying(turn: EventContext, group: GroupState, home: str) -> 
         msg("Delay Failback: the Cluster Enabler has moved the current node to the top of the preferred owners."),
         msg("The group would fail back immediately and interrupt the VM a second time."),
         "docs/model/storage.md, docs/model/failover.md; S21",
+        StepKind.FAILBACK_DEFERRED,
     )

@@ -18,6 +18,7 @@ from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.machines.witness import WITNESS
 from designer.engine.kernel.safety import ON_A_NODE
 from designer.engine.kernel.state import FabricState, NodeCondition, NodeState, PartState, Phase
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.operations.administration import MANUAL_OPERATIONS, resume_pair, stop_pair
 from designer.engine.operations.degradation import degrade, evaluate_links, restore
 from designer.engine.operations.guest_crashes import crash_guests
@@ -55,6 +56,7 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
             msg("Specified by the scenario."),
             msg("Everything would continue as before."),
             "–",
+            StepKind.FAULT,
         )
         after = "down" if loss.quality is None else "degraded"
         turn.tell(saying, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
@@ -75,6 +77,7 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
             msg("Its memory state is lost with the node; acknowledged writes are on its disk."),
             msg("A timely live migration would have kept it running."),
             "docs/model/migration.md, docs/model/failures.md",
+            StepKind.VM_DOWN,
         )
         turn.cause = cause
         turn.tell(saying, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
@@ -118,6 +121,7 @@ def repair(turn: EventContext, losses: tuple[Loss, ...]) -> None:
             msg("Specified by the scenario."),
             msg("The fault would persist."),
             "–",
+            StepKind.REPAIR,
         )
         before_it = "down" if loss.quality is None else "degraded"
         turn.tell(saying, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before=before_it, after="up")
@@ -203,6 +207,7 @@ def _record_race(turn: EventContext, site_id: str, *, begins: bool) -> None:
         msg("Which side locks it first is a matter of timing; usually it is the owner of the core cluster group."),
         msg("The side with the core group, or the preferred site, would win."),
         "docs/model/quorum.md; S10, S46",
+        StepKind.RACE_WINNER_SET,
     )
     turn.tell(saying, phase=Phase.DETECT, subject=site_id, before="–", after="–")
 

@@ -23,6 +23,7 @@ from designer.engine.kernel.state import (
     Stage,
     VmState,
 )
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.narration.movement import failed_saying
 from designer.engine.operations.replication import disk_restart_stages
@@ -76,6 +77,7 @@ def _record_crash(turn: EventContext, before: VmState) -> None:
         msg("The cluster detects this from the VM's state and first restarts the resource on the same node."),
         msg("{vm} would still be running.", vm=name),
         "docs/model/failover.md; S5, S8",
+        StepKind.GUEST_CRASHED,
     )
     turn.tell(saying, phase=Phase.DETECT, subject=before.id, before=before.condition.value, after="failed")
 

@@ -7,6 +7,7 @@ from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups
 from designer.engine.kernel.state import Phase, VmCondition
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.operations.arbitration import SOURCE
 from designer.engine.operations.guest_crashes import crash_guests
 from designer.resilience.evaluation.arbitration import outlasts
@@ -31,6 +32,7 @@ def end_io_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> 
         else msg("It stayed within the disk timeout, so the guests see only slow I/O."),
         msg("The VMs would keep waiting for their disks."),
         SOURCE,
+        StepKind.IO_RESUMED,
     )
     state = turn.pair(lun_ids[0]).state.value
     turn.tell(saying, phase=Phase.ARBITRATE, subject=lun_ids[0], before=state, after=state)

@@ -38,6 +38,7 @@ from designer.engine.kernel.state import (
     Stage,
     VmCondition,
 )
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.narration.group import stopped_saying
 from designer.engine.narration.movement import (
@@ -203,6 +204,7 @@ def _abort_restart(turn: EventContext, procedure: Procedure) -> None:
         turn.plan.name(vm_id),
         msg("The restart of {vm} on {node} is aborted", vm=turn.plan.name(vm_id), node=node),
         msg("The node or its path to a usable copy has failed."),
+        StepKind.RESTART_ABORTED,
     )
     turn.tell(saying, phase=Phase.RESTART, subject=vm_id, before=before, after=turn.vm(vm_id).condition.value)
 
@@ -323,6 +325,7 @@ def _drain(turn: EventContext, node_id: str) -> None:
             msg("A paused node accepts no new groups while its own are moved off in turn."),
             msg("A VM that has just been moved off could return at the next failover."),
             "docs/model/migration.md; S11, S60",
+            StepKind.NODE_DRAINED,
         )
     turn.tell(saying, phase=Phase.PRE_CHECK, subject=node_id, before="up", after="paused")
     cause = turn.cause
@@ -364,6 +367,7 @@ def _failback(turn: EventContext) -> None:
             why,
             msg("The VMs would stay on their current nodes; automatic failback would interrupt them a second time."),
             "docs/model/failover.md, docs/model/storage.md; S6, S21",
+            StepKind.FAILBACK_REQUESTED,
         )
     else:
         saying = all_home_saying()

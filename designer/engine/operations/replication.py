@@ -36,6 +36,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.tracking.storage import judged
 from designer.engine.narration.active_active import auto_resume_saying
 from designer.engine.narration.group import service_back_saying
@@ -307,6 +308,7 @@ def _unstall(turn: EventContext) -> None:
             msg("The storage recovered before the I/O timeout."),
             msg("The disk resource would have failed and the VM gone down."),
             "docs/model/timings.md",
+            StepKind.DISK_RESPONDS,
         )
         turn.tell(saying, phase=Phase.DETECT, subject=procedure.subject, before="stalled", after="running")
 

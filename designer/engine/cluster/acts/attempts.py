@@ -23,6 +23,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     Waiting,
 )
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.active_active import no_side_serves_saying
 from designer.engine.narration.group import (
     disk_back_saying,
@@ -51,6 +52,7 @@ def stall(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
             node=turn.plan.name(procedure.source),
         ),
         msg("The node cannot access a writable copy; its I/O waits until the timeout."),
+        StepKind.VM_STALLED,
     )
     turn.tell_stage(saying, stage, subject=vm_id, before="running", after="stalled")
 
@@ -95,6 +97,7 @@ def fail_or_pause(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
         plan.name(vm_id),
         msg("{resource} of {vm} has failed; its dependents go offline", resource=kind.value, vm=plan.name(vm_id)),
         why,
+        StepKind.RESOURCE_FAILED,
     )
     turn.tell(
         saying,
@@ -152,6 +155,7 @@ def try_again(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         ),
         msg("A transient fault would cause a failover to the other site."),
         "docs/model/failover.md, docs/model/failures.md; S5",
+        StepKind.RESOURCE_RETRIED,
     )
     before, after = status_text(kind, ResourceStatus.FAILED), status_text(kind, ResourceStatus.ONLINE_PENDING)
     turn.tell_stage(saying, stage, subject=vm_id, before=before, after=after)
