@@ -14,7 +14,6 @@ from designer.model.products import (
 )
 from designer.model.site import Site, SiteRole
 from designer.model.storage.product import Switching
-from designer.model.vm_classes import VmClasses, representative_vms
 from designer.model.workload import ResourceGroup, VirtualMachine
 
 
@@ -62,12 +61,6 @@ def _known_hosts(_design: Design) -> dict[frozenset[str] | None, tuple[tuple[Nod
 @cached_per_design
 def groups_with_vm(design: Design) -> tuple[tuple[ResourceGroup, VirtualMachine], ...]:
     return tuple((group, design.vm(group.vm)) for group in design.groups)
-
-
-@cached_per_design
-def specimens_of(design: Design) -> VmClasses:
-    """Return the cached VM classes, with one representative VM for each."""
-    return representative_vms(design)
 
 
 @cached_per_design

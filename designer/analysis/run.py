@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from designer.analysis.design_cache import cached_ignoring, cached_per_design, is_same_to_rules
 from designer.analysis.finding import Finding
-from designer.analysis.lookups import specimens_of
 from designer.analysis.rule import FIGURES, Rule
 from designer.analysis.rules import (
     active_active,
@@ -84,7 +83,7 @@ def _cached_runner(heeds: frozenset[str]) -> Callable[[Design], tuple[Finding, .
 
     @cached_ignoring(*ignored, "name")
     def results(design: Design) -> _RuleResults:
-        passed = _passed_rules(specimens_of(design).design)
+        passed = _passed_rules(design.classes.reduced)
         return _RuleResults(
             design, tuple((rule, () if rule.id in passed else tuple(rule.findings(design))) for rule in rules)
         )
@@ -101,9 +100,9 @@ def _cached_runner(heeds: frozenset[str]) -> Callable[[Design], tuple[Finding, .
 
 
 @cached_ignoring(*FIGURES, "name")
-def _passed_rules(specimens: Design) -> frozenset[str]:
+def _passed_rules(reduced: Design) -> frozenset[str]:
     """Return the ids of the rules that the representative VMs pass, and therefore all VMs of their classes."""
-    return frozenset(rule.id for rule in RULES if rule.by_make and next(rule.findings(specimens), None) is None)
+    return frozenset(rule.id for rule in RULES if rule.by_make and next(rule.findings(reduced), None) is None)
 
 
 _RUNNERS = tuple(_cached_runner(heeds) for heeds in dict.fromkeys(rule.heeds for rule in RULES))

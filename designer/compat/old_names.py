@@ -221,7 +221,7 @@ MOVED_MODULES: dict[str, str] = {
     "model.meaning": "help.field_help",
     "model.reference.heartbeat": "model.heartbeat",
     "model.reshape": "planning.reshape",
-    "model.specimens": "model.vm_classes",
+    "model.specimens": "compat.vm_classes",
     "model.storage.logs": "storage.capacity.logs",
     "model.storage.pool_capacity": "storage.capacity.pool_capacity",
     "model.terms": "help.glossary",
@@ -359,6 +359,9 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     },
     "analysis.figures.survivors": {
         "DESCRIPTIVE": "analysis.figures.survivors:PLACEMENT_NEUTRAL_FIELDS",
+    },
+    "analysis.lookups": {
+        "specimens_of": "compat.vm_classes:specimens",
     },
     "analysis.rules.addressing": {
         "address_twice": "analysis.rules.addressing:duplicate_address",
@@ -729,10 +732,6 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "SELF_SWITCHING": "compat.storage_tables:SELF_SWITCHING",
         "longest_rtt": "compat.storage_tables:longest_rtt",
         "needed_licence": "compat.storage_tables:needed_licence",
-    },
-    "model.vm_classes": {
-        "Specimens": "model.vm_classes:VmClasses",
-        "specimens": "model.vm_classes:representative_vms",
     },
     "model.workload": {
         "CHAIN_NAMES": "model.workload:BUILT_IN_RESOURCE_NAMES",

@@ -13,6 +13,7 @@ from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.texts import Message, msg
 from designer.model.array import Array, ConsistencyGroup, LunPair
+from designer.model.classes import Classes
 from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.layout import Layout
@@ -136,6 +137,11 @@ class Design(Frozen):
     def eras(self) -> frozenset[Era]:
         """The Windows versions that the nodes run."""
         return frozenset(node.os for node in self.nodes)
+
+    @cached_property
+    def classes(self) -> Classes:
+        """The equivalence classes of the VMs and of the nodes."""
+        return Classes(self)
 
     @cached_property
     def distinct_groups(self) -> tuple[ResourceGroup, ...]:

@@ -123,10 +123,10 @@ class Outages:
             else:
                 homes.append(_SymmetricGroup(self, row))
         for root, vms in near.items():
-            yield _Group(self, root, vms, (Change.RESTART,), self.stand_ins(vms))
+            yield _Group(self, root, vms, (Change.RESTART,), self.representatives(vms))
         yield from homes
         for root, vms in far.items():
-            yield _Group(self, root, vms, _FAR_CHANGES, self.stand_ins(vms if root in tied else ()))
+            yield _Group(self, root, vms, _FAR_CHANGES, self.representatives(vms if root in tied else ()))
 
     def seen_from(self, level: int, terminals: tuple[Level, ...]) -> int:
         """Relabel the terminals of a level function and truncate it to ``most`` failures per block."""
@@ -137,7 +137,7 @@ class Outages:
         ranges = [range(block.variables[0][0], block.variables[-1][-1] + 1) for block in self.lived.blocks]
         return diagram.with_few(seen, ranges, self._most) if ranges else seen
 
-    def stand_ins(self, vms: Iterable[str]) -> dict[int, int]:
+    def representatives(self, vms: Iterable[str]) -> dict[int, int]:
         """Map symmetric variables to their representatives, excluding those of the nodes that run ``vms``.
 
         The last node represents its block, because few variables are tested below it.
@@ -206,17 +206,22 @@ class _Group:
     """VMs that are equivalent for some transitions, with the frequency and duration of each."""
 
     def __init__(  # noqa: PLR0917 - all of these define a group
-        self, year: Outages, root: int, vms: tuple[str, ...], changes: tuple[Change, ...], stand_ins: dict[int, int]
+        self,
+        year: Outages,
+        root: int,
+        vms: tuple[str, ...],
+        changes: tuple[Change, ...],
+        representatives: dict[int, int],
     ) -> None:
-        """``stand_ins`` maps symmetric variables to their representatives."""
+        """``representatives`` maps symmetric variables to their representatives."""
         self.year = year
         self.root = root
         self.vms = vms
         self.changes = changes
-        self._stand_ins = stand_ins
+        self._representatives = representatives
         diagram = year.lived.diagram
         self.passes = Passes(diagram, [root])
-        self.crossings: tuple[Crossing, ...] = crossings(diagram, root, changes, stand_ins)
+        self.crossings: tuple[Crossing, ...] = crossings(diagram, root, changes, representatives)
         states = transition_states(diagram, root, self.crossings, year.down)
         self.durations = Durations(year.verdicts.of, states, vms, year.down, year.per_hour, approximate=year.is_large)
 
@@ -234,7 +239,7 @@ class _Group:
         found = {}
         for change, movers in self._triggers.items():
             place = {variable: at for at, variable in enumerate(movers)}
-            others = {symmetric: place[like] for symmetric, like in self._stand_ins.items() if like in place}
+            others = {symmetric: place[like] for symmetric, like in self._representatives.items() if like in place}
             found[change] = tuple(sorted((place | others).items()))
         return found
 
@@ -345,7 +350,7 @@ class _SymmetricGroup:
             self._at[home] = (*self._at.get(home, ()), vm_id)
         root = year.seen_from(row.level, _NEAR)
         followed = self._at[row.home]
-        self._group = _Group(year, root, followed, (Change.RESTART,), year.stand_ins(followed))
+        self._group = _Group(year, root, followed, (Change.RESTART,), year.representatives(followed))
 
     @property
     def crossings(self) -> tuple[Crossing, ...]:

@@ -6,7 +6,6 @@ This holds after most failures, so a few classes are handled instead of hundreds
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 
-from designer.analysis.lookups import specimens_of
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.workload import VirtualMachine
@@ -17,11 +16,11 @@ class FirstChoices:
 
     def __init__(self, design: Design, mib_of: Callable[[VirtualMachine], int]) -> None:
         self._design = design
-        self._specimens = specimens_of(design).of
+        self._first_of = design.classes.vms.of
         self._mib: defaultdict[str, int] = defaultdict(int)
         self._loads: dict[frozenset[str], tuple[str, ...]] = {}
-        for vm, specimen in zip(design.vms, self._specimens.values(), strict=True):
-            self._mib[specimen] += mib_of(vm)
+        for vm, first in zip(design.vms, self._first_of.values(), strict=True):
+            self._mib[first] += mib_of(vm)
 
     def granted(self, wishes: Mapping[str, str]) -> dict[str, tuple[str, ...]] | None:
         """Return the VM ids by node, in design order, with each VM on the node that ``wishes`` gives its class.
@@ -29,21 +28,19 @@ class FirstChoices:
         Return None if that is not guaranteed: a node could be full, or anti-affinity applies.
         """
         by_node = defaultdict[str, set[str]](set)
-        for specimen, node_id in wishes.items():
-            by_node[node_id].add(specimen)
+        for first, node_id in wishes.items():
+            by_node[node_id].add(first)
         loads = {}
-        for node_id, specimens in by_node.items():
+        for node_id, classes in by_node.items():
             node = self._design.node(node_id)
-            if self._design.kept_apart or sum(self._mib[specimen] for specimen in specimens) > node.available_mib:
+            if self._design.kept_apart or sum(self._mib[first] for first in classes) > node.available_mib:
                 return None
-            loads[node_id] = self._load(frozenset(specimens))
+            loads[node_id] = self._load(frozenset(classes))
             if len(loads[node_id]) > facts(node.os).max_vms_per_host:
                 return None
         return loads
 
-    def _load(self, specimens: frozenset[str]) -> tuple[str, ...]:
-        if specimens not in self._loads:
-            self._loads[specimens] = tuple(
-                [vm_id for vm_id, specimen in self._specimens.items() if specimen in specimens]
-            )
-        return self._loads[specimens]
+    def _load(self, classes: frozenset[str]) -> tuple[str, ...]:
+        if classes not in self._loads:
+            self._loads[classes] = tuple([vm_id for vm_id, first in self._first_of.items() if first in classes])
+        return self._loads[classes]

@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from designer.analysis.design_cache import cached_per_design
-from designer.analysis.lookups import owners, specimens_of
+from designer.analysis.lookups import owners
 from designer.base.record import record
 from designer.base.units import US_PER_MS, mib_per_second, seconds
 from designer.model.design import Design
@@ -84,26 +84,25 @@ class Moves:
     """Migration estimates for a design's VMs."""
 
     def __init__(self, design: Design) -> None:
-        found = specimens_of(design)
-        self._specimens = found.of
-        self._across = {vm.id: _route(design, vm, crosses=True) for vm in found.design.vms}
-        self._inside = {vm.id: _route(design, vm, crosses=False) for vm in found.design.vms}
+        self._first_of = design.classes.vms.of
+        self._across = {vm.id: _route(design, vm, crosses=True) for vm in design.classes.reduced.vms}
+        self._inside = {vm.id: _route(design, vm, crosses=False) for vm in design.classes.reduced.vms}
         self._design = design
         self._held = held_mib(design)
         self._drained_us = drained_us(design)
 
     def across(self, vm: VirtualMachine) -> Move | None:
         """Estimate a migration to the VM's first possible owner at another site; None if there is no path."""
-        return self._over(vm, self._across[self._specimens[vm.id]])
+        return self._over(vm, self._across[self._first_of[vm.id]])
 
     def inside(self, vm: VirtualMachine) -> Move | None:
         """Estimate a migration within the VM's site; None if there is no other node or no path."""
-        return self._over(vm, self._inside[self._specimens[vm.id]])
+        return self._over(vm, self._inside[self._first_of[vm.id]])
 
     def overrun(self, vm: VirtualMachine) -> Move | None:
         """Return the migration over the slower path if the VM's dirty rate reaches its goodput, else None."""
-        specimen = self._specimens[vm.id]
-        near, far = self._inside[specimen], self._across[specimen]
+        first = self._first_of[vm.id]
+        near, far = self._inside[first], self._across[first]
         slower = far if near is None or (far is not None and far.terms.rate_mib_s < near.terms.rate_mib_s) else near
         return self._over(vm, slower) if slower and vm.dirty_mib_s >= slower.terms.rate_mib_s else None
 

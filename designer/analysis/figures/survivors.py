@@ -10,7 +10,7 @@ from itertools import chain
 
 from designer.analysis.design_cache import cached_ignoring, cached_per_design
 from designer.analysis.figures.fast_placement import FirstChoices
-from designer.analysis.lookups import cluster_sites, ids, specimens_of
+from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import MEMORY
 from designer.base.memoize import memoize_by_identity
 from designer.base.record import record
@@ -186,8 +186,8 @@ def _after_losses(design: Design) -> tuple[_PlacementIds, ...]:
 def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) -> _PlacementIds:
     known = _placement_cache(design)
     if lost not in known:
-        classes = specimens_of(design)
-        ahead, has_quorum = _candidates(classes.design).after(instant, classes.counts)
+        classes = design.classes
+        ahead, has_quorum = _candidates(classes.reduced).after(instant, classes.vms.counts)
         places = _at_first_choice(design, ahead) or _place_individually(design, ahead, has_quorum=has_quorum)
         known[lost] = _of_places(lost, rest, places)
     return known[lost]
@@ -209,7 +209,7 @@ def _at_first_choice(design: Design, ahead: Mapping[str, Prospect]) -> _Places |
 
 
 def _place_individually(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) -> _Places:
-    running, off = placed(design, specimens_of(design).of, ahead, bonds=_bonds(design), has_quorum=has_quorum)
+    running, off = placed(design, design.classes.vms.of, ahead, bonds=_bonds(design), has_quorum=has_quorum)
     return _in_order(design, running), off
 
 
@@ -274,38 +274,36 @@ class _Candidates:
 
 
 @cached_ignoring(*PLACEMENT_NEUTRAL_FIELDS, *MEMORY)
-def _candidates(specimens: Design) -> _Candidates:
-    return _Candidates(specimens)
+def _candidates(reduced: Design) -> _Candidates:
+    return _Candidates(reduced)
 
 
 @cached_ignoring(*PLACEMENT_NEUTRAL_FIELDS)
 def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
-    held, specimens = held_mib(design), specimens_of(design).design
+    held, reduced = held_mib(design), design.classes.reduced
     brought = {vm.id: max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib for vm in design.vms}
-    ways, choices = _candidates(specimens).unharmed, FirstChoices(design, lambda vm: brought[vm.id])
-    homes, found = {vm.id: vm.node for vm in specimens.vms}, []
+    ways, choices = _candidates(reduced).unharmed, FirstChoices(design, lambda vm: brought[vm.id])
+    homes, found = {vm.id: vm.node for vm in reduced.vms}, []
     for lost, rest, _ in losses(design):
         left = frozenset(ids(rest))
         away = {
-            specimen: [way for way in ways[specimen] if way.node in left]
-            for specimen, home in homes.items()
-            if home not in left
+            first: [way for way in ways[first] if way.node in left] for first, home in homes.items() if home not in left
         }
         running = None
         if all(away.values()) and not settled(design).left_out:
-            running = choices.granted(homes | {specimen: open_ways[0].node for specimen, open_ways in away.items()})
+            running = choices.granted(homes | {first: open_ways[0].node for first, open_ways in away.items()})
         found.append(_of_places(lost, rest, _drained(design, away, brought) if running is None else (running, ())))
     return tuple(found)
 
 
 def _drained(design: Design, away: Mapping[str, Sequence[Option]], brought: Mapping[str, int]) -> _Places:
     """Migrate the VMs of the classes in ``away`` one at a time; ``brought`` is the MiB that each needs."""
-    start, specimen_of = settled(design), specimens_of(design).of
+    start, first_of = settled(design), design.classes.vms.of
     loads = Loads(design, _initial_loads(design).items())
-    refused = [vm.id for vm in start.left_out if specimen_of[vm.id] not in away]
-    leaving = (vm_id for vm_id, specimen in specimen_of.items() if specimen in away and design.group_of(vm_id))
+    refused = [vm.id for vm in start.left_out if first_of[vm.id] not in away]
+    leaving = (vm_id for vm_id, first in first_of.items() if first in away and design.group_of(vm_id))
     for vm in in_start_order(design, design.vms_by_id(leaving)):
-        way = choose_option(design, vm, (away[specimen_of[vm.id]],), loads, mib=brought[vm.id])
+        way = choose_option(design, vm, (away[first_of[vm.id]],), loads, mib=brought[vm.id])
         if way is None:
             refused.append(vm.id)
         else:

@@ -10,7 +10,7 @@ from designer.analysis.figures.memory import highest_pressure, memory_figures
 from designer.analysis.figures.survivors import Placement, after_drains, after_losses, distinct_loads, settled
 from designer.analysis.finding import Severity
 from designer.analysis.headroom import missed_headroom, verdict_text
-from designer.analysis.lookups import ids, oldest_era, owners, specimens_of
+from designer.analysis.lookups import ids, oldest_era, owners
 from designer.analysis.rule import MEMORY, PROCESSORS, VOTES, Observation, Rule, eras_before
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import memory_text, percent_text
@@ -217,11 +217,11 @@ def move_refused(design: Design) -> Iterator[Observation]:
 
 def larger_than_numa_node(design: Design) -> Iterator[Observation]:
     """ME08: a VM above 90 % of a NUMA node (host memory per socket) spans two and runs slower."""
-    classes = specimens_of(design)
-    numa = {vm.id: min(node.memory_mib // node.sockets for node in _hosts(design, vm)) for vm in classes.design.vms}
+    classes = design.classes
+    numa = {vm.id: min(node.memory_mib // node.sockets for node in _hosts(design, vm)) for vm in classes.reduced.vms}
     wrong: dict[str, int] = {}
     for vm in design.vms:
-        smallest = numa[classes.of[vm.id]]
+        smallest = numa[classes.vms.of[vm.id]]
         if vm.is_vm and target_mib(vm.memory) > smallest * limits.NUMA_SHARE.value:
             wrong[vm.id] = smallest
     if wrong:

@@ -9,7 +9,7 @@ from functools import cache
 
 from designer.analysis.design_cache import cached_ignoring
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import ids, specimens_of
+from designer.analysis.lookups import ids
 from designer.analysis.outage_causes import Cause, cause_of, remedy_for
 from designer.analysis.rule import FIGURES, MEMORY, VOTES, Observation, Rule
 from designer.analysis.rules import active_active, cluster, groups, links, membership, memory, pairs, products, quorum
@@ -111,16 +111,16 @@ def _restarted_with_loss(verdict: Verdict) -> tuple[VmVerdict, ...]:
 @cached_ignoring(*FIGURES - _HEEDS)
 def _failures(design: Design) -> tuple[SingleFailure, ...]:
     """Evaluate the single failures that disturb a VM. Where VMs restart depends on memory, so all VMs take part."""
-    disturbing = _disturbing(specimens_of(design).design)
+    disturbing = _disturbing(design.classes.reduced)
     return tuple(single_failures(design, (element for element in design.elements() if element.id in disturbing)))
 
 
 @cached_ignoring(*FIGURES - VOTES, "name")
-def _disturbing(specimens: Design) -> frozenset[str]:
+def _disturbing(reduced: Design) -> frozenset[str]:
     """Return the elements whose failure disturbs a VM; one VM of each class is enough to tell."""
-    if not specimens.vms:
+    if not reduced.vms:
         return frozenset()
-    return frozenset(failure.element.id for failure in single_failures(specimens) if affected(failure.verdict.vms))
+    return frozenset(failure.element.id for failure in single_failures(reduced) if affected(failure.verdict.vms))
 
 
 def _harms(

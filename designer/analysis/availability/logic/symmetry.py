@@ -10,6 +10,7 @@ from math import prod
 
 from designer.analysis.availability.logic.components import Wiring
 from designer.base.record import record
+from designer.model.classes import Grouping
 from designer.model.design import Design
 
 _MOST_DOWN = 16
@@ -99,33 +100,15 @@ def _highest(chance: float) -> float:
 def blocks_of(design: Design, wiring: Wiring) -> tuple[Block, ...]:
     """Find the blocks of symmetric nodes; none if the nodes are few or differ.
 
-    Symmetric nodes are at one site, are equal except for id and name, have the same SAN paths, may own the same groups,
-    and have the same MTTF and MTTR.
+    Symmetric nodes are of one class and have the same MTTF and MTTR.
     """
     if len(design.nodes) < FEWEST:
         return ()
     variables = _Variables(wiring)
-    named = {(group.possible_owners, group.hosts): group for group in design.groups}
-    everywhere = tuple(node.id for node in design.nodes)
-    owners = [frozenset(group.hosts_among(group.possible_owners or everywhere)) for group in named.values()]
-    witness = design.witness
-    host = None if witness is None else witness.hosted_by
-    guests = {host, *(mediator.hosted_by for mediator in design.mediators)}
-    hosts = {host, *(vm.node for vm in design.vms if vm.id in guests)}
-    wired: dict[str, list[object]] = {node.id: [] for node in design.nodes}
-    for link in design.san_links:
-        wired[link.node].append(link.evolve(id="link", node="node"))
-    alike: dict[object, list[str]] = {}
-    for node in design.nodes:
-        key = (
-            node.without_addresses().evolve(id="node", name="node"),
-            tuple(wired[node.id]),
-            tuple(node.id in possible for possible in owners),
-            variables.figures_of(node.id),
-            node.id if node.id in hosts else "",
-        )
-        alike.setdefault(key, []).append(node.id)
-    found = (tuple(nodes) for nodes in alike.values() if len(nodes) >= FEWEST)
+    symmetric = Grouping.by_key(
+        (node_id, (first, variables.figures_of(node_id))) for node_id, first in design.classes.nodes.of.items()
+    )
+    found = (nodes for nodes in symmetric.members.values() if len(nodes) >= FEWEST)
     return tuple(Block(nodes, tuple(variables.numbers_of(node_id) for node_id in nodes)) for nodes in found)
 
 

@@ -8,7 +8,6 @@ from hypothesis import strategies as st
 from designer.analysis.figures.migration_estimate import Moves
 from designer.analysis.figures.survivors import after_losses, after_site_loss, settled
 from designer.analysis.run import RULES
-from designer.model.vm_classes import representative_vms
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.fault_syntax import parse_target
@@ -35,8 +34,8 @@ def test_every_vm_is_placed_where_the_failure_matrix_has_it(design):
 @given(designs)
 @example(changed_all(build(Blueprint(1, 1)), "vms", luns=("lun-01",)))
 @example(build(Blueprint(1, 1, vms=300)))
-def test_a_rule_that_judges_by_make_is_broken_by_the_specimens_if_it_is_broken_at_all(design):
-    few = representative_vms(design).design
+def test_a_rule_that_judges_by_make_is_broken_by_the_representatives_if_it_is_broken_at_all(design):
+    few = design.classes.reduced
 
     for rule in (rule for rule in RULES if rule.by_make):
         assert any(rule.findings(few)) or not any(rule.findings(design)), rule.id

@@ -1,10 +1,9 @@
-"""Which VMs one of them may stand for."""
+"""The equivalence classes of VMs and nodes."""
 
 import pytest
 
 from designer.model.array import ConsistencyGroup, LunCopy
 from designer.model.design import Design
-from designer.model.vm_classes import representative_vms
 from designer.model.workload import StartPriority, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed
@@ -20,11 +19,11 @@ def in_sets(*names: str) -> Design:
 
 
 def test_the_first_vm_of_each_node_stays_with_its_group_and_its_lun():
-    found = representative_vms(build(Blueprint(2, 1, vms=5)))
+    found = build(Blueprint(2, 1, vms=5)).classes
 
-    assert list(found.of.values()) == ["vm-01", "vm-02", "vm-01", "vm-02", "vm-01"]
-    assert found.counts == {"vm-01": 3, "vm-02": 2}
-    assert [one.id for one in (*found.design.groups, *found.design.luns)] == [
+    assert list(found.vms.of.values()) == ["vm-01", "vm-02", "vm-01", "vm-02", "vm-01"]
+    assert found.vms.counts == {"vm-01": 3, "vm-02": 2}
+    assert [one.id for one in (*found.reduced.groups, *found.reduced.luns)] == [
         "group-01",
         "group-02",
         "lun-01",
@@ -36,7 +35,7 @@ def test_size_and_load_make_no_difference():
     design = changed(FOUR, "vms", "vm-02", memory=VmMemory(startup_mib=512), vcpus=8, dirty_mib_s=99.0)
     design = changed(design, "luns", "lun-03", r1=LunCopy(array="array-p", size_gib=9), write_mib_s=5.0)
 
-    assert representative_vms(design).counts == {"vm-01": 4}
+    assert design.classes.vms.counts == {"vm-01": 4}
 
 
 @pytest.mark.parametrize(
@@ -49,22 +48,41 @@ def test_size_and_load_make_no_difference():
     ],
 )
 def test_a_setting_of_the_vm_its_group_or_its_lun_sets_it_apart(collection, element, changes):
-    assert representative_vms(changed(FOUR, collection, element, **changes)).counts == {"vm-01": 3, "vm-03": 1}
+    assert changed(FOUR, collection, element, **changes).classes.vms.counts == {"vm-01": 3, "vm-03": 1}
 
 
 def test_vms_on_one_lun_are_a_make_of_their_own_and_a_lun_that_nobody_uses_stays():
-    found = representative_vms(changed(FOUR, "vms", "vm-04", luns=("lun-03",)))
+    found = changed(FOUR, "vms", "vm-04", luns=("lun-03",)).classes
 
-    assert found.counts == {"vm-01": 2, "vm-03": 2}
-    assert [lun.id for lun in found.design.luns] == ["lun-01", "lun-03", "lun-04"]
+    assert found.vms.counts == {"vm-01": 2, "vm-03": 2}
+    assert [lun.id for lun in found.reduced.luns] == ["lun-01", "lun-03", "lun-04"]
 
 
 def test_consistency_groups_of_their_own_leave_vms_alike_and_shared_ones_part_them():
-    assert representative_vms(in_sets("a", "b", "c", "d")).counts == {"vm-01": 4}
-    assert representative_vms(in_sets("a", "a", "b", "b")).counts == {"vm-01": 2, "vm-03": 2}
+    assert in_sets("a", "b", "c", "d").classes.vms.counts == {"vm-01": 4}
+    assert in_sets("a", "a", "b", "b").classes.vms.counts == {"vm-01": 2, "vm-03": 2}
 
 
 def test_the_vm_that_holds_the_witness_stands_for_itself():
     design = FOUR.evolve(witness=FOUR.witness.evolve(hosted_by="vm-04"))
 
-    assert representative_vms(design).counts == {"vm-01": 3, "vm-04": 1}
+    assert design.classes.vms.counts == {"vm-01": 3, "vm-04": 1}
+
+
+def test_nodes_are_grouped_by_site_whatever_vms_they_run():
+    nodes = build(Blueprint(3, 2, vms=2)).classes.nodes
+
+    assert nodes.members == {"p1": ("p1", "p2", "p3"), "s1": ("s1", "s2")}
+
+
+@pytest.mark.parametrize(
+    ("collection", "element", "changes"),
+    [
+        ("nodes", "p2", {"votes": 0}),
+        ("groups", "group-01", {"possible_owners": ("p1", "p3", "s1")}),
+    ],
+)
+def test_a_setting_or_a_possible_owner_list_sets_a_node_apart(collection, element, changes):
+    design = changed(build(Blueprint(3, 1, vms=2)), collection, element, **changes)
+
+    assert design.classes.nodes.members == {"p1": ("p1", "p3"), "p2": ("p2",), "s1": ("s1",)}
