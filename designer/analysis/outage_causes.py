@@ -6,7 +6,7 @@ from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.storage.failover_table import DataLoss
+from designer.storage.failover_table import DataLoss
 
 
 class Cause(Enum):

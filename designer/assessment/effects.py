@@ -33,8 +33,8 @@ from designer.resilience.cluster.fault_syntax import (
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.single_failures import failing_elements, left_down, worse_ending
 from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_next
-from designer.resilience.storage.failover_table import DataLoss
-from designer.resilience.storage.pool import is_pool_data_lost
+from designer.storage.failover_table import DataLoss
+from designer.storage.pool_repair import is_pool_data_lost
 
 
 class FailureKind(StrEnum):

@@ -11,7 +11,7 @@ from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.storage.failover_table import DataLoss
+from designer.storage.failover_table import DataLoss
 
 
 class Judgement(StrEnum):

@@ -12,7 +12,7 @@ from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.products import mediator_of
 from designer.resilience.evaluation.single_failures import left_down
-from designer.resilience.storage.failover_table import DataLoss
+from designer.storage.failover_table import DataLoss
 
 CAMPUS_CAUSE = msg("a disaster strikes the whole campus")
 CAMPUS_CONSEQUENCE = msg(

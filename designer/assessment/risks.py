@@ -28,7 +28,7 @@ from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.single_failures import left_down, losing_writes, worse_ending
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.storage.failover_table import DataLoss
+from designer.storage.failover_table import DataLoss
 
 _REPAIR_S = 8 * 3600
 """The outage that orders a risk whose VMs wait for a repair. It is an assumption, and is never shown."""

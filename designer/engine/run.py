@@ -17,7 +17,7 @@ from designer.engine.step import react
 from designer.engine.transfer.bandwidth import sent_part
 from designer.model.design import Design
 from designer.model.scenario import Scenario
-from designer.resilience.cluster.condition import COPYING
+from designer.storage.pair import COPYING
 
 STEP_LIMIT = 1_000_000
 """A longer run is stopped and evaluated in the state it has reached."""

@@ -21,7 +21,7 @@ from designer.film.closeup_stack import Stack, online_directions, resources_of
 from designer.film.closeup_storage import Storage, rows_for_replication
 from designer.film.closeup_surroundings import NODE_FAULTS, card_marks, surroundings
 from designer.model.design import Design
-from designer.resilience.storage.pool import uses_pool
+from designer.storage.pool_repair import uses_pool
 
 _NO_CLOSEUP = "a close-up needs a run that migrates a single VM"
 

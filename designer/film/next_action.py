@@ -13,10 +13,10 @@ from designer.engine.kernel.timeline import Timeline
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-from designer.resilience.cluster.condition import handled_together
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
 from designer.resilience.failover.durations import AWAY_MS
 from designer.storage.access import reachable_arrays, replication_up
+from designer.storage.pair import handled_together
 
 _NEED_NO_REPAIR = frozenset({LossKind.VM, LossKind.PAIR, LossKind.SPLIT, LossKind.RACE})
 _RESUMABLE = frozenset({PairState.PARTITIONED, PairState.SUSPENDED, PairState.FAILED_OVER, PairState.R1_UPDATED})

@@ -18,7 +18,7 @@ from designer.engine.kernel.timeline import Outcome, Step, Timeline
 from designer.engine.kernel.tracking.differences import exchanged
 from designer.engine.kernel.tracking.procedures import serial_of
 from designer.model.array import PairState
-from designer.resilience.cluster.condition import COPYING
+from designer.storage.pair import COPYING
 
 
 class Topic(Enum):

@@ -175,6 +175,10 @@ class LunPair(Frozen):
         """The id of the array that hosts write to at the start."""
         return self.r1.array if self.writable is None else self.writable
 
+    def other_store(self, store_id: str) -> str:
+        """Return the id of the array or pool with the other copy; ``store_id`` if there is no other."""
+        return next((copy.array for copy in self.copies if copy.array != store_id), store_id)
+
 
 class ConsistencyGroup(Frozen):
     """Pairs that change state together; MirrorView limits the name to 32 characters (ST21)."""

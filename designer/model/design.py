@@ -211,6 +211,11 @@ class Design(Frozen):
         """The array with this id; raises :class:`UnknownElement`."""
         return self._element_of_type(array_id, Array)
 
+    def store(self, store_id: str) -> Array | StoragePool:
+        """The array or pool with this id; raises :class:`UnknownElement`."""
+        found = self.by_id.get(store_id)
+        return found if isinstance(found, StoragePool) else self.array(store_id)
+
     def lun(self, lun_id: str) -> LunPair:
         """The LUN pair with this id; raises :class:`UnknownElement`."""
         return self._element_of_type(lun_id, LunPair)

@@ -28,3 +28,8 @@ class StoragePool(Frozen):
     platform: PoolPlatform = PoolPlatform.WINDOWS_SERVER
     copies: Literal[2, 4] = 2
     repair_mib_s: int = Field(default=500, ge=1, le=1_000_000)
+
+    @property
+    def site(self) -> str | None:
+        """The site that holds the whole pool; None for one that spans racks."""
+        return None

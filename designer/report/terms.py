@@ -17,7 +17,7 @@ from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace
 from designer.report.content import Tone
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.storage.failover_table import DataLoss
+from designer.storage.failover_table import DataLoss
 
 STATUS: dict[DocumentStatus, Message] = {
     DocumentStatus.DRAFT: msg("Draft"),

@@ -2,6 +2,13 @@
 
 from typing import ClassVar
 
+from designer.model.array import LunPair
+from designer.model.design import Design
+from designer.model.policy import FailoverPolicy
+from designer.storage.failover_table import CopyAge, Request, RoleDecision, Situation, decide
+from designer.storage.pair import PairCondition
+from designer.topology.down import Down
+
 
 class StorageKind:
     """A way of keeping a volume. The defaults describe a LUN on one array, without a second copy."""
@@ -32,3 +39,51 @@ class StorageKind:
 
     spans_racks: ClassVar[bool] = False
     """The two sites are racks of one campus, which share one store."""
+
+    def pair_at_start(self, lun: LunPair, *, replicating: bool) -> PairCondition:
+        """Return the pair as the design gives it, reconciled with whether it can replicate."""
+        return PairCondition(lun.id, lun.state, lun.r1.array, CopyAge.EQUAL)
+
+    def writable_stores(
+        self, design: Design, down: Down, lun: LunPair, pair: PairCondition, *, replicating: bool
+    ) -> tuple[str, ...]:
+        """Return the stores that accept writes without a failover, the preferred one first. They may have failed."""
+        return (pair.writable,)
+
+    def io_pause_us(self, design: Design, lun: LunPair) -> int:
+        """Return how long I/O stops when the stores lose contact and one of them continues."""
+        return 0
+
+    def decide_failover(
+        self, design: Design, lun: LunPair, situation: Situation, policy: FailoverPolicy
+    ) -> RoleDecision:
+        """Return the decision table's row for an unplanned failover. ``policy`` is Cluster Enabler's on that node."""
+        return decide(situation, Request.UNPLANNED, policy, alone_by_itself=design.cluster.enabler.takeover_link_down)
+
+    def reverses_automatically(self, design: Design, lun: LunPair) -> bool:
+        """Whether the cluster itself reverses replication when the disk moves to the other site."""
+        return False
+
+    def stays_behind(self, lun: LunPair) -> bool:
+        """Whether a VM that changes sites uses redirected access to the volume, instead of taking it along."""
+        return False
+
+    def after_failover(
+        self, lun: LunPair, pair: PairCondition, *, replicating: bool, swaps: bool, split_brain: bool
+    ) -> PairCondition:
+        """Return the pair once a VM has started on its other side. ``swaps`` is False if the R1/R2 swap fails."""
+        return pair
+
+    def settle(
+        self, lun: LunPair, pair: PairCondition, stores: tuple[str, ...], *, replicating: bool, written: bool
+    ) -> PairCondition:
+        """Return the pair's settled state when its roles do not change. ``stores`` are the writable ones."""
+        return pair
+
+    def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
+        """Whether the settled volume has lost its protection against the loss of a site."""
+        return False
+
+    def is_data_lost(self, design: Design, down: Down, lun: LunPair) -> bool:
+        """Whether no copy of the volume is left."""
+        return lun.arrays <= down.arrays

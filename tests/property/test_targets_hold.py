@@ -8,7 +8,7 @@ from designer.assessment.effects import single_effects
 from designer.assessment.targets import recovery_checks
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.evaluation.matrix import matrix
-from designer.resilience.storage.failover_table import DataLoss
+from designer.storage.failover_table import DataLoss
 from tests.support.designs import with_settings
 from tests.support.product_designs import offered_designs
 from tests.support.replica import replicated

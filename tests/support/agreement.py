@@ -5,10 +5,10 @@ from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import run
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
-from designer.resilience.cluster.condition import R2_WRITABLE
 from designer.resilience.cluster.outcome import Outcome, worst_outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict
+from designer.storage.pair import R2_WRITABLE
 from tests.support.scripts import fails, script
 
 ENDS = {Outcome.N: "unaffected", Outcome.L: "recovered", Outcome.X: "recovered"}

@@ -15,6 +15,7 @@ from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import held_mib
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
+from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.failover.durations import role_move_us
 from designer.resilience.failover.resync import drained_us
 from designer.resilience.network.migration_options import cluster_facts, saving_percent, shutdown_us
@@ -26,7 +27,6 @@ from designer.resilience.network.migration_path import (
     stream_limit_bps,
 )
 from designer.resilience.network.precopy import DirtyPageModel, Precopy, precopy
-from designer.resilience.storage.shared_volumes import on_shared_volumes
 from designer.topology.down import Down
 
 

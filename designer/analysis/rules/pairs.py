@@ -24,10 +24,11 @@ from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import Switching
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import idle_vms, pairs_at_start
+from designer.resilience.cluster.condition import idle_vms
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.access import reachable_arrays
 from designer.storage.capacity.usage import volume_usage
+from designer.storage.volumes import pairs_at_start
 from designer.topology.down import Down
 
 _STEADY = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})

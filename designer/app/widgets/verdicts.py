@@ -14,7 +14,7 @@ from designer.help.role_wording import worded_for
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.storage.failover_table import DataLoss
+from designer.storage.failover_table import DataLoss
 
 TONE_ROLES: Mapping[Judgement, Role] = MappingProxyType(
     {Judgement.GOOD: Role.ONLINE, Judgement.DOUBTFUL: Role.PENDING, Judgement.BAD: Role.FAILED}

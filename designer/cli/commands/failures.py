@@ -15,7 +15,7 @@ from designer.resilience.cluster.outcome import RANK
 from designer.resilience.cluster.votes import initial_quorum, initial_votes, reachable_witness_vote, uses_dynamic_votes
 from designer.resilience.evaluation.matrix import Row, matrix
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.storage.failover_table import DataLoss
+from designer.storage.failover_table import DataLoss
 
 FORMAT = "geocluster/failures/1"
 

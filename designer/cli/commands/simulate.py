@@ -20,8 +20,8 @@ from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind
 from designer.report.terms import PHASE, RUN_OUTCOME
 from designer.resilience.network.migration_options import saving_note
-from designer.resilience.storage.io_pause import crossing_text, io_pause_text
 from designer.runbook.timing.resync_time import resync_time
+from designer.storage.io_pause import crossing_text, io_pause_text
 
 
 def add_options(options: Options) -> None:

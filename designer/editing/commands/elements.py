@@ -37,7 +37,7 @@ from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine, WorkloadKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
-from designer.resilience.storage.follow_vms import with_storage_following
+from designer.storage.follow_vms import with_storage_following
 
 _TYPES: dict[ElementKind, type[Element]] = {
     ElementKind.ARRAY: Array,

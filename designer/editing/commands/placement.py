@@ -39,7 +39,7 @@ from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.witness import Witness
 from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP, arrange
-from designer.resilience.storage.follow_vms import with_storage_following
+from designer.storage.follow_vms import with_storage_following
 
 _MAX_PASSES = 24
 _MAX_GROWTH = 1.25

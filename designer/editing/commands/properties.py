@@ -24,7 +24,7 @@ from designer.model.register import Translation
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
-from designer.resilience.storage.follow_vms import with_storage_following
+from designer.storage.follow_vms import with_storage_following
 
 Value = object
 """A scalar, a model value, an enum member or its string value, or a sequence of these."""
@@ -229,7 +229,7 @@ class SetMemory:
 
 @record
 class MoveVms:
-    """Change the home node of VMs; their storage follows (see :mod:`designer.resilience.storage.follow_vms`).
+    """Change the home node of VMs; their storage follows (see :mod:`designer.storage.follow_vms`).
 
     If the old node was a group's first preferred owner, the new node takes its place, followed by the nodes of its
     site.

@@ -26,7 +26,7 @@ from designer.model.node import Node
 from designer.model.note import Waiver
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
-from designer.resilience.storage.follow_vms import with_storage_following
+from designer.storage.follow_vms import with_storage_following
 
 _Value = TypeVar("_Value")
 _Member = TypeVar("_Member", bound=Element | Place | Route)

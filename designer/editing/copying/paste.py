@@ -46,7 +46,7 @@ from designer.model.pool import StoragePool
 from designer.model.site import Site
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.resilience.storage.follow_vms import with_storage_following
+from designer.storage.follow_vms import with_storage_following
 
 _ORDER: tuple[type[Element], ...] = (
     Site,

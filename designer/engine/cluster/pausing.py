@@ -28,7 +28,7 @@ from designer.engine.narration.pausing import (
 from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.failover.durations import fails_over
 from designer.resilience.failover.pausing import continues_after, first_automatic, pause_us
-from designer.resilience.storage.failover_table import CopyAge
+from designer.storage.failover_table import CopyAge
 
 
 def pause_instead(turn: EventContext, procedure: Procedure) -> bool:

@@ -35,7 +35,7 @@ from designer.resilience.cluster.admission import held_at_least_mib, in_start_or
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.failover.options import choose_with_anti_affinity, is_started_by_hand, options, owners_of
-from designer.resilience.storage.failover_table import RoleAction
+from designer.storage.failover_table import RoleAction
 
 
 def recover_groups(turn: EventContext) -> None:

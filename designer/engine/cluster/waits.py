@@ -9,7 +9,7 @@ from designer.engine.kernel.queries import are_connected, planned_obstacle, role
 from designer.engine.kernel.state import Act, Phase, Procedure, Stage
 from designer.engine.narration.movement import unreachable_saying, update_first_saying
 from designer.engine.transfer.resync import bring_up_to_date
-from designer.resilience.cluster.condition import R2_WRITABLE
+from designer.storage.pair import R2_WRITABLE
 
 _UNHEARD = "unheard"
 

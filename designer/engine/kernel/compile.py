@@ -36,16 +36,18 @@ from designer.model.node import Node
 from designer.model.policy import Timings
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.admission import share_out
-from designer.resilience.cluster.condition import R2_WRITABLE, Case, Condition, idle_vms, pairs_at_start
-from designer.resilience.cluster.condition import PairCondition as JudgedPair
+from designer.resilience.cluster.condition import Case, Condition, idle_vms
+from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.storage_affinity import StorageAffinity, storage_affinity_of
 from designer.resilience.cluster.votes import Quorum, Votes, count_votes, initial_votes
 from designer.resilience.failover.dependencies import Chain, group_chain
 from designer.resilience.failover.resync import backlog_kib, write_rate_kib_s
 from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.failover_table import CopyAge
-from designer.resilience.storage.shared_volumes import on_shared_volumes
 from designer.storage.access import reachable_arrays
+from designer.storage.failover_table import CopyAge
+from designer.storage.pair import R2_WRITABLE
+from designer.storage.pair import PairCondition as JudgedPair
+from designer.storage.volumes import pairs_at_start
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 

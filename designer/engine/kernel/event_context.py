@@ -45,8 +45,8 @@ from designer.engine.kernel.write_accounting import STORAGE_PATHS, after_change,
 from designer.help.role_wording import for_roles
 from designer.model.array import PairState
 from designer.resilience.storage.active_wording import ACTIVE_WORDING
-from designer.resilience.storage.failover_table import CopyAge
 from designer.resilience.storage.replica_wording import in_replica_words, uses_replica_only
+from designer.storage.failover_table import CopyAge
 
 PRIORITY_OF = {
     ProcedureKind.RESYNC: Priority.STORAGE,

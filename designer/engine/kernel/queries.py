@@ -19,13 +19,15 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import VolumeAccess, access
 from designer.resilience.cluster.admission import held_at_least_mib, needed_mib
 from designer.resilience.cluster.condition import Case, Condition
+from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.votes import Votes
-from designer.resilience.failover.options import keeps_storage, moved_together
+from designer.resilience.failover.options import keeps_storage
+from designer.resilience.failover.storage_plan import moved_together
 from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.failover_table import Request, RoleAction, RoleDecision, Situation, decide
-from designer.resilience.storage.shared_volumes import on_shared_volumes
-from designer.resilience.storage.storage_replica import is_replica, leaves_volumes_behind, reverses_automatically
+from designer.resilience.storage.storage_replica import is_replica, reverses_automatically
 from designer.storage.access import reachable_arrays, replication_up
+from designer.storage.failover_table import Request, RoleAction, RoleDecision, Situation, decide
+from designer.storage.volumes import leaves_volumes_behind
 from designer.topology.down import Down
 
 

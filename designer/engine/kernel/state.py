@@ -10,7 +10,7 @@ from typing import TypeVar
 
 from designer.base.record import record
 from designer.model.array import PairState
-from designer.resilience.storage.failover_table import CopyAge
+from designer.storage.failover_table import CopyAge
 
 SILENT = "silent"
 """Metadata key of a field that fingerprints omit at its default, so that adding it keeps old fingerprints."""

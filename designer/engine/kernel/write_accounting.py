@@ -15,7 +15,7 @@ from designer.engine.kernel.compile import Plan, down_of, rate_kib_s
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites, Procedure, ProcedureKind, VmCondition
 from designer.model.array import LunPair, PairState, ReplicationMode
-from designer.resilience.storage.failover_table import CopyAge
+from designer.storage.failover_table import CopyAge
 
 STORAGE_PATHS = frozenset({"nodes", "arrays", "fabrics", "sites", "links", "silent", "pool_offline"})
 """The parts of the state that decide which arrays a node reaches."""

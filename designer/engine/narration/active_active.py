@@ -12,8 +12,8 @@ from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
 from designer.resilience.cluster.array_race import ruling_on
-from designer.resilience.storage.io_pause import ruling_text
 from designer.storage.arbitration import Ground, other_side
+from designer.storage.io_pause import ruling_text
 from designer.topology.down import Down
 
 

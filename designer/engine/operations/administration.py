@@ -26,7 +26,7 @@ from designer.engine.transfer.resync import is_changing, lacks_changes, start_co
 from designer.model.array import PairState
 from designer.model.products import words_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe
-from designer.resilience.storage.failover_table import CopyAge
+from designer.storage.failover_table import CopyAge
 
 _T = PairTrigger
 _RESUME_TRANSITIONS = {

@@ -12,8 +12,8 @@ from designer.engine.kernel.state import ClusterState, Phase, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.model.array import PairState
 from designer.resilience.cluster.array_race import ruling_on
-from designer.resilience.storage.io_pause import io_pause_text, io_pause_us, ruling_text
 from designer.storage.arbitration import remembered
+from designer.storage.io_pause import io_pause_text, io_pause_us, ruling_text
 from designer.topology.links import arrays_connected
 
 SOURCE = "docs/storage/active-active.md"

@@ -11,7 +11,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.operations.arbitration import SOURCE
 from designer.engine.operations.guest_crashes import crash_guests
 from designer.resilience.evaluation.arbitration import outlasts
-from designer.resilience.storage.io_pause import exceeds_disk_timeout
+from designer.storage.io_pause import exceeds_disk_timeout
 
 
 def end_io_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> None:

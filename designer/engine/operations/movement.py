@@ -55,11 +55,11 @@ from designer.engine.operations.volume_move import abort_volume_move, fail_volum
 from designer.engine.transfer.resync import drain_us, saved_kib
 from designer.model.scenario import Movement, MovementKind
 from designer.resilience.cluster.admission import can_receive
-from designer.resilience.cluster.condition import R2_WRITABLE
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.network.migration_options import parallel_migrations
 from designer.resilience.network.migration_path import path_over, quality_of
 from designer.storage.access import reachable_arrays
+from designer.storage.pair import R2_WRITABLE
 
 _KINDS = {
     MovementKind.LIVE: ProcedureKind.LIVE,

@@ -20,11 +20,11 @@ from designer.engine.narration.pool import (
     repaired_saying,
 )
 from designer.model.design import Design
-from designer.resilience.evaluation.pool_reasons import offline_text
 from designer.resilience.network.fair_share import BITS_PER_KIB
-from designer.resilience.storage.pool import can_rebuild, drive_kib, left_behind, missed_kib, repair_kib_s
 from designer.storage.access import nodes_with_pool
 from designer.storage.pool_quorum import serves_pool
+from designer.storage.pool_repair import can_rebuild, drive_kib, left_behind, missed_kib, repair_kib_s
+from designer.storage.pool_texts import offline_text
 from designer.topology.down import Down
 
 _DRIVE, _WRITES = "drive", "writes"

@@ -54,10 +54,11 @@ from designer.engine.operations.volume_move import reevaluate_volume_moves
 from designer.engine.transfer.resync import is_changing, start_copying
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
-from designer.resilience.cluster.condition import COPYING, R2_WRITABLE, REPLICATING_STATES, Case, halts
+from designer.resilience.cluster.condition import Case
 from designer.resilience.failover.options import is_tried_in_vain, neighbour_of
-from designer.resilience.storage.failover_table import CopyAge
-from designer.resilience.storage.storage_replica import is_replica, resumes_automatically
+from designer.resilience.storage.storage_replica import is_replica
+from designer.storage.failover_table import CopyAge
+from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES, halts, resumes_automatically
 from designer.topology.down import Down
 
 _JOINED = REPLICATING_STATES | {PairState.R1_UPDATING, PairState.R1_UPDATED}

@@ -31,9 +31,9 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.policy import EnablerProduct
 from designer.model.products import product_of, switching_of
 from designer.model.storage.product import Switching
-from designer.resilience.storage.failover_table import RoleAction
-from designer.resilience.storage.shared_volumes import carries
+from designer.resilience.cluster.shared_volumes import carries
 from designer.resilience.storage.storage_replica import is_replica, reverses_automatically
+from designer.storage.failover_table import RoleAction
 
 _SUBJECT = "{}/owner"
 """Subject of the procedure. The LUN's id alone is the subject of its resync."""

@@ -40,11 +40,11 @@ from designer.engine.kernel.state import (
 from designer.engine.narration.movement import share_saying
 from designer.engine.transfer.resync import drain_kib, ends_of, line_kib_s, saved_kib, written_kib_s
 from designer.model.link import ReplicationLink
-from designer.resilience.cluster.condition import R2_WRITABLE, REPLICATING_STATES
 from designer.resilience.failover.resync import copy_us, links_between
 from designer.resilience.network.fair_share import BITS_PER_KIB, Flow, left_bps, shares
 from designer.resilience.network.link_quality import Quality, copy_stream_bps
 from designer.resilience.network.migration_path import adapter_mbit, path_over, quality_of
+from designer.storage.pair import R2_WRITABLE, REPLICATING_STATES
 from designer.topology.down import Down
 
 _SENDS = frozenset({Act.SEND, Act.PAUSE})

@@ -15,7 +15,7 @@ from designer.model.layout import Layout
 from designer.model.link import SanLink
 from designer.model.site import SiteRole
 from designer.planning.auto_layout import arrange
-from designer.resilience.storage.follow_vms import with_storage_following
+from designer.storage.follow_vms import with_storage_following
 
 
 def apply_site_assignments(diagram: Diagram, wishes: ImportOptions) -> tuple[Diagram, list[Line]]:

@@ -32,7 +32,7 @@ from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.storage.failover_table import LOSS_RANK, DataLoss
+from designer.storage.failover_table import LOSS_RANK, DataLoss
 
 
 def failures_section(

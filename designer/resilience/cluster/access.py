@@ -4,7 +4,8 @@ from enum import StrEnum
 
 from designer.model.array import LunPair
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import Case, halts
+from designer.resilience.cluster.condition import Case
+from designer.storage.pair import halts
 
 
 class VolumeAccess(StrEnum):

@@ -5,53 +5,22 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from designer.base.record import record
-from designer.model.array import LunPair, PairState, ReplicationMode
+from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.array_race import favoured_array
 from designer.resilience.cluster.failover_kind import Option, StoragePlan
 from designer.resilience.cluster.outcome import VmVerdict
+from designer.resilience.cluster.shared_volumes import carries
 from designer.resilience.cluster.storage_affinity import StorageAffinity
 from designer.resilience.cluster.votes import Votes, count_votes, initial_votes
-from designer.resilience.storage.active_active import is_active_active, open_sides
-from designer.resilience.storage.failover_table import CopyAge
-from designer.resilience.storage.pool import is_pool_unprotected
-from designer.resilience.storage.shared_volumes import carries
-from designer.resilience.storage.storage_replica import is_replica, resumes_automatically
 from designer.storage.access import arrays_at_paths, nodes_with_pool, replication_up
+from designer.storage.lookup import kind_of
+from designer.storage.pair import COPYING, PairCondition
+from designer.storage.volumes import pairs_at_start
 from designer.topology.down import Down
 from designer.topology.reach import partitions
-
-COPYING = frozenset({PairState.SYNC_IN_PROGRESS, PairState.R1_UPDATING})
-REPLICATING_STATES = frozenset({PairState.SYNCHRONIZED, PairState.SYNC_IN_PROGRESS, PairState.CONSISTENT})
-R2_WRITABLE = frozenset({PairState.FAILED_OVER, PairState.R1_UPDATING, PairState.R1_UPDATED})
-"""States in which the side with the R2 personality is the one that hosts write to."""
-
-_DOMINO_STATES = frozenset({PairState.SYNCHRONIZED, PairState.SYNC_IN_PROGRESS})
-_COPIES = {
-    PairState.SYNCHRONIZED: CopyAge.EQUAL,
-    PairState.CONSISTENT: CopyAge.RECENT,
-    PairState.SYNC_IN_PROGRESS: CopyAge.PARTIAL,
-    PairState.R1_UPDATING: CopyAge.PARTIAL,
-}
-"""Age of the passive copy by pair state. It is ``OLD`` in all other states."""
-
-
-@record
-class PairCondition:
-    """One pair: its state, the writable array, and the age of the passive copy.
-
-    ``halted`` means that domino mode or an arbitration without a winner has made both sides Not Ready, until an
-    administrator acts or the link is restored.
-    """
-
-    lun: str
-    state: PairState
-    writable: str
-    copy: CopyAge
-    halted: bool = False
-
 
 Attachment = tuple[tuple[str, ...], FailoverPolicy]
 """The arrays that a node reaches and the policy in effect on it, which decide how storage comes online there."""
@@ -117,8 +86,8 @@ class CaseCache:
     settled: tuple[tuple[PairCondition, ...], Mapping[int, PairCondition]] | None = None
     """The settled pairs if no roles change and all LUNs are written to, and by index those that differ if not."""
 
-    unprotected: tuple[tuple[PairCondition, ...], bool] | None = None
-    """The pairs that were last checked, and whether any of them has stopped replicating."""
+    distinct: tuple[tuple[PairCondition, ...], tuple[tuple[LunPair, PairCondition], ...]] | None = None
+    """The pairs that were last checked for protection, and one of each class and state among them."""
 
 
 @record
@@ -253,14 +222,10 @@ class Case:
 
     def _open_sides(self, lun: LunPair) -> tuple[str, ...]:
         pair = self.before.pair(lun.id)
-        if not is_active_active(lun):
-            return (pair.writable,)
-        if pair.halted and not lun.domino:
-            return ()
-        first, replicating = pair.writable, self.replicates(lun)
+        replicating = self.replicates(lun)
         if pair.state is PairState.SYNCHRONIZED and not replicating:
-            first = favoured_array(self.design, self.down, lun, first)
-        return open_sides(self.design, lun, pair.state, first, self.down, replicating=replicating)
+            pair = replace(pair, writable=favoured_array(self.design, self.down, lun, pair.writable))
+        return kind_of(self.design, lun).writable_stores(self.design, self.down, lun, pair, replicating=replicating)
 
     def reaches_disks(self, vm: VirtualMachine, node_id: str) -> bool:
         """Whether the node has host paths of its own to a writable side of all LUNs of the VM."""
@@ -387,7 +352,7 @@ def _replicas_by_arrays(case: Case) -> tuple[LunPair, ...]:
     The cache is filled here because some callers use it with the failed nodes left out.
     """
     found: dict[frozenset[str], LunPair] = {}
-    for lun in filter(is_replica, case.design.luns):
+    for lun in (lun for lun in case.design.luns if kind_of(case.design, lun).replicates_by_nodes):
         first = found.setdefault(frozenset(copy.array for copy in lun.copies), lun)
         case.ground.replicates[lun.id] = case.replicates(first)
     return tuple(found.values())
@@ -423,156 +388,19 @@ def idle_vms(design: Design, living: Collection[str], pairs: Iterable[PairCondit
     )
 
 
-def pairs_at_start(design: Design) -> tuple[PairCondition, ...]:
-    """Return the design's pairs, reconciled with the replication links and consistency groups.
-
-    A healthy asynchronous pair is Consistent. Without a link, no pair stays synchronized. A working link ends
-    Partitioned: the pair is Suspended until it is resumed (S34), or resynchronizes with auto link recovery. If R2 is
-    writable and the design names no side, the replica is used. Storage Replica has no fixed R1 and replicates from
-    whichever side is writable. An active-active pair never fails over to R2: one side is suspended instead.
-    """
-    return apply_consistency_groups(design, tuple(_pair_at_start(design, lun) for lun in design.luns))
-
-
-def _pair_at_start(design: Design, lun: LunPair) -> PairCondition:
-    if lun.r2 is None:
-        return PairCondition(lun.id, lun.state, lun.r1.array, CopyAge.EQUAL)
-    state, up = lun.state, replication_up(design, Down(), lun)
-    if lun.mode is ReplicationMode.ASYNC and state is PairState.SYNCHRONIZED:
-        state = PairState.CONSISTENT
-    writable = lun.writable or (lun.r2.array if state in R2_WRITABLE else lun.r1.array)
-    if is_active_active(lun):
-        state = _AS_ACTIVE.get(state, state)
-    copy = _COPIES.get(state, CopyAge.OLD)
-    resuming = R2_WRITABLE if is_replica(lun) else frozenset[PairState]()
-    if resumes_automatically(lun):
-        resuming |= {PairState.PARTITIONED}
-    if up and state in resuming:
-        # An active-active pair with nothing to copy serves hosts on both sides at once.
-        is_equal = is_active_active(lun) and not lun.stale_s and lun.state not in COPYING
-        state = PairState.SYNCHRONIZED if is_equal else PairState.SYNC_IN_PROGRESS
-        copy = _COPIES[state]
-    elif up and state is PairState.PARTITIONED:
-        state = PairState.SUSPENDED
-    elif not up and state in {PairState.SYNCHRONIZED, PairState.CONSISTENT}:
-        state, copy = PairState.SUSPENDED, CopyAge.OLD
-    elif not up and state is PairState.SYNC_IN_PROGRESS:
-        state = PairState.SUSPENDED
-    elif not up and state in R2_WRITABLE:
-        state = PairState.FAILED_OVER
-    return PairCondition(lun.id, state, writable, copy)
-
-
-_AS_ACTIVE = {PairState.CONSISTENT: PairState.SYNCHRONIZED, **dict.fromkeys(R2_WRITABLE, PairState.PARTITIONED)}
-"""Equivalent states of an active-active pair."""
-
-
 def is_unprotected(case: Case, after: Condition) -> bool:
-    """Whether any replicated pair has stopped replicating once the cluster has settled, even if no VM uses it.
-
-    A pool is unprotected when one rack no longer holds a current copy.
-    """
-    if case.design.pools and is_pool_unprotected(case.design, after.down):
-        return True
-    ground = case.ground
-    if ground.unprotected is None or ground.unprotected[0] is not after.pairs:
-        ground.unprotected = (
-            after.pairs,
-            any(
-                lun.r2 is not None and not (pair.state in REPLICATING_STATES and case.replicates(lun))
-                for lun, pair in zip(case.design.luns, after.pairs, strict=True)
-            ),
-        )
-    return ground.unprotected[1]
-
-
-def halts(lun: LunPair, pair: PairCondition, *, replicating: bool) -> bool:
-    """Whether domino mode blocks both sides, which it does at the first write that cannot be mirrored (S35, S59)."""
-    if lun.r2 is None:
-        return False
-    return pair.halted or (lun.domino and pair.state in _DOMINO_STATES and not replicating)
+    """Whether any volume has lost its protection once the cluster has settled, even if no VM uses it."""
+    design, ground = case.design, case.ground
+    if ground.distinct is None or ground.distinct[0] is not after.pairs:
+        volumes = zip(design.luns, after.pairs, strict=True)
+        ground.distinct = after.pairs, tuple({(lun.make, pair.state): (lun, pair) for lun, pair in volumes}.values())
+    return any(
+        kind_of(design, lun).is_unprotected(design, after.down, pair, replicating=case.replicates(lun))
+        for lun, pair in ground.distinct[1]
+    )
 
 
 def settle_pair(case: Case, lun: LunPair, pair: PairCondition, *, written: bool) -> PairCondition:
-    """Return a pair's settled state when its roles do not change.
-
-    With replication down, the first write makes it Suspended; without writes it is only Partitioned. A running resync
-    completes if the link works, and otherwise leaves an unusable copy.
-    """
-    if lun.r2 is None:
-        return pair
-    if case.replicates(lun):
-        return _caught_up(lun, pair)
-    is_arbitrated = is_active_active(lun) and pair.state is PairState.SYNCHRONIZED
-    if halts(lun, pair, replicating=False) or (is_arbitrated and not case.sides(lun)):
-        return replace(pair, state=PairState.PARTITIONED, halted=True)
-    if is_arbitrated:
-        pair = replace(pair, writable=case.sides(lun)[0])
-    match pair.state:
-        case PairState.SYNCHRONIZED | PairState.CONSISTENT | PairState.PARTITIONED if written:
-            return replace(pair, state=PairState.SUSPENDED, copy=CopyAge.OLD)
-        case PairState.SYNCHRONIZED | PairState.CONSISTENT:
-            return replace(pair, state=PairState.PARTITIONED)
-        case PairState.SYNC_IN_PROGRESS:
-            return replace(pair, state=PairState.SUSPENDED)
-        case PairState.R1_UPDATING | PairState.R1_UPDATED:
-            return replace(pair, state=PairState.FAILED_OVER)
-        case _:
-            return pair
-
-
-def _caught_up(lun: LunPair, pair: PairCondition) -> PairCondition:
-    match pair.state:
-        case PairState.SYNC_IN_PROGRESS:
-            return healthy_pair(lun, pair.writable)
-        case PairState.R1_UPDATING:
-            return replace(pair, state=PairState.R1_UPDATED, copy=CopyAge.OLD)
-        case _:
-            return pair
-
-
-def healthy_pair(lun: LunPair, writable: str) -> PairCondition:
-    """Return a healthy pair replicating from ``writable``: Synchronized, or Consistent if asynchronous."""
-    if lun.mode is ReplicationMode.ASYNC:
-        return PairCondition(lun.id, PairState.CONSISTENT, writable, CopyAge.RECENT)
-    return PairCondition(lun.id, PairState.SYNCHRONIZED, writable, CopyAge.EQUAL)
-
-
-def after_manual_change(lun: LunPair, pair: PairCondition, state: PairState) -> PairCondition:
-    """Return the pair after a manual suspend or split; unchanged if its state rules that out or it has no replica."""
-    if lun.r2 is None or pair.state not in REPLICATING_STATES | {PairState.PARTITIONED, PairState.SUSPENDED}:
-        return pair
-    if state is PairState.SPLIT and pair.copy is CopyAge.PARTIAL:
-        return pair
-    return replace(pair, state=state, copy=_stale_copy(pair))
-
-
-def handled_together(design: Design, lun_id: str) -> tuple[str, ...]:
-    """Return the members of the LUN's consistency group, which are administered together, or just the LUN."""
-    group = design.lun(lun_id).consistency_group
-    return (lun_id,) if group is None else tuple(lun.id for lun in design.luns if lun.consistency_group == group)
-
-
-def apply_consistency_groups(design: Design, pairs: tuple[PairCondition, ...]) -> tuple[PairCondition, ...]:
-    """Apply consistency groups: if one member has stopped replicating, all are suspended."""
-    sets = {lun.id: lun.consistency_group for lun in design.luns if lun.consistency_group and lun.r2 is not None}
-    if not sets:
-        return pairs
-    apart = {sets[pair.lun] for pair in pairs if pair.lun in sets and pair.state in _NOT_REPLICATING}
-    suspended = {sets[pair.lun] for pair in pairs if pair.lun in sets and pair.state is PairState.SUSPENDED}
-
-    def after(pair: PairCondition) -> PairCondition:
-        group = sets.get(pair.lun)
-        joined = pair.state in REPLICATING_STATES and group in apart
-        if group is None or not (joined or (pair.state is PairState.PARTITIONED and group in suspended)):
-            return pair
-        return replace(pair, state=PairState.SUSPENDED, copy=_stale_copy(pair))
-
-    return tuple(after(pair) for pair in pairs)
-
-
-def _stale_copy(pair: PairCondition) -> CopyAge:
-    return CopyAge.PARTIAL if pair.copy is CopyAge.PARTIAL else CopyAge.OLD
-
-
-_NOT_REPLICATING = frozenset({PairState.PARTITIONED, PairState.SUSPENDED})
+    """Return a pair's settled state when its roles do not change."""
+    kind = kind_of(case.design, lun)
+    return kind.settle(lun, pair, case.sides(lun), replicating=case.replicates(lun), written=written)

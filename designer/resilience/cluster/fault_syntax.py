@@ -23,9 +23,9 @@ from designer.model.role_resources import resource_names
 from designer.model.site import Site
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import handled_together
 from designer.resilience.network.link_quality import Quality
 from designer.storage.arbitration import witness_mirror
+from designer.storage.pair import handled_together
 from designer.topology.down import Down
 
 

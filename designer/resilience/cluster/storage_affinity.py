@@ -9,8 +9,8 @@ from collections.abc import Iterable, Mapping
 from designer.base.record import record
 from designer.model.design import Design
 from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.shared_volumes import on_shared_volumes
 
 
 @record

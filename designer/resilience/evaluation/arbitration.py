@@ -12,14 +12,14 @@ from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
-from designer.resilience.storage.io_pause import (
+from designer.storage.arbitration import Ruling, is_active_active
+from designer.storage.io_pause import (
     crossing_text,
     exceeds_disk_timeout,
     io_pause_text,
     io_pause_us,
     ruling_text,
 )
-from designer.storage.arbitration import Ruling, is_active_active
 
 
 def rulings(case: Case) -> dict[str, Ruling]:

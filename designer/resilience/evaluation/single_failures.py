@@ -4,7 +4,7 @@ from designer.model.design import Design, Element
 from designer.model.products import mediator_of
 from designer.resilience.cluster.outcome import AUTOMATIC, RANK, VmVerdict, affected
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.storage.failover_table import LOSS_RANK, DataLoss
+from designer.storage.failover_table import LOSS_RANK, DataLoss
 
 
 def failing_elements(design: Design) -> tuple[Element, ...]:

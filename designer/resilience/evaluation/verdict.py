@@ -11,25 +11,19 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import Message, sentences
 from designer.base.units import US_PER_MS
-from designer.model.array import LunPair, PairState
+from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import has_halted_lun
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.cluster.condition import (
-    R2_WRITABLE,
     Case,
     CaseCache,
     Condition,
     NodeVms,
-    PairCondition,
-    after_manual_change,
-    apply_consistency_groups,
     at_start,
     case_of_loss,
-    handled_together,
-    healthy_pair,
     is_unprotected,
     settle_pair,
 )
@@ -40,7 +34,6 @@ from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, RANK, Outcome
 from designer.resilience.cluster.storage_affinity import Claims, storage_affinity_of
 from designer.resilience.cluster.votes import Quorum, count_votes, settled_votes
 from designer.resilience.evaluation.arbitration import arbitration_text, with_io_pauses
-from designer.resilience.evaluation.pool_reasons import pool_text
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.failover.dependencies import VM, group_chain
 from designer.resilience.failover.durations import (
@@ -71,10 +64,18 @@ from designer.resilience.failover.placement import (
 )
 from designer.resilience.failover.resync_wait import copied_back_us, copied_us
 from designer.resilience.failover.stand_ins import as_own, leaders, stand_in
-from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.failover_table import LOSS_RANK, CopyAge, DataLoss
-from designer.resilience.storage.pool import is_pool_data_lost, settled_pool, uses_pool
 from designer.storage.arbitration import remembered
+from designer.storage.failover_table import LOSS_RANK, DataLoss
+from designer.storage.lookup import kind_of
+from designer.storage.pair import (
+    PairCondition,
+    after_manual_change,
+    apply_consistency_groups,
+    handled_together,
+)
+from designer.storage.pool_repair import settled_pool
+from designer.storage.pool_texts import pool_text
+from designer.storage.volumes import is_data_lost, needs_cluster
 
 
 @record
@@ -419,7 +420,7 @@ def _vms_by_node(case: Case, vms: Iterable[VirtualMachine]) -> Iterator[NodeVms]
             staying[None, True][vm.id] = _kept_down(vm, broken)
         elif home is not None and home not in case.down.nodes and _stays(case, vm, home):
             verdict = _running_on(case, vm, home)
-            staying[home, design.group_of(vm.id) is not None or uses_pool(design, vm)][vm.id] = verdict
+            staying[home, design.group_of(vm.id) is not None or needs_cluster(design, vm.luns)][vm.id] = verdict
     for (node, clustered), verdicts in staying.items():
         running = tuple(vm_id for vm_id, verdict in verdicts.items() if verdict.node)
         carried = {design.vm(vm_id).luns: vm_id for vm_id, verdict in verdicts.items() if verdict.through}
@@ -541,9 +542,7 @@ def _vm_verdict(  # noqa: PLR0917 - the verdict depends on all of them
     case: Case, quorum: Quorum, vm: VirtualMachine, found: tuple[Option, ...], option: Option | None
 ) -> VmVerdict:
     if not found:
-        copies = [copy for lun_id in vm.luns for copy in case.design.lun(lun_id).copies]
-        lost = bool(copies) and all(copy.array in case.down.arrays for copy in copies)
-        lost = lost or (uses_pool(case.design, vm) and is_pool_data_lost(case.design, case.down))
+        lost = is_data_lost(case.design, case.down, vm.luns)
         loss, tied = DataLoss.POSSIBLE if lost else DataLoss.NONE, not lost and _has_no_owner(case, vm)
         halted = has_halted_lun(case, vm)
         return VmVerdict(vm.id, Outcome.O, None, loss, None, started=False, tied=tied, halted=halted)
@@ -665,8 +664,13 @@ def _settled_pairs(
     pairs = list(in_use)
     for place, lun in enumerate(design.luns):
         if lun.id in actors:
-            beside = lun.id in actors[lun.id].beside
-            pair = _pair_after_failover(case, lun, case.before.pair(lun.id), beside=beside, halfway=lun.id in halfway)
+            pair = kind_of(design, lun).after_failover(
+                lun,
+                case.before.pair(lun.id),
+                replicating=case.replicates(lun),
+                swaps=lun.id not in halfway and lun.id not in case.down.swaps,
+                split_brain=lun.id in actors[lun.id].beside,
+            )
             pairs[place] = settle_pair(case, lun, pair, written=lun.id in written)
         elif place in unused and lun.id not in written:
             pairs[place] = unused[place]
@@ -685,18 +689,3 @@ def _pairs_without_failover(case: Case) -> tuple[tuple[PairCondition, ...], Mapp
                 unused[place] = settle_pair(case, lun, pair, written=False)
         ground.settled = tuple(in_use), unused
     return ground.settled
-
-
-def _pair_after_failover(
-    case: Case, lun: LunPair, pair: PairCondition, *, beside: bool, halfway: bool
-) -> PairCondition:
-    """Return the pair after a failover for a VM that started on the other side."""
-    if is_active_active(lun):
-        return healthy_pair(lun, pair.writable)  # the resync has completed: both sides are writable
-    other = next(copy.array for copy in lun.copies if copy.array != pair.writable)
-    if beside:
-        return PairCondition(pair.lun, PairState.SPLIT, other, CopyAge.OLD)
-    unswapped = (halfway or lun.id in case.down.swaps) and pair.state not in R2_WRITABLE
-    if unswapped or not case.replicates(lun):
-        return PairCondition(pair.lun, PairState.FAILED_OVER, other, CopyAge.OLD)
-    return healthy_pair(lun, other)

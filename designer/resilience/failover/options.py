@@ -4,29 +4,22 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
 
 from designer.base.texts import msg
-from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 from designer.resilience.cluster.access import VolumeAccess, has_halted_lun, vm_access
-from designer.resilience.cluster.access import is_halted as is_halted  # noqa: PLC0414 - a public name of this module
-from designer.resilience.cluster.condition import R2_WRITABLE, Attachment, Case, PairCondition, VmClass
-from designer.resilience.cluster.failover_kind import FailoverKind, Option, StoragePlan
-from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.failover_table import (
-    LOSS_RANK,
+from designer.resilience.cluster.condition import Attachment, Case, VmClass
+from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
+from designer.resilience.failover.storage_plan import storage_plan
+from designer.storage.failover_table import (
     DataLoss,
-    MetroSide,
-    Request,
     RoleAction,
-    RoleDecision,
-    Situation,
-    decide,
 )
-from designer.resilience.storage.shared_volumes import carries, on_shared_volumes
-from designer.resilience.storage.storage_replica import is_replica, leaves_volumes_behind, reverses_automatically
+from designer.storage.lookup import kind_of
+from designer.storage.volumes import leaves_volumes_behind
 
 
 def options(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> tuple[Option, ...]:
@@ -103,7 +96,7 @@ def _options(case: Case, vm: VirtualMachine, group: ResourceGroup, *, outside: f
             continue
         if attachment not in plans:
             arrays, policy = attachment
-            plans[attachment] = _storage_plan(case, vm, policy, arrays, outside)
+            plans[attachment] = storage_plan(case, vm, policy, arrays, outside)
         way = plans[attachment]
         if way is not None:
             found.append(Option(node_id, way.effort, way.data_loss, way.decision, way.changes, way.beside))
@@ -127,8 +120,7 @@ def _order(case: Case, vm: VirtualMachine, group: ResourceGroup) -> Callable[[Op
     """
     design = case.design
     home = design.node(vm.node).site
-    on_arrays = (lun_id for lun_id in vm.luns if not design.is_pooled(design.lun(lun_id)))
-    is_away = any(design.array(case.before.pair(lun_id).writable).site != home for lun_id in on_arrays)
+    is_away = any(design.store(case.before.pair(lun_id).writable).site not in {None, home} for lun_id in vm.luns)
     if is_away and design.cluster.enabler.delay_failback and has_enabler(design, group):
         return lambda option: (option.effort, 0)
     rank = {node_id: place for place, node_id in enumerate(group.preferred_owners)}
@@ -258,7 +250,7 @@ def has_enabler(design: Design, group: ResourceGroup) -> bool:
     if not is_switched(design, group):
         return False
     luns = tuple(design.lun(lun_id) for lun_id in design.vm(group.vm).luns)
-    switched = any(lun.r2 is not None and not is_replica(lun) and not is_active_active(lun) for lun in luns)
+    switched = any(kind_of(design, lun).has_r1_and_r2 for lun in luns)
     return switched and any(not lun.csv for lun in luns)
 
 
@@ -287,69 +279,6 @@ def owners_of(design: Design, group: ResourceGroup) -> tuple[str, ...]:
     return tuple(dict.fromkeys((*(node_id for node_id in group.preferred_owners if node_id in able), *possible)))
 
 
-def _storage_plan(  # noqa: PLR0917 - the result depends on all of them
-    case: Case, vm: VirtualMachine, policy: FailoverPolicy, arrays: tuple[str, ...], outside: frozenset[str]
-) -> StoragePlan | None:
-    """Plan the storage for nodes that reach ``arrays``; None if some LUN cannot come online there."""
-    best = StoragePlan(FailoverKind.LOCAL, DataLoss.NONE, None)
-    for lun_id in moved_together(case.design, vm):
-        lun, pair = case.design.lun(lun_id), case.before.pair(lun_id)
-        decision = _decision(case, policy, lun, arrays)
-        if decision is None or decision.action is RoleAction.REFUSE or is_halted(case, lun):
-            return None
-        beside = _is_split_brain(case, decision, pair, outside)
-        best = _worse(best, lun, decision, beside=beside)
-    return best
-
-
-def moved_together(design: Design, vm: VirtualMachine) -> tuple[str, ...]:
-    """Return the LUNs that fail over with the VM: its own, and the rest of their consistency groups."""
-    sets = {design.lun(lun_id).consistency_group for lun_id in vm.luns} - {None}
-    if not sets:
-        return vm.luns
-    own = frozenset(vm.luns)
-    return (*vm.luns, *(lun.id for lun in design.luns if lun.consistency_group in sets and lun.id not in own))
-
-
-def _decision(case: Case, policy: FailoverPolicy, lun: LunPair, arrays: tuple[str, ...]) -> RoleDecision | None:
-    """The row for this LUN seen from a node that reaches ``arrays``; None when it reaches no copy."""
-    pair = case.before.pair(lun.id)
-    here = any(side in arrays for side in case.sides(lun))
-    if not here and not any(copy.array in arrays for copy in lun.copies):
-        return None
-    situation = Situation(
-        writable_here=here,
-        target_is_r1=not here and pair.state in R2_WRITABLE,
-        state=pair.state,
-        replicating=case.replicates(lun),
-        copy=pair.copy,
-        swap_fails=lun.id in case.down.swaps,
-    )
-    if is_active_active(lun):
-        return _active_decision(situation)
-    if is_replica(lun):
-        turns = reverses_automatically(case.design, lun)
-        return decide(situation, Request.UNPLANNED, FailoverPolicy.AUTO if turns else FailoverPolicy.RESTRICT)
-    alone = case.design.cluster.enabler.takeover_link_down
-    return decide(situation, Request.UNPLANNED, policy, alone_by_itself=alone)
-
-
-def _active_decision(situation: Situation) -> RoleDecision:
-    """Return the row for an active-active pair: the side is writable, resynchronizing, or needs a manual resume."""
-    if situation.writable_here and situation.state is PairState.SYNCHRONIZED:
-        side = MetroSide.BOTH if situation.replicating else MetroSide.WINNER
-        return decide(replace(situation, metro=side), Request.UNPLANNED, FailoverPolicy.AUTO)
-    copied = situation.state is PairState.SYNC_IN_PROGRESS
-    decision = decide(situation, Request.UNPLANNED, FailoverPolicy.AUTO if copied else FailoverPolicy.RESTRICT)
-    if decision.row != "D6":
-        return decision
-    why = msg(
-        "This side suspended I/O when the arrays lost contact. An administrator must confirm that no host is writing "
-        "to the other side, and then resume it."
-    )
-    return replace(decision, row="D16", why=why)
-
-
 def policy_of(design: Design, group: ResourceGroup) -> FailoverPolicy:
     """Return the group's Cluster Enabler policy: its own, otherwise the cluster's."""
     return group.policy or design.cluster.enabler.policy
@@ -369,42 +298,3 @@ def is_configured(design: Design, group: ResourceGroup) -> bool:
 def is_switched(design: Design, group: ResourceGroup) -> bool:
     """Whether Cluster Enabler swaps the R1/R2 roles for the group. Without it, the swap is manual."""
     return group.cluster_enabler_resource and design.cluster.enabler.product is not EnablerProduct.NONE
-
-
-def _worse(best: StoragePlan, lun: LunPair, decision: RoleDecision, *, beside: bool) -> StoragePlan:
-    effort = FailoverKind.LOCAL if is_active_active(lun) and decision.action is RoleAction.WAIT else _effort(decision)
-    loss = DataLoss.SECONDS if beside and decision.data_loss is DataLoss.NONE else decision.data_loss
-    # A resync of any one LUN keeps the whole group waiting.
-    waits, waited = (
-        candidate is not None and candidate.action is RoleAction.WAIT for candidate in (decision, best.decision)
-    )
-    is_worse = (effort, waits, LOSS_RANK[loss]) > (best.effort, waited, LOSS_RANK[best.data_loss])
-    return StoragePlan(
-        effort=max(effort, best.effort),
-        data_loss=max(loss, best.data_loss, key=LOSS_RANK.__getitem__),
-        decision=decision if best.decision is None or is_worse else best.decision,
-        changes=best.changes if decision.action is RoleAction.NONE else (*best.changes, lun.id),
-        beside=(*best.beside, lun.id) if beside else best.beside,
-    )
-
-
-def _effort(decision: RoleDecision) -> FailoverKind:
-    match decision.action:
-        case RoleAction.NONE:
-            return FailoverKind.LOCAL
-        case RoleAction.SWAP | RoleAction.FAILBACK | RoleAction.WAIT:
-            return FailoverKind.SWAP
-        case RoleAction.TAKE_OVER:
-            return FailoverKind.TAKE_OVER
-        case _:
-            return (
-                FailoverKind.MANUAL_TAKE_OVER if decision.would_be is RoleAction.TAKE_OVER else FailoverKind.MANUAL_SWAP
-            )
-
-
-def _is_split_brain(case: Case, decision: RoleDecision, pair: PairCondition, outside: frozenset[str]) -> bool:
-    """Detect split brain: whether hosts outside the surviving partition can still write to the old side."""
-    acts = decision.would_be if decision.action is RoleAction.MANUAL else decision.action
-    if acts is not RoleAction.TAKE_OVER or not case.sides(case.design.lun(pair.lun)):
-        return False
-    return any(pair.writable in case.arrays_reached(node_id) for node_id in outside)

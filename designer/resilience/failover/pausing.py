@@ -11,11 +11,12 @@ from designer.base.units import US_PER_MS, US_PER_S
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import COPYING, R2_WRITABLE, Case
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.isolation import supports_resiliency
-from designer.resilience.storage.failover_table import DataLoss
-from designer.resilience.storage.shared_volumes import on_shared_volumes
+from designer.resilience.cluster.shared_volumes import on_shared_volumes
+from designer.storage.failover_table import DataLoss
+from designer.storage.pair import COPYING, R2_WRITABLE
 
 
 def pause_us(design: Design, vm: VirtualMachine) -> int:

@@ -18,7 +18,7 @@ from designer.resilience.failover.failed_resources import keeps_down
 from designer.resilience.failover.options import as_manual, choose_with_anti_affinity, confined_to, options
 from designer.resilience.failover.pending_timeout import never_online
 from designer.resilience.failover.stand_ins import stand_in
-from designer.resilience.storage.failover_table import RoleAction
+from designer.storage.failover_table import RoleAction
 
 _AT_ONCE, _AFTER_COPY, _MANUAL_START = range(3)
 _MANUAL = (FailoverKind.MANUAL_SWAP, FailoverKind.MANUAL_TAKE_OVER)

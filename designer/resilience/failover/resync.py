@@ -12,8 +12,8 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import COPYING
 from designer.storage.capacity.writes import write_rate
+from designer.storage.pair import COPYING
 from designer.topology.down import Down
 
 _LEAST_SHARE = 10

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
-from designer.resilience.cluster.condition import COPYING, R2_WRITABLE, REPLICATING_STATES, Case
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.durations import notice_us
 from designer.resilience.failover.options import keeps_enabler, keeps_storage
@@ -21,6 +21,7 @@ from designer.resilience.failover.resync import (
     write_rates,
 )
 from designer.resilience.network.fair_share import BITS_PER_KIB, Flow, left_bps, shares
+from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
 
 _BPS_PER_MBIT = 1_000_000
 

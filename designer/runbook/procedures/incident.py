@@ -6,7 +6,6 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, duration_text
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup
-from designer.resilience.storage.failover_table import DataLoss
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
@@ -18,6 +17,7 @@ from designer.runbook.products.replica import shared_volumes, volume_steps
 from designer.runbook.steps import Command, Procedure, Role, Step
 from designer.runbook.timing.rehearsal import Loss, Return, SitePair, copies_at
 from designer.runbook.timing.waits import groups_wait, nodes_wait
+from designer.storage.failover_table import DataLoss
 
 _IF_STOPPED = msg("If replication stopped before the failure, the copies lack everything written since then.")
 _START_VOLUMES = Command("Get-ClusterSharedVolume | Where-Object { $_.State -ne 'Online' } | Start-ClusterResource")

@@ -1,10 +1,84 @@
-"""Active-active arrays, which both present the volume (docs/storage/active-active.md)."""
+"""Active-active arrays, which both present the volume (docs/storage/active-active.md).
 
-from designer.storage.kind import StorageKind
+There is no role swap: hosts use whichever side they reach. When the arrays lose contact, at most one side continues
+(:mod:`designer.storage.arbitration`). The preferred side is the pair's writable one.
+"""
+
+from dataclasses import replace
+
+from designer.base.texts import msg
+from designer.base.units import US_PER_MS, US_PER_S
+from designer.model.array import LunPair, PairState
+from designer.model.design import Design
+from designer.model.policy import FailoverPolicy
+from designer.storage.arbitration import arbitrate, arbitration_of
+from designer.storage.failover_table import MetroSide, Request, RoleDecision, Situation, decide
+from designer.storage.kinds.replicated import Replicated
+from designer.storage.pair import COPYING, R2_WRITABLE, PairCondition, healthy_pair
+from designer.topology.down import Down
 
 
-class ActiveActive(StorageKind):
-    is_protected = True
-    has_replica = True
+class ActiveActive(Replicated):
     has_one_source = False
     has_mediator = True
+
+    def writable_stores(
+        self, design: Design, down: Down, lun: LunPair, pair: PairCondition, *, replicating: bool
+    ) -> tuple[str, ...]:
+        """Both while synchronized, and after that the winner of the arbitration, if there is one."""
+        if pair.halted and not lun.domino:
+            return ()
+        if pair.state is not PairState.SYNCHRONIZED:
+            return (pair.writable,)
+        if replicating:
+            return pair.writable, lun.other_store(pair.writable)
+        winner = arbitrate(design, down, lun, pair.writable).winner
+        return () if winner is None else (winner,)
+
+    def io_pause_us(self, design: Design, lun: LunPair) -> int:
+        entered_ms = design.cluster.timings.io_pause_ms
+        return arbitration_of(design, lun).io_pause_s.value * US_PER_S if entered_ms is None else entered_ms * US_PER_MS
+
+    def decide_failover(
+        self, design: Design, lun: LunPair, situation: Situation, policy: FailoverPolicy
+    ) -> RoleDecision:
+        """The side is writable, resynchronizing, or needs a manual resume."""
+        if situation.writable_here and situation.state is PairState.SYNCHRONIZED:
+            side = MetroSide.BOTH if situation.replicating else MetroSide.WINNER
+            return decide(replace(situation, metro=side), Request.UNPLANNED, FailoverPolicy.AUTO)
+        copied = situation.state is PairState.SYNC_IN_PROGRESS
+        decision = decide(situation, Request.UNPLANNED, FailoverPolicy.AUTO if copied else FailoverPolicy.RESTRICT)
+        if decision.row != "D6":
+            return decision
+        why = msg(
+            "This side suspended I/O when the arrays lost contact. An administrator must confirm that no host is "
+            "writing to the other side, and then resume it."
+        )
+        return replace(decision, row="D16", why=why)
+
+    def after_failover(
+        self, lun: LunPair, pair: PairCondition, *, replicating: bool, swaps: bool, split_brain: bool
+    ) -> PairCondition:
+        """The VM has waited for the resync, after which both sides are writable."""
+        return healthy_pair(lun, pair.writable)
+
+    def settle(
+        self, lun: LunPair, pair: PairCondition, stores: tuple[str, ...], *, replicating: bool, written: bool
+    ) -> PairCondition:
+        """The winner of an arbitration becomes the writable side; without one the pair halts."""
+        if pair.state is PairState.SYNCHRONIZED and not (replicating or lun.domino):
+            if not stores:
+                return replace(pair, state=PairState.PARTITIONED, halted=True)
+            pair = replace(pair, writable=stores[0])
+        return super().settle(lun, pair, stores, replicating=replicating, written=written)
+
+    def _entered_state(self, lun: LunPair) -> PairState:
+        """The pair neither lags nor fails over to R2: one side is suspended instead."""
+        if lun.state in R2_WRITABLE:
+            return PairState.PARTITIONED
+        return PairState.SYNCHRONIZED if lun.state is PairState.CONSISTENT else lun.state
+
+    def _resumed_state(self, lun: LunPair, state: PairState) -> PairState | None:
+        """With nothing to copy, both sides serve hosts at once."""
+        resumed = super()._resumed_state(lun, state)
+        return PairState.SYNCHRONIZED if resumed and not lun.stale_s and lun.state not in COPYING else resumed

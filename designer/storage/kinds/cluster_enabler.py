@@ -1,13 +1,11 @@
 """Active-passive arrays with the roles R1 and R2 (docs/storage/srdf-and-mirrorview.md)."""
 
-from designer.storage.kind import StorageKind
+from designer.storage.kinds.replicated import Replicated
 
 
-class ArrayPair(StorageKind):
+class ArrayPair(Replicated):
     """Arrays with the roles R1 and R2, which a product outside the cluster swaps."""
 
-    is_protected = True
-    has_replica = True
     has_r1_and_r2 = True
 
 

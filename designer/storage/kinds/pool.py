@@ -1,6 +1,11 @@
 """A Storage Spaces Direct pool over two racks (docs/storage/s2d-campus.md)."""
 
+from designer.model.array import LunPair
+from designer.model.design import Design
 from designer.storage.kind import StorageKind
+from designer.storage.pair import PairCondition
+from designer.storage.pool_repair import is_pool_data_lost, is_pool_unprotected
+from designer.topology.down import Down
 
 
 class CampusPool(StorageKind):
@@ -8,3 +13,9 @@ class CampusPool(StorageKind):
     is_protected = True
     has_one_source = False
     spans_racks = True
+
+    def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
+        return is_pool_unprotected(design, down)
+
+    def is_data_lost(self, design: Design, down: Down, lun: LunPair) -> bool:
+        return is_pool_data_lost(design, down)

@@ -9,7 +9,7 @@ from designer.model.policy import QuorumMode
 from designer.model.workload import StartPriority
 from designer.report import terms
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.storage.failover_table import DataLoss
+from designer.storage.failover_table import DataLoss
 
 
 @pytest.mark.parametrize(

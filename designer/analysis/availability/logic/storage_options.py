@@ -12,10 +12,11 @@ from designer.model.node import Node
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.failover_kind import FailoverKind
-from designer.resilience.failover.options import has_direct_access, has_enabler, is_configured, moved_together, options
+from designer.resilience.failover.options import has_direct_access, has_enabler, is_configured, options
+from designer.resilience.failover.storage_plan import moved_together
 from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.io_pause import exceeds_disk_timeout, io_pause_us
 from designer.resilience.storage.storage_replica import is_replica
+from designer.storage.io_pause import exceeds_disk_timeout, io_pause_us
 
 
 @dataclass(frozen=True)

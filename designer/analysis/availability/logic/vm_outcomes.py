@@ -22,15 +22,15 @@ from designer.resilience.cluster.admission import needed_mib
 from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.failover_kind import FailoverKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
+from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.evaluation.verdict import evaluate
 from designer.resilience.failover.options import (
     failovers_of,
 )
-from designer.resilience.storage.pool import uses_pool
-from designer.resilience.storage.shared_volumes import carries, on_shared_volumes
-from designer.resilience.storage.storage_replica import leaves_volumes_behind
+from designer.storage.pool_repair import uses_pool
+from designer.storage.volumes import leaves_volumes_behind
 
 MOST_JUDGED = 40_000
 """Limit on VMs times survivor combinations passed to the evaluator; about one second of work."""

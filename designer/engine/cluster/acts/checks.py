@@ -16,7 +16,7 @@ from designer.engine.narration.movement import check_saying
 from designer.engine.narration.pool import storage_check_saying
 from designer.resilience.cluster.admission import can_receive
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
-from designer.resilience.storage.pool import uses_pool
+from designer.storage.pool_repair import uses_pool
 from designer.topology.down import Down
 
 

@@ -21,10 +21,10 @@ from designer.engine.narration.pair import (
 )
 from designer.model.array import PairState, ReplicationMode
 from designer.model.products import product_of
-from designer.resilience.cluster.condition import R2_WRITABLE
 from designer.resilience.storage.active_active import is_active_active
 from designer.resilience.storage.storage_replica import is_replica
 from designer.storage.access import reachable_arrays
+from designer.storage.pair import R2_WRITABLE
 
 
 def change_if_possible(turn: EventContext, procedure: Procedure, stage: Stage) -> None:

@@ -7,10 +7,10 @@ from designer.engine.kernel.state import ClusterState, PairCondition, QuorumStat
 from designer.engine.kernel.tracking.differences import changed_places
 from designer.model.design import Design
 from designer.resilience.cluster.condition import Case, Condition
-from designer.resilience.cluster.condition import PairCondition as JudgedPair
 from designer.resilience.cluster.votes import Votes
-from designer.resilience.failover.options import moved_together
+from designer.resilience.failover.storage_plan import moved_together
 from designer.storage.access import replication_up
+from designer.storage.pair import PairCondition as JudgedPair
 from designer.topology.down import Down
 
 _Answer = TypeVar("_Answer")

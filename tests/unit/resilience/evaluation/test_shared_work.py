@@ -47,7 +47,7 @@ def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, mo
 
 
 def test_more_vms_of_the_same_kind_need_no_more_storage_plans(monkeypatch):
-    plans, counts = _calls(monkeypatch, options, "_storage_plan"), []
+    plans, counts = _calls(monkeypatch, options, "storage_plan"), []
     for vms in (8, 40):
         plans.clear()
         matrix(build(Blueprint(2, 2, WitnessPlace.THIRD, vms=vms, era=Era.W2022)))

@@ -4,7 +4,7 @@ import pytest
 
 from designer.model.array import PairState
 from designer.model.policy import FailoverPolicy
-from designer.resilience.storage.failover_table import (
+from designer.storage.failover_table import (
     CopyAge,
     DataLoss,
     MetroSide,

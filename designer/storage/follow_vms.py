@@ -8,8 +8,8 @@ from collections.abc import Collection, Iterable
 
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
-from designer.resilience.storage.active_active import is_active_active
 from designer.storage.access import reachable_arrays
+from designer.storage.lookup import kind_of
 from designer.topology.down import Down
 
 _HEALTHY = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
@@ -33,7 +33,7 @@ def with_storage_following(design: Design, vm_ids: Collection[str]) -> Design:
     changed = {
         lun.id: _reversed_pair(lun)
         for together in _by_consistency_group(design, astray)
-        if all(_may_follow(lun, hosts.get(lun.id, ())) for lun in together)
+        if all(_may_follow(design, lun, hosts.get(lun.id, ())) for lun in together)
         for lun in together
     }
     return design.evolve(luns=tuple(changed.get(lun.id, lun) for lun in design.luns)) if changed else design
@@ -43,10 +43,10 @@ def _is_out_of_reach(lun: LunPair, hosts: Iterable[frozenset[str]]) -> bool:
     return any(lun.writable_array not in reached for reached in hosts)
 
 
-def _may_follow(lun: LunPair, hosts: Iterable[frozenset[str]]) -> bool:
-    if lun.r2 is None or lun.state not in _HEALTHY or lun.csv or is_active_active(lun):
+def _may_follow(design: Design, lun: LunPair, hosts: Iterable[frozenset[str]]) -> bool:
+    if lun.r2 is None or lun.state not in _HEALTHY or lun.csv or not kind_of(design, lun).has_one_source:
         return False
-    other = next(copy.array for copy in lun.copies if copy.array != lun.writable_array)
+    other = lun.other_store(lun.writable_array)
     return all(other in reached for reached in hosts)
 
 

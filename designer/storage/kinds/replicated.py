@@ -1,0 +1,106 @@
+"""What all kinds with a source and a replica share: the state machine of a pair (docs/model/storage.md)."""
+
+from dataclasses import replace
+
+from designer.model.array import LunPair, PairState, ReplicationMode
+from designer.model.design import Design
+from designer.storage.failover_table import CopyAge
+from designer.storage.kind import StorageKind
+from designer.storage.pair import (
+    COPY_AGES,
+    R2_WRITABLE,
+    REPLICATING_STATES,
+    PairCondition,
+    halts,
+    healthy_pair,
+    resumes_automatically,
+)
+from designer.topology.down import Down
+
+
+class Replicated(StorageKind):
+    """A volume with a copy in each of two stores."""
+
+    is_protected = True
+    has_replica = True
+
+    def pair_at_start(self, lun: LunPair, *, replicating: bool) -> PairCondition:
+        """Without a link, no pair stays synchronized.
+
+        With one, Partitioned ends: the pair is Suspended until it is resumed (S34), or resumes by itself. If R2 is
+        writable and the design names no side, the replica is used.
+        """
+        replica = lun.other_store(lun.r1.array)
+        writable = lun.writable or (replica if lun.state in R2_WRITABLE else lun.r1.array)
+        state = self._entered_state(lun)
+        copy = COPY_AGES.get(state, CopyAge.OLD)
+        if replicating and (resumed := self._resumed_state(lun, state)):
+            state, copy = resumed, COPY_AGES[resumed]
+        elif replicating:
+            state = PairState.SUSPENDED if state is PairState.PARTITIONED else state
+        elif state in {PairState.SYNCHRONIZED, PairState.CONSISTENT}:
+            state, copy = PairState.SUSPENDED, CopyAge.OLD
+        elif state is PairState.SYNC_IN_PROGRESS:
+            state = PairState.SUSPENDED
+        elif state in R2_WRITABLE:
+            state = PairState.FAILED_OVER
+        return PairCondition(lun.id, state, writable, copy)
+
+    def after_failover(
+        self, lun: LunPair, pair: PairCondition, *, replicating: bool, swaps: bool, split_brain: bool
+    ) -> PairCondition:
+        other = lun.other_store(pair.writable)
+        if split_brain:
+            return PairCondition(lun.id, PairState.SPLIT, other, CopyAge.OLD)
+        if replicating and (swaps or pair.state in R2_WRITABLE):  # a failback needs no swap
+            return healthy_pair(lun, other)
+        return PairCondition(lun.id, PairState.FAILED_OVER, other, CopyAge.OLD)
+
+    def settle(
+        self, lun: LunPair, pair: PairCondition, stores: tuple[str, ...], *, replicating: bool, written: bool
+    ) -> PairCondition:
+        """With replication down, the first write makes the pair Suspended; without writes it is only Partitioned.
+
+        A running resync completes if the link works, and otherwise leaves an unusable copy.
+        """
+        if replicating:
+            return _caught_up(lun, pair)
+        if halts(lun, pair, replicating=False):
+            return replace(pair, state=PairState.PARTITIONED, halted=True)
+        return _interrupted(pair, written=written)
+
+    def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
+        return not (replicating and pair.state in REPLICATING_STATES)
+
+    def _entered_state(self, lun: LunPair) -> PairState:
+        """Return the design's state as this kind has it. A healthy asynchronous pair is Consistent."""
+        lags = lun.mode is ReplicationMode.ASYNC and lun.state is PairState.SYNCHRONIZED
+        return PairState.CONSISTENT if lags else lun.state
+
+    def _resumed_state(self, lun: LunPair, state: PairState) -> PairState | None:
+        """Return the state that a working link leads to by itself; None if replication does not resume."""
+        return PairState.SYNC_IN_PROGRESS if state is PairState.PARTITIONED and resumes_automatically(lun) else None
+
+
+def _caught_up(lun: LunPair, pair: PairCondition) -> PairCondition:
+    match pair.state:
+        case PairState.SYNC_IN_PROGRESS:
+            return healthy_pair(lun, pair.writable)
+        case PairState.R1_UPDATING:
+            return replace(pair, state=PairState.R1_UPDATED, copy=CopyAge.OLD)
+        case _:
+            return pair
+
+
+def _interrupted(pair: PairCondition, *, written: bool) -> PairCondition:
+    match pair.state:
+        case PairState.SYNCHRONIZED | PairState.CONSISTENT | PairState.PARTITIONED if written:
+            return replace(pair, state=PairState.SUSPENDED, copy=CopyAge.OLD)
+        case PairState.SYNCHRONIZED | PairState.CONSISTENT:
+            return replace(pair, state=PairState.PARTITIONED)
+        case PairState.SYNC_IN_PROGRESS:
+            return replace(pair, state=PairState.SUSPENDED)
+        case PairState.R1_UPDATING | PairState.R1_UPDATED:
+            return replace(pair, state=PairState.FAILED_OVER)
+        case _:
+            return pair

@@ -1,0 +1,33 @@
+"""Questions about several volumes at once, each of which its own kind answers."""
+
+from collections.abc import Iterable
+
+from designer.model.design import Design
+from designer.storage.access import replication_up
+from designer.storage.lookup import kind_of
+from designer.storage.pair import PairCondition, apply_consistency_groups
+from designer.topology.down import Down
+
+
+def pairs_at_start(design: Design) -> tuple[PairCondition, ...]:
+    """Return the design's pairs, reconciled with the replication links and consistency groups."""
+    up = Down()
+    pairs = (
+        kind_of(design, lun).pair_at_start(lun, replicating=replication_up(design, up, lun)) for lun in design.luns
+    )
+    return apply_consistency_groups(design, tuple(pairs))
+
+
+def leaves_volumes_behind(design: Design, lun_ids: Iterable[str]) -> bool:
+    """Whether a VM that changes sites uses redirected access to these LUNs instead of reversing their replication."""
+    return all(kind_of(design, lun).stays_behind(lun) for lun in map(design.lun, lun_ids))
+
+
+def needs_cluster(design: Design, lun_ids: Iterable[str]) -> bool:
+    """Whether one of these volumes lies on the nodes' drives, and so goes offline without cluster quorum."""
+    return any(not kind_of(design, lun).has_arrays for lun in map(design.lun, lun_ids))
+
+
+def is_data_lost(design: Design, down: Down, lun_ids: Iterable[str]) -> bool:
+    """Whether no copy is left of one of these volumes."""
+    return any(kind_of(design, lun).is_data_lost(design, down, lun) for lun in map(design.lun, lun_ids))
