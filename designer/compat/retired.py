@@ -2,7 +2,7 @@
 
 import dataclasses
 from statistics import median
-from typing import Any
+from typing import Any, TypeVar
 
 from pydantic import BaseModel, ConfigDict
 
@@ -26,6 +26,7 @@ from designer.topology.down import Down
 __all__ = [
     "BaseModel",
     "ConfigDict",
+    "Part",
     "goodput_mbit",
     "migration_network",
     "migration_rate_mbit",
@@ -33,6 +34,8 @@ __all__ = [
     "replace",
     "round_trip_ms",
 ]
+
+Part = TypeVar("Part")
 
 
 def replace(part: Any, **changes: Any) -> Any:  # noqa: ANN401 - any dataclass

@@ -12,7 +12,6 @@ from designer.engine.kernel.schedule import Schedule
 from designer.engine.kernel.state import Act, ClusterState, Phase, Procedure, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.timeline import Outcome, SentRound, Step, Timeline
 from designer.engine.kernel.tracking.differences import exchanged
-from designer.engine.kernel.tracking.procedures import serial_of
 from designer.engine.step import react
 from designer.engine.transfer.bandwidth import sent_part
 from designer.model.design import Design
@@ -165,7 +164,7 @@ def _shorten_interrupted(steps: list[Step], before: ClusterState, step: Step) ->
         return
     gone, come = exchanged(before.procedures, step.state.procedures)
     alive = {procedure.serial: procedure for procedure in come}
-    for procedure in sorted(gone, key=serial_of):
+    for procedure in gone:
         stage = procedure.stage
         if stage is None or procedure.since_us + stage.duration_us <= step.time_us:
             continue

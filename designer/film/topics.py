@@ -16,7 +16,6 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.timeline import Outcome, Step, Timeline
 from designer.engine.kernel.tracking.differences import exchanged
-from designer.engine.kernel.tracking.procedures import serial_of
 from designer.model.array import PairState
 from designer.storage.pair import COPYING
 
@@ -166,7 +165,7 @@ def moving_vms(steps: tuple[Step, ...]) -> dict[str, Procedure]:
     found: dict[str, Procedure] = {}
     seen: tuple[Procedure, ...] = ()
     for step in steps:
-        for procedure in sorted(exchanged(seen, step.state.procedures)[1], key=serial_of):
+        for procedure in exchanged(seen, step.state.procedures)[1]:
             if procedure.kind in MOVEMENTS:
                 found.setdefault(procedure.subject, procedure)
         seen = step.state.procedures

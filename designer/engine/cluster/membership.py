@@ -93,7 +93,7 @@ def _is_back_in_time(turn: EventContext, running: Procedure, partitions: tuple[t
 
 def contact(turn: EventContext) -> Contact:
     """Return the connectivity as the members see it; a disk witness is unreachable without its storage paths."""
-    witness, down = turn.state.witness, down_of(turn.state)
+    witness, down = turn.state.witness, turn.down
     members = (turn.plan.nodes[node_id] for node_id in turn.state.quorum.living)
     works = witness is not None and not down.witness
     reached = any(reaches_witness(turn.plan.design, down, node) for node in members)
@@ -311,7 +311,7 @@ def _apply(turn: EventContext, count: Quorum) -> tuple[str, ...]:
                 turn.put_node(replace(turn.state.node(node.id), joins_only=False))
         elif node.condition is not NodeCondition.DOWN:
             lose(turn, node)
-    down = down_of(turn.state)
+    down = turn.down
     votes = votes_of(turn.state)
     if living:
         votes = settled_votes(plan.design, living, down)
@@ -435,7 +435,7 @@ def _without_joining_only(turn: EventContext, count: Quorum) -> Quorum:
 
 def _by_votes(turn: EventContext) -> Quorum:
     """Determine quorum from the votes alone; quarantined nodes count as down."""
-    down, outside = down_of(turn.state), quarantined_nodes(turn.state)
+    down, outside = turn.down, quarantined_nodes(turn.state)
     count = turn.plan.count(votes_of(turn.state), down.plus(Down(nodes=outside)) if outside else down)
     core = turn.state.quorum.core_site
     if core is None or not count.is_race or down.first or has_preferred_site(turn.plan.design):

@@ -76,7 +76,7 @@ def time_out(turn: EventContext, vm_id: str) -> None:
 
 
 def _paused(turn: EventContext) -> list[VmState]:
-    return list(map(turn.vm, turn.plan.residents_in(turn.state).paused()))
+    return turn.plan.residents.paused(turn.state)
 
 
 def resume_paused(turn: EventContext) -> None:
@@ -128,8 +128,8 @@ def fail_volumes_over(turn: EventContext) -> list[tuple[str, Option]]:
 
 def _fails_over(turn: EventContext, vm_id: str) -> bool:
     plan, state = turn.plan, turn.state
-    return plan.storage_in(state).recall(
-        plan.vm_index[vm_id], fails_over, lambda: fails_over(case_of(plan, state), plan.vms[vm_id])
+    return plan.storage.recall(
+        state, plan.vm_index[vm_id], fails_over, lambda: fails_over(case_of(plan, state), plan.vms[vm_id])
     )
 
 

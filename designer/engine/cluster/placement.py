@@ -20,8 +20,10 @@ def failover_options(turn: EventContext, case: Case, vm_id: str) -> tuple[Option
     """
     plan, state = turn.plan, turn.state
     paused = {node.id for node in state.nodes if node.paused}
-    view, ask = plan.storage_in(state), partial(options, case, plan.vms[vm_id], state.quorum.living)
-    ways = view.recall(plan.vm_index[vm_id], options, ask) if case is view.case else ask()
+    ask = partial(options, case, plan.vms[vm_id], state.quorum.living)
+    ways = (
+        plan.storage.recall(state, plan.vm_index[vm_id], options, ask) if case is storage_case(plan, state) else ask()
+    )
     if state.quorum.forced_by is not None:
         ways = tuple(map(after_forced_quorum, ways))
     if paused:

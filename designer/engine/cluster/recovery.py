@@ -11,7 +11,6 @@ from designer.engine.cluster.membership import CLUSTER
 from designer.engine.cluster.pausing import fail_volumes_over, resume_paused
 from designer.engine.cluster.placement import claim_against, failover_options, with_room
 from designer.engine.cluster.restart_policy import hold_without_target, release, resume_held, roles_of
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.queries import most_free_mib, replicates, storage_case, vms_on
@@ -61,13 +60,11 @@ def recover_groups(turn: EventContext) -> None:
 
 
 def _waiting_vms(turn: EventContext) -> list[VirtualMachine]:
-    plan, state, busy = turn.plan, turn.state, turn.procedures.by_subject
-    waited = {procedure.subject for procedure in turn.procedures.of_kind(ProcedureKind.ISOLATION)}
-    off = (state.vms[place] for place in sorted(plan.residents_in(state).on[None]))
+    plan, state = turn.plan, turn.state
+    waited = {procedure.subject for procedure in turn.plan.procedures.of_kind(turn.state, ProcedureKind.ISOLATION)}
+    idle = (vm for vm in plan.residents.on(state, None) if turn.procedure_of(vm.id) is None)
     found = [
-        plan.vms[vm.id]
-        for vm in off
-        if vm.id not in busy and vm.id in plan.group_index and (vm.node not in waited or vm.id in plan.roles)
+        plan.vms[vm.id] for vm in idle if vm.id in plan.group_index and (vm.node not in waited or vm.id in plan.roles)
     ]
     return in_start_order(turn.plan.design, (vm for vm in found if not _is_held(turn, vm)))
 
@@ -140,7 +137,7 @@ def _choose(turn: EventContext, case: Case, vm: VirtualMachine, living: tuple[st
     if fitting.decision is not None and fitting.decision.action is RoleAction.WAIT:
         _wait_for(turn, vm, Waiting.COPY, fitting)
         return None
-    if any(lacks_changes(turn, lun) and replicates(plan, down_of(turn.state), lun) for lun in fitting.changes):
+    if any(lacks_changes(turn, lun) and replicates(plan, turn.down, lun) for lun in fitting.changes):
         _wait_for(turn, vm, Waiting.COPY, fitting)
         bring_up_to_date(turn, fitting.changes)
         return None

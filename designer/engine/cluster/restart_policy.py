@@ -9,7 +9,6 @@ from dataclasses import replace
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, US_PER_S, seconds_text
 from designer.engine.cluster.placement import automatic_failover_options, claim_against, claims_on
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups
@@ -235,7 +234,7 @@ def _round_ms(turn: EventContext, group: GroupState, key: str, *, is_late: bool)
 
 def roles_of(turn: EventContext, option: Option) -> Roles:
     """Return the transitions of each pair that fails over under this option."""
-    down = down_of(turn.state)
+    down = turn.down
     found: list[tuple[str, tuple[PairTrigger, ...]]] = []
     for lun in option.changes:
         pair = turn.pair(lun)

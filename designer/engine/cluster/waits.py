@@ -84,7 +84,7 @@ def continue_if_connected(turn: EventContext, procedure: Procedure) -> None:
 
 def continue_if_updated(turn: EventContext) -> None:
     """End the wait of migrations whose R1 update has finished or lost its link."""
-    for procedure in turn.procedures.waiting_with(_UPDATING):
+    for procedure in turn.plan.procedures.waiting_with(turn.state, _UPDATING):
         stage = procedure.stage
         assert stage is not None
         changes = role_changes(turn.plan, turn.state, procedure.subject, procedure.target)

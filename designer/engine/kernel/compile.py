@@ -1,7 +1,7 @@
-"""Compile a design into a run's constant lookup tables (``Plan``) and its initial state. Layout is not read."""
+"""Compile a design into a run's lookup tables (``Plan``) and its initial state. Layout is not read."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cached_property
 from operator import attrgetter
 
@@ -28,7 +28,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.tracking.procedures import ProcedureIndex
 from designer.engine.kernel.tracking.residents import Residents
-from designer.engine.kernel.tracking.storage import StorageView
+from designer.engine.kernel.tracking.storage import StorageAnswers
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.era import Era, EraFacts, facts
@@ -52,15 +52,22 @@ from designer.topology.down import Down
 from designer.topology.reach import partitions
 
 
-@dataclass(frozen=True)
 class Plan:
-    """A design with the lookup tables that a run needs. Its answers are constant, but its caches suit one thread.
+    """A design with the lookup tables and caches of one run. Its answers are constant, but it suits one thread.
 
     ``begins_at_min`` is the time of day at which the run begins, in minutes after midnight.
     """
 
-    design: Design
-    begins_at_min: int = 0
+    def __init__(self, design: Design, begins_at_min: int = 0) -> None:
+        self.design = design
+        self.begins_at_min = begins_at_min
+        self.procedures = ProcedureIndex()
+        self.residents = Residents(design, self.procedures)
+        self.storage = StorageAnswers(design, self.down)
+        self._last_down: tuple[object, Down] = (None, Down())
+        self._quorums: dict[tuple[Votes, Down], Quorum] = {}
+        self._reached: dict[tuple[Down, str], tuple[str, ...]] = {}
+        self._chains: dict[str, Chain] = {}
 
     @cached_property
     def vm_index(self) -> dict[str, int]:
@@ -149,49 +156,19 @@ class Plan:
     def era_facts(self) -> EraFacts:
         return facts(self.era)
 
-    @cached_property
-    def _procedures(self) -> ProcedureIndex:
-        return ProcedureIndex()
-
-    @cached_property
-    def _residents(self) -> Residents:
-        return Residents()
-
-    @cached_property
-    def _storage(self) -> StorageView:
-        return StorageView(self.design)
-
-    def procedures_in(self, state: ClusterState) -> ProcedureIndex:
-        """Return the index of the state's procedures. It is valid until this is called with another state."""
-        return self._procedures.follow(state.procedures)
-
-    def residents_in(self, state: ClusterState) -> Residents:
-        """Return the VMs on each node. They are valid until this is called with another state."""
-        return self._residents.follow(state.vms)
-
-    def storage_in(self, state: ClusterState) -> StorageView:
-        """Return the view of the state's storage. It is valid until this is called with another state."""
-        return self._storage.follow(state, down_of(state))
-
-    @cached_property
-    def loads(self) -> dict[str, tuple[tuple[int, int], tuple[VirtualMachine, ...], int]]:
-        """Cache of each node's VMs and their least memory, with the change counts it is valid for. Callers fill it."""
-        return {}
-
-    @cached_property
-    def _quorum_cache(self) -> dict[tuple[Votes, Down], Quorum]:
-        return {}
+    def down(self, state: ClusterState) -> Down:
+        """Return :func:`down_of` the state, without reading it again while no component changes."""
+        parts = _down_inputs(state)
+        if parts != self._last_down[0]:
+            self._last_down = parts, down_of(state)
+        return self._last_down[1]
 
     def count(self, votes: Votes, down: Down) -> Quorum:
         """Return :func:`count_votes` for these arguments, memoized for the run."""
         key = (votes, down)
-        if key not in self._quorum_cache:
-            self._quorum_cache[key] = count_votes(self.design, votes, down)
-        return self._quorum_cache[key]
-
-    @cached_property
-    def _reached(self) -> dict[tuple[Down, str], tuple[str, ...]]:
-        return {}
+        if key not in self._quorums:
+            self._quorums[key] = count_votes(self.design, votes, down)
+        return self._quorums[key]
 
     def arrays_reached(self, down: Down, node_id: str) -> tuple[str, ...]:
         """Return :func:`reachable_arrays` for these arguments, memoized for the run."""
@@ -207,10 +184,6 @@ class Plan:
     def group(self, vm_id: str) -> ResourceGroup | None:
         index = self.group_index.get(vm_id)
         return None if index is None else self.design.groups[index]
-
-    @cached_property
-    def _chains(self) -> dict[str, Chain]:
-        return {}
 
     def chain(self, vm_id: str) -> Chain:
         """Return the resource dependency graph of a clustered VM's group."""
@@ -329,18 +302,6 @@ def _no_quorum_error(design: Design, quorum: QuorumState) -> SimulationRefused:
     )
 
 
-def down_of(state: ClusterState) -> Down:
-    """Return the state's failed components as a ``Down``, memoized by the identity of the parts that are read."""
-    parts = _down_inputs(state)
-    key = tuple(map(id, parts))
-    known = _DOWN_CACHE.get(key)
-    if known is None:
-        if len(_DOWN_CACHE) >= _DOWN_CACHE_SIZE:
-            _DOWN_CACHE.clear()
-        known = _DOWN_CACHE[key] = (parts, _read_down(state))
-    return known[1]
-
-
 _down_inputs = attrgetter(
     "nodes",
     "arrays",
@@ -356,13 +317,11 @@ _down_inputs = attrgetter(
     "mediator_missed",
     "witness_side",
 )
-_DOWN_CACHE: dict[tuple[int, ...], tuple[object, Down]] = {}
-"""Cache keyed by ``id()`` of the parts. Entries hold the parts so that their ids cannot be reused."""
-
-_DOWN_CACHE_SIZE = 5_000
+"""The parts of a state that :func:`down_of` reads."""
 
 
-def _read_down(state: ClusterState) -> Down:
+def down_of(state: ClusterState) -> Down:
+    """Return the state's failed components."""
     gone = Health.DOWN
     return Down(
         nodes=frozenset(node.id for node in state.nodes if node.condition is NodeCondition.DOWN),

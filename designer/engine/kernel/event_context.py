@@ -12,7 +12,7 @@ from typing import Any
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.engine.kernel.active_sides import with_open_sides
-from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import Advance, Event
 from designer.engine.kernel.machines.node import NODE, NodeTrigger
@@ -40,13 +40,14 @@ from designer.engine.kernel.state import (
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome, Step
 from designer.engine.kernel.tracking.differences import spliced
-from designer.engine.kernel.tracking.procedures import ProcedureIndex, serial_of
+from designer.engine.kernel.tracking.procedures import serial_of
 from designer.engine.kernel.write_accounting import STORAGE_PATHS, after_change, swapped_by, updated_writes, writing
 from designer.help.role_wording import for_roles
 from designer.model.array import PairState
 from designer.resilience.storage.active_wording import ACTIVE_WORDING
 from designer.resilience.storage.replica_wording import in_replica_words, uses_replica_only
 from designer.storage.failover_table import CopyAge
+from designer.topology.down import Down
 
 PRIORITY_OF = {
     ProcedureKind.RESYNC: Priority.STORAGE,
@@ -139,6 +140,11 @@ class EventContext:
         """Record a step with the stage's phase and duration. Without ``after`` the subject's state is unchanged."""
         state = before if after is None else after
         self.tell(saying, phase=stage.phase, subject=subject, before=before, after=state, duration_us=stage.duration_us)
+
+    @property
+    def down(self) -> Down:
+        """The components that have failed by now."""
+        return self.plan.down(self.state)
 
     def call(self, event: Event, priority: Priority, delay_us: int = 0) -> None:
         """Schedule an event after ``delay_us``."""
@@ -245,7 +251,7 @@ class EventContext:
         self.count_writes(pair_id)
         pair = self.pair(pair_id)
         changed = _apply_side_effects(replace(pair, state=PAIR.after(pair.state, trigger)), trigger, self.now_us)
-        changed = with_open_sides(self.plan, pair, changed, down_of(self.state))
+        changed = with_open_sides(self.plan, pair, changed, self.down)
         account = replace(after_change(self.plan, self.writes(pair_id), pair, changed, trigger=trigger), held=False)
         self.put_pair(changed)
         self.put_writes(account)
@@ -306,17 +312,12 @@ class EventContext:
         serial = self.state.next_serial
         self._exchange(serial, replace(procedure, serial=serial), next_serial=serial + 1)
 
-    @property
-    def procedures(self) -> ProcedureIndex:
-        """The index of the current procedures. Read it anew after each change."""
-        return self.plan.procedures_in(self.state)
-
     def procedure_of(self, subject: str) -> Procedure | None:
         """Return the procedure in progress for a VM, a pair or the cluster."""
-        return self.plan.procedures_in(self.state).of(subject)
+        return self.plan.procedures.of(self.state, subject)
 
     def put_procedure(self, procedure: Procedure) -> None:
-        old = self.procedures.by_serial.get(procedure.serial)
+        old = self.plan.procedures.numbered(self.state, procedure.serial)
         self._count_shared_writes(chain(swapped_by(old) if old else (), swapped_by(procedure)))
         if old is not None:
             self._exchange(procedure.serial, procedure)
@@ -328,8 +329,9 @@ class EventContext:
 
     def _exchange(self, serial: int, new: Procedure | None, **parts: int) -> None:
         """Add, replace or remove the procedure with this serial number."""
-        before, removed = self.state.procedures, int(serial in self.procedures.by_serial)
+        before = self.state.procedures
         place = bisect_left(before, serial, key=serial_of)
+        removed = int(place < len(before) and before[place].serial == serial)
         self.set(procedures=spliced(before, place, removed, *(() if new is None else (new,))), **parts)
 
     def conclude(self, vm_id: str, outcome: Outcome) -> None:

@@ -6,11 +6,11 @@ from designer.engine.kernel.state import (
     ON_A_NODE,
     ClusterState,
     NodeCondition,
-    ProcedureKind,
     ResourceKind,
     VmCondition,
     VmState,
 )
+from designer.engine.kernel.tracking.procedures import MOVING_NO_VM
 from designer.engine.kernel.tracking.storage import judged
 from designer.model.array import ReplicationMode
 from designer.model.era import facts
@@ -38,7 +38,7 @@ def is_up(state: ClusterState, node_id: str) -> bool:
 
 def are_connected(plan: Plan, state: ClusterState, first: str, second: str) -> bool:
     """Whether two nodes are up and connected by a cluster network, directly or through other nodes."""
-    heard = plan.count(votes_of(state), down_of(state)).standings
+    heard = plan.count(votes_of(state), plan.down(state)).standings
     return any(first in standing.nodes and second in standing.nodes for standing in heard)
 
 
@@ -59,27 +59,27 @@ def condition_of(state: ClusterState) -> Condition:
 
 def case_of(plan: Plan, state: ClusterState) -> Case:
     """Convert the state to a resilience ``Case`` with the current failures and pair states."""
-    return plan.storage_in(state).case_with(plan.residents_in(state).placement)
+    return plan.storage.case_with(state, plan.residents.placement(state))
 
 
 def storage_case(plan: Plan, state: ClusterState) -> Case:
     """Return :func:`case_of` without the placement of the VMs, which questions about storage do not need."""
-    return plan.storage_in(state).case
+    return plan.storage.case(state)
 
 
 def has_storage(plan: Plan, state: ClusterState, vm_id: str, node_id: str) -> bool:
     """Whether the VM, on this node, reaches the writable side of all its LUNs."""
-    view = plan.storage_in(state)
-    return view.recall(
+    return plan.storage.recall(
+        state,
         plan.vm_index[vm_id],
         (has_storage, node_id),
-        lambda: keeps_storage(view.case, plan.vms[vm_id], plan.nodes[node_id]),
+        lambda: keeps_storage(plan.storage.case(state), plan.vms[vm_id], plan.nodes[node_id]),
     )
 
 
 def without_storage(plan: Plan, state: ClusterState) -> tuple[str, ...]:
     """Return the running VMs that do not reach the writable side of all their LUNs."""
-    return tuple(plan.storage_in(state).survey(_lacks_storage))
+    return tuple(plan.storage.survey(state, _lacks_storage))
 
 
 def _lacks_storage(case: Case, now: VmState) -> bool | None:
@@ -89,12 +89,12 @@ def _lacks_storage(case: Case, now: VmState) -> bool | None:
 
 def carriers(plan: Plan, state: ClusterState) -> dict[str, str]:
     """Map each running VM in CSV redirected access to the node that carries its disk I/O."""
-    return plan.storage_in(state).survey(_carrier) if plan.on_shared_volumes else {}
+    return plan.storage.survey(state, _carrier) if plan.on_shared_volumes else {}
 
 
 def new_carriers(plan: Plan, state: ClusterState) -> dict[str, str]:
     """Map each VM on CSVs whose ``through`` is out of date to its new value."""
-    return plan.storage_in(state).survey(_new_carrier) if plan.on_shared_volumes else {}
+    return plan.storage.survey(state, _new_carrier) if plan.on_shared_volumes else {}
 
 
 def _carrier(case: Case, now: VmState) -> str | None:
@@ -161,7 +161,7 @@ def planned_obstacle(
     held = _pool_obstacle(plan, state, vm_id, node_id) or _shared_disk_obstacle(plan, state, vm_id, node_id)
     if held is not None:
         return held
-    down = down_of(state)
+    down = plan.down(state)
     reached = reachable_arrays(plan.design, down, plan.nodes[node_id])
     changes = role_changes(plan, state, vm_id, node_id)
     unable = _swap_obstacle(plan, state, vm_id, changes, target=node_id)
@@ -295,40 +295,26 @@ def _state_of(state: ClusterState, plan: Plan, lun: str) -> str:
 
 def arrivals(state: ClusterState) -> dict[str, str]:
     """Map each VM that is being migrated or started to its target node."""
-    return {
-        procedure.subject: procedure.target for procedure in state.procedures if procedure.kind not in _MOVING_NO_VM
-    }
-
-
-_MOVING_NO_VM = frozenset(
-    {
-        ProcedureKind.RESYNC,
-        ProcedureKind.POOL_REPAIR,
-        ProcedureKind.MEMBERSHIP,
-        ProcedureKind.RETRY,
-        ProcedureKind.VOLUME,
-    }
-)
+    return {procedure.subject: procedure.target for procedure in state.procedures if procedure.kind not in MOVING_NO_VM}
 
 
 def destination_of(plan: Plan, state: ClusterState, vm_id: str) -> str | None:
     """Return the VM's entry in :func:`arrivals`, or None."""
-    running = plan.procedures_in(state).by_subject.get(vm_id, {})
-    serials = [serial for serial, procedure in running.items() if procedure.kind not in _MOVING_NO_VM]
-    return running[max(serials)].target if serials else None
+    return plan.procedures.destination_of(state, vm_id)
 
 
 def vms_on(plan: Plan, state: ClusterState, node_id: str, *, without: str = "") -> tuple[VirtualMachine, ...]:
     """Return the VMs that use a node's memory: those running on it and those about to arrive."""
-    vms = _load(plan, state, node_id)[0]
+    vms = plan.residents.load(state, node_id).vms
     return tuple(vm for vm in vms if vm.id != without) if without else vms
 
 
 def can_start_on(plan: Plan, state: ClusterState, vm_id: str, node_id: str) -> bool:
     """Whether the VM can start beside the other VMs that use the node's memory."""
-    vms, held_mib = _load(plan, state, node_id)
+    vms, held_mib = plan.residents.load(state, node_id)
     vm, node, count = plan.vms[vm_id], plan.nodes[node_id], len(vms)
-    is_there = plan.vm_index[vm_id] in plan.residents_in(state).on[node_id]
+    now = state.vms[plan.vm_index[vm_id]]
+    is_there = now.node == node_id and now.condition in ON_A_NODE
     if is_there or destination_of(plan, state, vm_id) == node_id:
         held_mib, count = held_mib - held_at_least_mib((vm,), node.os), count - 1
     return held_mib + needed_mib(vm) <= node.available_mib and count < facts(node.os).max_vms_per_host
@@ -336,18 +322,4 @@ def can_start_on(plan: Plan, state: ClusterState, vm_id: str, node_id: str) -> b
 
 def most_free_mib(plan: Plan, state: ClusterState, node_ids: tuple[str, ...]) -> int:
     """Return the most memory that any of these nodes could give to one more VM."""
-    return max(plan.nodes[node_id].available_mib - _load(plan, state, node_id)[1] for node_id in node_ids)
-
-
-def _load(plan: Plan, state: ClusterState, node_id: str) -> tuple[tuple[VirtualMachine, ...], int]:
-    """Return the VMs that use a node's memory, and the least memory that they hold."""
-    residents, procedures = plan.residents_in(state), plan.procedures_in(state)
-    changes = residents.changes[node_id], procedures.target_changes[node_id]
-    known = plan.loads.get(node_id)
-    if known is None or known[0] != changes:
-        coming = procedures.by_target[node_id].values()
-        subjects = [procedure.subject for procedure in coming if procedure.kind not in _MOVING_NO_VM]
-        places = residents.on[node_id].union(plan.vm_index[vm_id] for vm_id in subjects if vm_id in plan.vms)
-        vms = tuple(map(plan.design.vms.__getitem__, sorted(places)))
-        known = plan.loads[node_id] = changes, vms, held_at_least_mib(vms, plan.nodes[node_id].os)
-    return known[1:]
+    return max(plan.nodes[node_id].available_mib - plan.residents.load(state, node_id).held_mib for node_id in node_ids)

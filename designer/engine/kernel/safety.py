@@ -110,7 +110,7 @@ def a_vm_runs_once(change: Change) -> Iterator[tuple[str, str]]:
     """
     procedures = change.after.procedures
     is_new = procedures is not change.before.procedures
-    if is_new and len(change.plan.procedures_in(change.after).by_subject) < len(procedures):
+    if is_new and change.plan.procedures.count_subjects(change.after) < len(procedures):
         subjects = Counter(procedure.subject for procedure in procedures)
         for subject, count in subjects.items():
             if count > 1:
@@ -233,7 +233,7 @@ def memory_is_not_overcommitted(change: Change) -> Iterator[tuple[str, str]]:
         if vm.condition in ON_A_NODE and (old.condition not in ON_A_NODE or old.node != vm.node)
     }
     for node_id in sorted(arrived):
-        here = tuple(change.plan.design.vms[place] for place in change.plan.residents_in(change.after).on[node_id])
+        here = tuple(change.plan.vms[vm.id] for vm in change.plan.residents.on(change.after, node_id))
         node = change.plan.nodes[node_id]
         held = held_at_least_mib(here, node.os)
         if held > node.available_mib and held > held_at_least_mib(change.plan.design.vms_on(node_id), node.os):
@@ -261,7 +261,7 @@ def a_vm_starts_on_its_storage(change: Change) -> Iterator[tuple[str, str]]:
         plan, after = change.plan, change.after
         heard = next((group for group in after.quorum.partitions if vm.node in group), ())
         through = (vm.node, *heard) if vm.id in plan.on_shared_volumes else (vm.node,)
-        reached = (set(plan.arrays_reached(down_of(after), node_id)) for node_id in through)
+        reached = (set(plan.arrays_reached(plan.down(after), node_id)) for node_id in through)
         pairs = [after.pairs[plan.pair_index[lun]] for lun in plan.vms[vm.id].luns]
         if all(any(arrays.isdisjoint(pair.arrays_writable) for pair in pairs) for arrays in reached):
             yield "a-vm-starts-on-its-storage", vm.id

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
-from designer.engine.kernel.compile import Plan, down_of, rate_kib_s
+from designer.engine.kernel.compile import Plan, rate_kib_s
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites, Procedure, ProcedureKind, VmCondition
 from designer.model.array import LunPair, PairState, ReplicationMode
@@ -50,13 +50,13 @@ def writing(plan: Plan, state: ClusterState, pair_id: str) -> tuple[str, ...]:
     if _is_swapping(plan, state, state.pairs[plan.pair_index[pair_id]]):
         return ()
     writable = frozenset(state.pairs[plan.pair_index[pair_id]].arrays_writable)
-    down = down_of(state)
+    down = plan.down(state)
     return tuple(vm.id for vm in running if vm.through or not writable.isdisjoint(plan.arrays_reached(down, vm.node)))
 
 
 def _is_swapping(plan: Plan, state: ClusterState, pair: PairCondition) -> bool:
     return pair.state is PairState.FAILED_OVER and any(
-        pair.id in swapped_by(procedure) for procedure in plan.procedures_in(state).by_pair[pair.id].values()
+        pair.id in swapped_by(procedure) for procedure in plan.procedures.about(state, pair.id)
     )
 
 

@@ -9,7 +9,6 @@ from dataclasses import replace
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.engine.cluster.acts.pair import change_pair
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Promote
@@ -84,7 +83,7 @@ def _state_name(turn: EventContext, pair: PairCondition) -> str:
 def _resume(turn: EventContext, loss: Loss) -> None:
     members = turn.plan.together(loss.id)
     ready = tuple(member for member in members if turn.pair(member).state in _RESUME_TRANSITIONS)
-    down = down_of(turn.state)
+    down = turn.down
     pair = turn.pair(loss.id)
     if pair.state is PairState.SPLIT:
         reason = msg("The copies have diverged: first promote the side whose copy you want to keep.")
@@ -107,7 +106,7 @@ def _resume(turn: EventContext, loss: Loss) -> None:
 
 
 def _update(turn: EventContext, loss: Loss) -> None:
-    down = down_of(turn.state)
+    down = turn.down
     members = tuple(
         member for member in turn.plan.together(loss.id) if turn.pair(member).state is PairState.FAILED_OVER
     )
@@ -179,7 +178,7 @@ def _note_decision(turn: EventContext, pair_id: str) -> None:
 
 def _promotion_triggers(turn: EventContext, pair: PairCondition, array_id: str) -> tuple[PairTrigger, ...]:
     """Return the transitions that make the array writable; none if it already is or cannot be."""
-    up = replicates(turn.plan, down_of(turn.state), pair.id)
+    up = replicates(turn.plan, turn.down, pair.id)
     here = array_id == pair.writable
     sides_open = pair.arrays_writable == (array_id,)
     match pair.state:

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.engine.kernel.active_sides import served_by
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EndIoPause
@@ -23,7 +22,7 @@ def consult_mediator(turn: EventContext) -> None:
     """Update what the arrays know, and end the deadlocks that the mediator can now decide."""
     if not turn.plan.active_active:
         return
-    design, down, cause = turn.plan.design, down_of(turn.state), turn.cause
+    design, down, cause = turn.plan.design, turn.down, turn.cause
     for lun in turn.plan.active_active:
         if not turn.pair(lun.id).arrays_writable and not lun.domino:
             _end_deadlock(turn, lun.id)
@@ -47,7 +46,7 @@ def begin_io_pauses(turn: EventContext, before: ClusterState) -> None:
     plan = turn.plan
     if not plan.active_active or before.pairs is turn.state.pairs:
         return
-    down = down_of(turn.state)
+    down = turn.down
     pauses: dict[int, list[str]] = {}
     for lun in plan.active_active:
         old, serving = before.pairs[plan.pair_index[lun.id]], turn.pair(lun.id).arrays_writable
@@ -63,7 +62,7 @@ def begin_io_pauses(turn: EventContext, before: ClusterState) -> None:
 def _end_deadlock(turn: EventContext, pair_id: str) -> None:
     """Let one of two stopped arrays continue as soon as the mediator answers it."""
     design, pair, lun = turn.plan.design, turn.pair(pair_id), turn.plan.luns[pair_id]
-    ruling = ruling_on(design, replace(down_of(turn.state), mediator_missed=False), lun, pair.source)
+    ruling = ruling_on(design, replace(turn.down, mediator_missed=False), lun, pair.source)
     if ruling.winner is None or not ruling.continues:
         return
     turn.count_writes(pair_id)

@@ -9,7 +9,6 @@ from designer.base.texts import msg
 from designer.engine.cluster.isolation import end_quarantine, quarantined_nodes
 from designer.engine.cluster.membership import contact, force, regroup_if_needed, start_to_join
 from designer.engine.cluster.restart_policy import fault_resources, repair_resources
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
@@ -30,7 +29,7 @@ from designer.topology.down import Down
 def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
     """Fail all ``losses`` at the same instant; VMs on failed nodes go down with them."""
     before = contact(turn)
-    down = newly_down(turn.plan.design, down_of(turn.state), losses)
+    down = newly_down(turn.plan.design, turn.down, losses)
     for node_id in sorted(down.nodes):
         turn.node_does(node_id, NodeTrigger.CRASH)
     _change_components(turn, down, PartTrigger.FAIL)
@@ -88,7 +87,7 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
 def repair(turn: EventContext, losses: tuple[Loss, ...]) -> None:
     """Repair all ``losses`` at the same instant; nodes start and try to join."""
     before = contact(turn)
-    down = newly_up(turn.plan.design, down_of(turn.state), losses)
+    down = newly_up(turn.plan.design, turn.down, losses)
     awake = frozenset(node.id for node in turn.state.nodes if node.condition is not NodeCondition.DOWN)
     for node_id in sorted(down.nodes):
         turn.node_does(node_id, NodeTrigger.START)

@@ -5,7 +5,7 @@ from dataclasses import replace
 from designer.base.texts import Message, msg
 from designer.engine.cluster.movement_endings import abort_movement, cancel, fail_movement, start_roll_back
 from designer.engine.cluster.waits import continue_if_connected, waits_for_update
-from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import MoveNext
@@ -181,7 +181,7 @@ def _is_stuck(turn: EventContext, procedure: Procedure) -> bool:
     changes = role_changes(plan, state, vm_id, procedure.target)
     if not changes:
         return not has_storage(plan, state, vm_id, procedure.target)
-    down = down_of(state)
+    down = plan.down(state)
     reached = reachable_arrays(plan.design, down, plan.nodes[procedure.target])
     for lun in changes:
         trigger = to_come.get(lun)
@@ -270,7 +270,7 @@ def _has_checked_storage(procedure: Procedure) -> bool:
 def _is_connected(plan: Plan, state: ClusterState, procedure: Procedure) -> bool:
     """Whether the connection's network still connects the nodes; a session cannot switch to another network."""
     ends = plan.nodes[procedure.source], plan.nodes[procedure.target]
-    return path_over(plan.design, down_of(state), plan.design.network(procedure.network), ends) is not None
+    return path_over(plan.design, plan.down(state), plan.design.network(procedure.network), ends) is not None
 
 
 def _broken_resource(turn: EventContext, group: GroupState) -> Message:
@@ -410,7 +410,7 @@ def _with_drain_time(turn: EventContext, vm_id: str, stages: tuple[Stage, ...], 
 
 def _unshared_bps(turn: EventContext, vm_id: str, source: str, target: str) -> int:
     """Return the bit/s that the migration gets with no competing transfer; 0 without a network path."""
-    way = migration_way(turn.plan, down_of(turn.state), vm_id, source=source, target=target)
+    way = migration_way(turn.plan, turn.down, vm_id, source=source, target=target)
     if way is None:
         return 0
     return way_bps(turn.plan, way, quality_of(qualities(turn.state), None if way.line is None else way.line.id))

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.base.units import US_PER_S
-from designer.engine.kernel.compile import down_of, rate_kib_s
+from designer.engine.kernel.compile import rate_kib_s
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.state import Act, ClusterState, NodeState, Phase, Procedure, ProcedureKind, Stage
 from designer.engine.narration.pool import (
@@ -49,7 +49,7 @@ def change_drives(turn: EventContext, down: Down, *, lost: bool) -> None:
 def tell_without_room(turn: EventContext, down: Down) -> None:
     """Record which of the drives that have just failed cannot be rebuilt for lack of space."""
     for node_id in sorted(down.drives):
-        if not can_rebuild(turn.plan.design, down_of(turn.state), turn.plan.nodes[node_id]):
+        if not can_rebuild(turn.plan.design, turn.down, turn.plan.nodes[node_id]):
             _tell(
                 turn,
                 no_room_saying(turn.plan.name(node_id)),
@@ -89,7 +89,7 @@ def end_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 
 
 def _switch_volumes(turn: EventContext) -> None:
-    design, quorum, down = turn.plan.design, turn.state.quorum, down_of(turn.state)
+    design, quorum, down = turn.plan.design, turn.state.quorum, turn.down
     offline = not serves_pool(design, down, quorum.living)
     if offline is turn.state.pool_offline:
         return
@@ -100,7 +100,7 @@ def _switch_volumes(turn: EventContext) -> None:
 
 
 def _mark_absent(turn: EventContext) -> None:
-    plan, down = turn.plan, down_of(turn.state)
+    plan, down = turn.plan, turn.down
     absent = left_behind(plan.design, down, turn.state.quorum.living) - down.stale
     nodes = [node for node in turn.state.nodes if node.id in absent]
     if not nodes:
@@ -143,7 +143,7 @@ def _start_repair(turn: EventContext) -> None:
 
 def _job_of(turn: EventContext, node: NodeState) -> tuple[str, int] | None:
     """Return what can be repaired on the node now and its size in KiB, or None."""
-    plan, down = turn.plan, down_of(turn.state)
+    plan, down = turn.plan, turn.down
     design, designed = plan.design, plan.nodes[node.id]
     if not (node.missed_us or node.unrebuilt) or node.id not in turn.state.quorum.living:
         return None
@@ -156,7 +156,7 @@ def _job_of(turn: EventContext, node: NodeState) -> tuple[str, int] | None:
 
 
 def _rate_kib_s(turn: EventContext, node: NodeState) -> int:
-    return repair_kib_s(turn.plan.design, down_of(turn.state), turn.plan.nodes[node.id], turn.state.quorum.living)
+    return repair_kib_s(turn.plan.design, turn.down, turn.plan.nodes[node.id], turn.state.quorum.living)
 
 
 def _tell(turn: EventContext, saying: Narration, phase: Phase, *, before: str) -> None:

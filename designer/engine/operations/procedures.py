@@ -25,7 +25,6 @@ from designer.engine.cluster.membership import arbitrate, detect, regroup, regro
 from designer.engine.cluster.pausing import await_storage, end_volume_failover, tell_paused
 from designer.engine.cluster.restart_policy import retry_resource
 from designer.engine.cluster.waits import hold_for_regroup, hold_for_update
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import Advance, EvaluateGroups, EvaluateStorage, MoveNext
@@ -46,7 +45,7 @@ _BY_BOTH_NODES = frozenset({Act.OWNER, Act.FINISH})
 
 def advance(turn: EventContext, serial: int, index: int | None = None) -> None:
     """Begin a procedure's next stage, unless it was aborted or its current stage was extended."""
-    procedure = turn.procedures.by_serial.get(serial)
+    procedure = turn.plan.procedures.numbered(turn.state, serial)
     if procedure is None or not _is_over(procedure, index, turn.now_us):
         return
     moved = begin_transfer(turn, replace(procedure, index=procedure.index + 1, since_us=turn.now_us))
@@ -59,13 +58,13 @@ def advance(turn: EventContext, serial: int, index: int | None = None) -> None:
         turn.drop(moved)
         _ACTS[stage.act](turn, moved, stage)
         # Failures during the cleanup were deferred because the VM was migrating; apply them now.
-        missed = moved.kind in MOVEMENTS and down_of(turn.state) != Down()
+        missed = moved.kind in MOVEMENTS and turn.down != Down()
         turn.call(EvaluateStorage(parts=missed), Priority.STORAGE)
         turn.call(EvaluateGroups(), Priority.AVAILABILITY)
         return
     turn.put_procedure(moved)
     _ACTS[stage.act](turn, moved, stage)
-    if serial in turn.procedures.by_serial:
+    if turn.plan.procedures.numbered(turn.state, serial) is not None:
         turn.call(Advance(serial, moved.index), PRIORITY_OF[moved.kind], stage.duration_us)
 
 

@@ -10,7 +10,6 @@ from designer.engine.cluster.acts.pair import change_pair
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.cluster.redirection import redirect
 from designer.engine.cluster.waits import continue_if_updated
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.machines.volume import UNILATERAL_TRIGGERS, PairTrigger
@@ -71,7 +70,7 @@ def evaluate_storage(turn: EventContext, *, parts: bool) -> None:
 
     ``parts`` is whether a component changed. If not, only roles changed, which affects only VMs that share a LUN.
     """
-    down = down_of(turn.state)
+    down = turn.down
     reevaluate_volume_moves(turn)
     if parts:
         _partition_pairs(turn, down)
@@ -113,7 +112,7 @@ def _partition_pairs(turn: EventContext, down: Down) -> None:
 
 def _not_copied_kib(turn: EventContext, pair: PairCondition) -> int:
     """Return the KiB that a resync of the pair has still to copy; 0 without one."""
-    for procedure in turn.procedures.about(pair.id):
+    for procedure in turn.plan.procedures.about(turn.state, pair.id):
         stage = procedure.stage
         if stage is None:
             continue
@@ -187,8 +186,9 @@ def _is_limbo(procedure: Procedure) -> bool:
 
 def _suspend_stale_pairs(turn: EventContext) -> None:
     """Suspend a partitioned pair that a VM still writes to after regroup, because its other copy becomes stale."""
-    view, plan = turn.plan.storage_in(turn.state), turn.plan
-    in_use = {lun for luns in view.survey(_partitioned_luns).values() for lun in luns} - view.replicating
+    plan = turn.plan
+    partitioned = plan.storage.survey(turn.state, _partitioned_luns).values()
+    in_use = {lun for luns in partitioned for lun in luns} - plan.storage.replicating(turn.state)
     for pair in map(turn.pair, sorted(in_use, key=plan.pair_index.__getitem__)):
         if _is_written(turn, pair):
             change_pair(turn, pair.id, PairTrigger.SUSPEND, Phase.DETECT)
@@ -217,7 +217,7 @@ def _suspend_consistency_groups(turn: EventContext) -> None:
 
 def _handle_restored_links(turn: EventContext, down: Down) -> None:
     """When a link is restored, keep its pairs suspended unless they resume automatically (S34, S62)."""
-    replicating = turn.plan.storage_in(turn.state).replicating
+    replicating = turn.plan.storage.replicating(turn.state)
     if not replicating:
         return
     for pair in _pairs_in(turn, {PairState.SPLIT, PairState.FAILED_OVER, *_APART}):
@@ -243,7 +243,8 @@ def _handle_restored_links(turn: EventContext, down: Down) -> None:
 
 def _is_failing_over(turn: EventContext, pair_id: str) -> bool:
     """Whether a storage failover without the other array is in progress; a restored link does not undo it."""
-    ahead = (stage for procedure in turn.procedures.about(pair_id) for stage in procedure.stages[procedure.index + 1 :])
+    procedures = turn.plan.procedures.about(turn.state, pair_id)
+    ahead = (stage for procedure in procedures for stage in procedure.stages[procedure.index + 1 :])
     return any(stage.pair == pair_id and stage.trigger in UNILATERAL_TRIGGERS for stage in ahead)
 
 
@@ -337,7 +338,7 @@ def _stall(turn: EventContext) -> None:
 
 def _lose_enabler(turn: EventContext, down: Down) -> None:
     """Handle a stopped Cluster Enabler service: its VMs keep running until the next poll detects it."""
-    for procedure in turn.procedures.waiting_with("poll"):
+    for procedure in turn.plan.procedures.waiting_with(turn.state, "poll"):
         if not lacks_enabler(turn.state, procedure.subject, procedure.source):
             turn.drop(procedure)
             name = turn.plan.name

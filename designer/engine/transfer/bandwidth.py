@@ -14,7 +14,7 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, rate_text
-from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
 from designer.engine.kernel.events import Advance
 from designer.engine.kernel.link_quality import qualities, with_carrier
@@ -56,7 +56,7 @@ def share_bandwidth(turn: EventContext, before: ClusterState) -> None:
     same = after.links is before.links and after.nodes is before.nodes and after.degraded is before.degraded
     if same and after.procedures is before.procedures:
         return
-    if not turn.procedures.transfers:
+    if not turn.plan.procedures.has_transfers(turn.state):
         return
     # Compare with 1 µs ago: a transfer that ends now was still on its link, one that starts now was not.
     if same and _active_serials(after, turn.now_us) == _active_serials(before, turn.now_us - 1):
@@ -100,7 +100,7 @@ def begin_transfer(turn: EventContext, procedure: Procedure) -> Procedure:
 
 def current_shares(plan: Plan, state: ClusterState, now_us: int) -> dict[int, int]:
     """Return the bandwidth share in bit/s of every active transfer, by procedure serial."""
-    down = down_of(state)
+    down = plan.down(state)
     degraded = qualities(state)
     capacity: dict[str, int] = {}
     flows: list[Flow] = []

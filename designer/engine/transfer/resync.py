@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from designer.base.units import KIB_PER_MIB, US_PER_S
-from designer.engine.kernel.compile import Plan, down_of, rate_kib_s
+from designer.engine.kernel.compile import Plan, rate_kib_s
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.stages import resync
@@ -55,7 +55,7 @@ def drain_us(plan: Plan, state: ClusterState, pair_id: str, now_us: int, *, save
     """
     pair = state.pairs[plan.pair_index[pair_id]]
     written = sum(written_kib_s(plan, state, other) for other in _between_same_arrays(state, pair))
-    lines = links_between(plan.design, down_of(state), ends_of(pair))
+    lines = links_between(plan.design, plan.down(state), ends_of(pair))
     left = left_kib_s(lines, written - written_kib_s(plan, state, pair))
     return copy_us(drain_kib(plan, state, pair_id, now_us) + saved_kib, left)
 
@@ -103,7 +103,7 @@ def line_kib_s(plan: Plan, state: ClusterState, pair: PairCondition, *, copying:
         for other in _between_same_arrays(state, pair)
         if other.state in REPLICATING_STATES or other.id in copied
     )
-    return left_kib_s(links_between(plan.design, down_of(state), ends_of(pair)), live)
+    return left_kib_s(links_between(plan.design, plan.down(state), ends_of(pair)), live)
 
 
 def _between_same_arrays(state: ClusterState, pair: PairCondition) -> list[PairCondition]:
@@ -128,6 +128,6 @@ def is_changing(turn: EventContext, pair_id: str) -> bool:
     """Whether a migration or restart is about to swap the roles of the pair."""
     return any(
         stage.pair == pair_id
-        for procedure in turn.procedures.about(pair_id)
+        for procedure in turn.plan.procedures.about(turn.state, pair_id)
         for stage in procedure.stages[procedure.index + 1 :]
     )

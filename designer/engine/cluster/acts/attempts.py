@@ -5,7 +5,6 @@ from dataclasses import replace
 from designer.base.texts import msg
 from designer.engine.cluster.pausing import pause_instead, time_out
 from designer.engine.cluster.restart_policy import fail_resource, fault_saying, hold, take_down_with
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
@@ -222,7 +221,7 @@ def _is_served_to_no_node(turn: EventContext, vm_id: str) -> bool:
 
 def _has_unreachable_disk(turn: EventContext, vm_id: str) -> bool:
     """Whether no running node reaches an array or pool that holds a copy of one of the VM's disks."""
-    plan, down = turn.plan, down_of(turn.state)
+    plan, down = turn.plan, turn.down
     running = (node for node in plan.design.nodes if is_up(turn.state, node.id))
     reached = {store for node in running for store in reachable_arrays(plan.design, down, node)}
     return any(plan.luns[lun_id].arrays.isdisjoint(reached) for lun_id in plan.vms[vm_id].luns)

@@ -5,7 +5,6 @@ from dataclasses import replace
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text
 from designer.engine.cluster.movement_endings import cancel
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
@@ -52,7 +51,7 @@ def check_hosts(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         turn.put_group(replace(group, is_away=False))  # otherwise automatic failback would retry endlessly
     if procedure.kind is ProcedureKind.QUICK and problem is None:
         return
-    way = migration_way(plan, down_of(turn.state), procedure.subject, source=source, target=target)
+    way = migration_way(plan, turn.down, procedure.subject, source=source, target=target)
     if problem is None and way is None:
         problem = msg("no live migration network connects {source} and {target}", source=first.name, target=second.name)
     saying = check_saying("hosts", vm, first.name, second.name, network="" if way is None else way.network.name)
@@ -91,7 +90,7 @@ def _record_or_cancel(
     if problem is not None:
         cancel(turn, procedure, problem, phase=stage.phase)
         # Failures during the checks were deferred because the VM was migrating; apply them now.
-        turn.call(EvaluateStorage(parts=down_of(turn.state) != Down()), Priority.STORAGE)
+        turn.call(EvaluateStorage(parts=turn.down != Down()), Priority.STORAGE)
         turn.call(EvaluateGroups(), Priority.AVAILABILITY)
         return
     state = turn.vm(procedure.subject).condition.value

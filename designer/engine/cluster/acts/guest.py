@@ -7,7 +7,6 @@ from designer.base.units import US_PER_MS
 from designer.engine.cluster.acts.group import end_in_failure
 from designer.engine.cluster.movement_endings import cancel
 from designer.engine.cluster.restart_policy import fault_saying
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
@@ -31,7 +30,7 @@ from designer.resilience.network.migration_options import saving_percent, transp
 def connect(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Reserve memory on the target and connect over the chosen network."""
     plan, held = turn.plan, turn.vm(procedure.subject).assigned_mib
-    way = migration_way(plan, down_of(turn.state), procedure.subject, source=procedure.source, target=procedure.target)
+    way = migration_way(plan, turn.down, procedure.subject, source=procedure.source, target=procedure.target)
     if way is None:
         ends = {"source": plan.name(procedure.source), "target": plan.name(procedure.target)}
         cancel(
@@ -184,8 +183,8 @@ def _tolerance_us(turn: EventContext) -> int:
 
 def _balance(turn: EventContext, node_id: str) -> None:
     """Rebalance a node's Dynamic Memory among its running VMs that are not migrating."""
-    plan, moving = turn.plan, {procedure.subject for procedure in turn.procedures.of_kind(*MOVEMENTS)}
-    residents = (turn.state.vms[place] for place in sorted(plan.residents_in(turn.state).on[node_id]))
+    plan, moving = turn.plan, {procedure.subject for procedure in turn.plan.procedures.of_kind(turn.state, *MOVEMENTS)}
+    residents = plan.residents.on(turn.state, node_id)
     here = tuple(plan.vms[vm.id] for vm in residents if vm.condition is VmCondition.RUNNING)
     if node_id not in plan.nodes or not any(vm.memory.is_dynamic for vm in here):
         return

@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 from designer.base.texts import msg
-from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.machines.volume import PAIR, PairTrigger
 from designer.engine.kernel.queries import replicates
@@ -45,7 +44,7 @@ def change_if_possible(turn: EventContext, procedure: Procedure, stage: Stage) -
         )
         turn.put_procedure(replace(procedure, stages=tuple(stages)))
         return
-    if trigger in _NEEDS_LINK and not replicates(turn.plan, down_of(turn.state), stage.pair):
+    if trigger in _NEEDS_LINK and not replicates(turn.plan, turn.down, stage.pair):
         return
     if trigger is PairTrigger.SWAP and pair.id in turn.state.no_swap:
         if procedure.kind is ProcedureKind.RESYNC:
@@ -62,9 +61,7 @@ def _is_already_failed_over(turn: EventContext, procedure: Procedure, pair_id: s
     plan = turn.plan
     if procedure.kind is not ProcedureKind.RESTART or not plan.shares_luns:
         return False
-    return turn.pair(pair_id).writable in reachable_arrays(
-        plan.design, down_of(turn.state), plan.nodes[procedure.target]
-    )
+    return turn.pair(pair_id).writable in reachable_arrays(plan.design, turn.down, plan.nodes[procedure.target])
 
 
 _TO_OTHER_SIDE = frozenset(
@@ -130,7 +127,7 @@ def change_pair(
     if saying is None and pair.state is PairState.R1_UPDATING and trigger is PairTrigger.SYNCHRONIZED:
         saying = r1_updated_saying(name(pair_id), *ends)
     if saying is None and is_active_active(turn.plan.luns[pair_id]):
-        saying = active_saying(turn.plan.design, down_of(turn.state), pair, trigger)
+        saying = active_saying(turn.plan.design, turn.down, pair, trigger)
     explain = replica_saying if is_replica(turn.plan.luns[pair_id]) else pair_saying
     explanation = saying or explain(name(pair_id), trigger, *ends)
     if is_replica(lun := turn.plan.luns[pair_id]):

@@ -3,79 +3,118 @@
 from collections import Counter, defaultdict
 from operator import attrgetter
 
-from designer.engine.kernel.state import Act, Procedure, ProcedureKind
+from designer.engine.kernel.state import Act, ClusterState, Procedure, ProcedureKind
 from designer.engine.kernel.tracking.differences import exchanged
 
 serial_of = attrgetter("serial")
 """The sort key of a state's procedures: they are listed in the order in which they started."""
 
+MOVING_NO_VM = frozenset(
+    {
+        ProcedureKind.RESYNC,
+        ProcedureKind.POOL_REPAIR,
+        ProcedureKind.MEMBERSHIP,
+        ProcedureKind.RETRY,
+        ProcedureKind.VOLUME,
+    }
+)
+_Table = dict[int, Procedure]
+
 
 class ProcedureIndex:
-    """Indexes of the procedures last given to :meth:`follow`. The inner dictionaries are keyed by serial."""
+    """Looks up the procedures of any state, fastest if it differs little from the last one asked about."""
 
     def __init__(self) -> None:
         self._procedures: tuple[Procedure, ...] = ()
-        self.by_serial: dict[int, Procedure] = {}
-        self.by_subject: dict[str, dict[int, Procedure]] = {}
-        self.by_kind: defaultdict[ProcedureKind, dict[int, Procedure]] = defaultdict(dict)
-        self.by_target: defaultdict[str, dict[int, Procedure]] = defaultdict(dict)
-        self.by_pair: defaultdict[str, dict[int, Procedure]] = defaultdict(dict)
-        """The procedures that have a stage for each pair, whether past or still ahead."""
-        self._by_trigger: defaultdict[str, dict[int, Procedure]] = defaultdict(dict)
-        self.transfers: dict[int, Procedure] = {}
-        """The procedures that may be using bandwidth."""
-        self.target_changes: Counter[str] = Counter()
-        """How often the procedures that lead to each target have changed."""
+        self._by_serial: _Table = {}
+        self._by_subject: dict[str, _Table] = {}
+        self._by_kind: defaultdict[ProcedureKind, _Table] = defaultdict(dict)
+        self._by_target: defaultdict[str, _Table] = defaultdict(dict)
+        self._by_pair: defaultdict[str, _Table] = defaultdict(dict)
+        self._by_trigger: defaultdict[str, _Table] = defaultdict(dict)
+        self._transfers: _Table = {}
+        self._revisions: Counter[str] = Counter()
 
-    def follow(self, procedures: tuple[Procedure, ...]) -> "ProcedureIndex":
-        """Bring the indexes up to date with these procedures."""
-        if procedures is not self._procedures:
-            self._apply(procedures, *exchanged(self._procedures, procedures))
-        return self
+    def numbered(self, state: ClusterState, serial: int) -> Procedure | None:
+        self._follow(state)
+        return self._by_serial.get(serial)
 
-    def of(self, subject: str) -> Procedure | None:
+    def of(self, state: ClusterState, subject: str) -> Procedure | None:
         """Return the subject's procedure; the oldest if it has several."""
-        found = self.by_subject.get(subject)
+        self._follow(state)
+        found = self._by_subject.get(subject)
         return found[min(found)] if found else None
 
-    def of_kind(self, *kinds: ProcedureKind) -> list[Procedure]:
+    def of_kind(self, state: ClusterState, *kinds: ProcedureKind) -> list[Procedure]:
         """Return the procedures of these kinds, in order."""
-        return sorted((procedure for kind in kinds for procedure in self.by_kind[kind].values()), key=serial_of)
+        self._follow(state)
+        return sorted((procedure for kind in kinds for procedure in self._by_kind[kind].values()), key=serial_of)
 
-    def waiting_with(self, trigger: str) -> list[Procedure]:
+    def waiting_with(self, state: ClusterState, trigger: str) -> list[Procedure]:
         """Return the procedures whose current stage has this trigger, in order."""
+        self._follow(state)
         return sorted(self._by_trigger[trigger].values(), key=serial_of)
 
-    def about(self, pair_id: str) -> list[Procedure]:
+    def about(self, state: ClusterState, pair_id: str) -> list[Procedure]:
         """Return the procedures that have the pair as their subject or in one of their stages, in order."""
-        return sorted((self.by_pair[pair_id] | self.by_subject.get(pair_id, {})).values(), key=serial_of)
+        self._follow(state)
+        return sorted((self._by_pair[pair_id] | self._by_subject.get(pair_id, {})).values(), key=serial_of)
 
-    def _apply(self, procedures: tuple[Procedure, ...], gone: list[Procedure], come: list[Procedure]) -> None:
-        self._procedures = procedures
+    def destination_of(self, state: ClusterState, vm_id: str) -> str | None:
+        """Return the node to which the VM is being migrated or on which it is being started, or None."""
+        self._follow(state)
+        running = self._by_subject.get(vm_id, {})
+        serials = [serial for serial, procedure in running.items() if procedure.kind not in MOVING_NO_VM]
+        return running[max(serials)].target if serials else None
+
+    def arriving_at(self, state: ClusterState, node_id: str) -> list[str]:
+        """Return the subjects that are being migrated to the node or started on it."""
+        self._follow(state)
+        coming = self._by_target[node_id].values()
+        return [procedure.subject for procedure in coming if procedure.kind not in MOVING_NO_VM]
+
+    def revision_of(self, state: ClusterState, node_id: str) -> int:
+        """Return a number that stays the same only while the procedures that lead to the node do."""
+        self._follow(state)
+        return self._revisions[node_id]
+
+    def has_transfers(self, state: ClusterState) -> bool:
+        """Whether any procedure may be using bandwidth."""
+        self._follow(state)
+        return bool(self._transfers)
+
+    def count_subjects(self, state: ClusterState) -> int:
+        self._follow(state)
+        return len(self._by_subject)
+
+    def _follow(self, state: ClusterState) -> None:
+        if state.procedures is self._procedures:
+            return
+        gone, come = exchanged(self._procedures, state.procedures)
+        self._procedures = state.procedures
+        self._revisions.update(procedure.target for procedure in (*gone, *come))
         for procedure in gone:
             for table in self._tables(procedure):
                 table.pop(procedure.serial, None)
-            if not self.by_subject[procedure.subject]:
-                del self.by_subject[procedure.subject]
-            self.target_changes[procedure.target] += 1
+            if not self._by_subject[procedure.subject]:
+                del self._by_subject[procedure.subject]
         for procedure in come:
             for table in self._tables(procedure):
                 table[procedure.serial] = procedure
-            self.target_changes[procedure.target] += 1
 
-    def _tables(self, procedure: Procedure) -> list[dict[int, Procedure]]:
-        tables = [self.by_pair[pair_id] for pair_id in {stage.pair for stage in procedure.stages} if pair_id]
+    def _tables(self, procedure: Procedure) -> list[_Table]:
+        tables = [self._by_pair[pair_id] for pair_id in {stage.pair for stage in procedure.stages} if pair_id]
         tables += (
-            self.by_serial,
-            self.by_subject.setdefault(procedure.subject, {}),
-            self.by_kind[procedure.kind],
-            self.by_target[procedure.target],
+            self._by_serial,
+            self._by_subject.setdefault(procedure.subject, {}),
+            self._by_kind[procedure.kind],
+            self._by_target[procedure.target],
         )
         stage = procedure.stage
         if stage is not None and stage.trigger is not None:
             tables.append(self._by_trigger[stage.trigger])
         if procedure.kind in _TRANSFERS or (stage is not None and stage.act is Act.DRAIN):
-            tables.append(self.transfers)
+            tables.append(self._transfers)
         return tables
 
 

@@ -1,51 +1,73 @@
 """The VMs that use each node's memory."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
+from typing import NamedTuple
 
-from designer.engine.kernel.state import ON_A_NODE, VmCondition, VmState
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, VmCondition, VmState
 from designer.engine.kernel.tracking.differences import changed_places
+from designer.engine.kernel.tracking.procedures import ProcedureIndex
+from designer.model.design import Design
+from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.admission import held_at_least_mib
+
+
+class Load(NamedTuple):
+    """The VMs on a node or about to arrive there, and the least memory that they hold."""
+
+    vms: tuple[VirtualMachine, ...]
+    held_mib: int
 
 
 class Residents:
-    """The placement of the VMs last given to :meth:`follow`."""
+    """Looks up where the VMs of any state are, fastest if it differs little from the last one asked about."""
 
-    def __init__(self) -> None:
+    def __init__(self, design: Design, procedures: ProcedureIndex) -> None:
+        self._design = design
+        self._procedures = procedures
+        self._index = {vm.id: place for place, vm in enumerate(design.vms)}
         self._vms: tuple[VmState, ...] = ()
-        self._places: list[tuple[str, str | None]] = []
+        self._places: list[tuple[str, str | None]] = [(vm.id, None) for vm in design.vms]
         self._placement: tuple[tuple[str, str | None], ...] | None = None
-        self.on: defaultdict[str | None, set[int]] = defaultdict(set)
-        """The positions of the VMs on each node; under None, those that are off."""
+        self._on: defaultdict[str | None, set[int]] = defaultdict(set, {None: set(range(len(design.vms)))})
         self._paused: set[int] = set()
-        self.changes: Counter[str | None] = Counter()
-        """How often a VM has arrived at or left each node."""
+        self._loads: dict[str | None, tuple[int, Load]] = {}
 
-    def follow(self, vms: tuple[VmState, ...]) -> "Residents":
-        """Bring the placement up to date with these VMs."""
-        if vms is self._vms:
-            return self
-        if not self._vms:
-            self._places = [(vm.id, None) for vm in vms]
-            self.on[None].update(range(len(vms)))
-            self._placement = None
-        for place in changed_places(self._vms, vms) if self._vms else range(len(vms)):
-            vm = vms[place]
-            (self._paused.add if vm.condition is VmCondition.PAUSED_CRITICAL else self._paused.discard)(place)
-            old, new = self._places[place][1], vm.node if vm.condition in ON_A_NODE else None
-            if old != new:
-                self.on[old].remove(place)
-                self.on[new].add(place)
-                self.changes.update((old, new))
-                self._places[place], self._placement = (vm.id, new), None
-        self._vms = vms
-        return self
+    def on(self, state: ClusterState, node_id: str | None) -> list[VmState]:
+        """Return the VMs on the node, or for None those that are off, in design order."""
+        self._follow(state)
+        return [state.vms[place] for place in sorted(self._on[node_id])]
 
-    def paused(self) -> list[str]:
-        """Return the ids of the VMs in the PausedCritical state, in design order."""
-        return [self._places[place][0] for place in sorted(self._paused)]
+    def paused(self, state: ClusterState) -> list[VmState]:
+        """Return the VMs in the PausedCritical state, in design order."""
+        self._follow(state)
+        return [state.vms[place] for place in sorted(self._paused)]
 
-    @property
-    def placement(self) -> tuple[tuple[str, str | None], ...]:
-        """Each VM with its node, or with None if it is off. The same object until a VM moves."""
+    def placement(self, state: ClusterState) -> tuple[tuple[str, str | None], ...]:
+        """Return each VM with its node, or with None if it is off. It is the same object until a VM moves."""
+        self._follow(state)
         if self._placement is None:
             self._placement = tuple(self._places)
         return self._placement
+
+    def load(self, state: ClusterState, node_id: str) -> Load:
+        self._follow(state)
+        revision, known = self._procedures.revision_of(state, node_id), self._loads.get(node_id)
+        if known is None or known[0] != revision:
+            arriving = self._procedures.arriving_at(state, node_id)
+            places = self._on[node_id].union(self._index[vm_id] for vm_id in arriving if vm_id in self._index)
+            vms = tuple(map(self._design.vms.__getitem__, sorted(places)))
+            known = self._loads[node_id] = revision, Load(vms, held_at_least_mib(vms, self._design.node(node_id).os))
+        return known[1]
+
+    def _follow(self, state: ClusterState) -> None:
+        for place in changed_places(self._vms, state.vms) if self._vms else range(len(state.vms)):
+            vm = state.vms[place]
+            (self._paused.add if vm.condition is VmCondition.PAUSED_CRITICAL else self._paused.discard)(place)
+            old, new = self._places[place][1], vm.node if vm.condition in ON_A_NODE else None
+            if old != new:
+                self._on[old].remove(place)
+                self._on[new].add(place)
+                self._loads.pop(old, None)
+                self._loads.pop(new, None)
+                self._places[place], self._placement = (vm.id, new), None
+        self._vms = state.vms

@@ -23,15 +23,16 @@ def judged(pair: PairCondition) -> JudgedPair:
     return JudgedPair(pair.id, pair.state, pair.writable or pair.source, pair.copy, halted)
 
 
-class StorageView:
-    """Answers about the state last given to :meth:`follow`.
+class StorageAnswers:
+    """Answers questions about the storage of any state, and keeps the answers that the next state cannot change.
 
     An answer about a VM may depend on the failed components, the quorum, that VM's own state and the pairs that fail
     over with it. It must not depend on anything else, such as other VMs or procedures.
     """
 
-    def __init__(self, design: Design) -> None:
+    def __init__(self, design: Design, down_of: Callable[[ClusterState], Down]) -> None:
         self._design = design
+        self._down_of = down_of
         self._users: dict[str, list[int]] = {lun.id: [] for lun in design.luns}
         for place, vm in enumerate(design.vms):
             for lun_id in moved_together(design, vm):
@@ -47,8 +48,57 @@ class StorageView:
         self._answers: dict[int, dict[Hashable, Any]] = {}
         self._surveys: dict[Question[Any], tuple[set[int], dict[int, Any]]] = {}
 
-    def follow(self, state: ClusterState, down: Down) -> "StorageView":
+    def case(self, state: ClusterState) -> Case:
+        """Return the case without the placement of the VMs. It outlasts their moves, and so do its caches."""
+        self._follow(state)
+        if self._case is None:
+            down, quorum = self._down_of(state), state.quorum
+            votes = Votes(quorum.votes, quorum.witness_votes, quorum.members)
+            self._case, self._placed = Case(self._design, Condition(down, votes, tuple(self._judged), ()), down), None
+        return self._case
+
+    def case_with(self, state: ClusterState, placement: tuple[tuple[str, str | None], ...]) -> Case:
+        """Return the case with this placement of the VMs."""
+        bare = self.case(state).before
+        if self._placed is None or self._placed.before.vms is not placement:
+            self._placed = Case(self._design, Condition(bare.down, bare.votes, bare.pairs, placement), bare.down)
+        return self._placed
+
+    def replicating(self, state: ClusterState) -> frozenset[str]:
+        """Return the LUNs whose arrays are both up and connected."""
+        self._follow(state)
+        if self._replicating is None:
+            design, down = self._design, self._down_of(state)
+            self._replicating = frozenset(lun.id for lun in design.luns if replication_up(design, down, lun))
+        return self._replicating
+
+    def recall(self, state: ClusterState, place: int, question: Hashable, answer: Callable[[], _Answer]) -> _Answer:
+        """Return the remembered answer to a question about the VM at this position, or else call ``answer``."""
+        self._follow(state)
+        known = self._answers.setdefault(place, {})
+        if question not in known:
+            known[question] = answer()
+        found: _Answer = known[question]
+        return found
+
+    def survey(self, state: ClusterState, question: Question[_Answer]) -> dict[str, _Answer]:
+        """Ask about every VM, and return the answers other than None by VM id, in design order."""
+        self._follow(state)
+        if question not in self._surveys:
+            self._surveys[question] = (set(range(len(state.vms))), {})
+        stale, found = self._surveys[question]
+        for place in stale:
+            answer = question(self.case(state), state.vms[place])
+            if answer is None:
+                found.pop(place, None)
+            else:
+                found[place] = answer
+        stale.clear()
+        return {state.vms[place].id: found[place] for place in sorted(found)}
+
+    def _follow(self, state: ClusterState) -> None:
         """Forget the answers that this state may change."""
+        down = self._down_of(state)
         if down is not self._down or state.quorum is not self._quorum:
             if down != self._down:
                 self._replicating = None
@@ -62,7 +112,6 @@ class StorageView:
         if state.vms is not self._vms:
             self._forget(changed_places(self._vms, state.vms))
             self._vms = state.vms
-        return self
 
     def _follow_pairs(self, pairs: tuple[PairCondition, ...]) -> None:
         if not self._pairs:
@@ -79,52 +128,3 @@ class StorageView:
             self._answers.pop(place, None)
             for stale, _ in self._surveys.values():
                 stale.add(place)
-
-    @property
-    def case(self) -> Case:
-        """The case without the placement of the VMs. It outlasts their moves, and so do its caches."""
-        if self._case is None:
-            down, quorum = self._down, self._quorum
-            assert down is not None
-            assert quorum is not None
-            votes = Votes(quorum.votes, quorum.witness_votes, quorum.members)
-            self._case, self._placed = Case(self._design, Condition(down, votes, tuple(self._judged), ()), down), None
-        return self._case
-
-    def case_with(self, placement: tuple[tuple[str, str | None], ...]) -> Case:
-        """Return the case with this placement of the VMs."""
-        bare = self.case.before
-        if self._placed is None or self._placed.before.vms is not placement:
-            self._placed = Case(self._design, Condition(bare.down, bare.votes, bare.pairs, placement), bare.down)
-        return self._placed
-
-    @property
-    def replicating(self) -> frozenset[str]:
-        """The LUNs whose arrays are both up and connected."""
-        if self._replicating is None:
-            design, down = self._design, self._down
-            assert down is not None
-            self._replicating = frozenset(lun.id for lun in design.luns if replication_up(design, down, lun))
-        return self._replicating
-
-    def recall(self, place: int, question: Hashable, answer: Callable[[], _Answer]) -> _Answer:
-        """Return the remembered answer to a question about the VM at this position, or else call ``answer``."""
-        known = self._answers.setdefault(place, {})
-        if question not in known:
-            known[question] = answer()
-        found: _Answer = known[question]
-        return found
-
-    def survey(self, question: Question[_Answer]) -> dict[str, _Answer]:
-        """Ask about every VM, and return the answers other than None by VM id, in design order."""
-        if question not in self._surveys:
-            self._surveys[question] = (set(range(len(self._vms))), {})
-        stale, found = self._surveys[question]
-        for place in stale:
-            answer = question(self.case, self._vms[place])
-            if answer is None:
-                found.pop(place, None)
-            else:
-                found[place] = answer
-        stale.clear()
-        return {self._vms[place].id: found[place] for place in sorted(found)}

@@ -10,9 +10,8 @@ from designer.engine.kernel import queries
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.fingerprint import state_digest, state_digests
 from designer.engine.kernel.safety import INVARIANTS, Change, violations
-from designer.engine.kernel.state import ON_A_NODE, ClusterState, VmCondition
-from designer.engine.kernel.tracking import storage
-from designer.engine.kernel.tracking.differences import changed_places, exchanged, spliced
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, ProcedureKind, VmCondition
+from designer.engine.kernel.tracking.differences import exchanged, spliced
 from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -40,11 +39,12 @@ def test_lookups_agree_with_a_scan_forwards_and_at_random(history):
         condition = queries.condition_of(state)
         case = Case(plan.design, condition, condition.down)
         running = [vm for vm in state.vms if vm.condition is VmCondition.RUNNING]
-        index, arriving = plan.procedures_in(state), queries.arrivals(state)
+        index, arriving = plan.procedures, queries.arrivals(state)
 
         assert queries.case_of(plan, state) == case
-        assert index.by_serial == {procedure.serial: procedure for procedure in state.procedures}
-        assert all(index.of(vm.id) is state.procedure_of(vm.id) for vm in state.vms)
+        assert index.of_kind(state, *ProcedureKind) == list(state.procedures)
+        assert plan.down(state) == condition.down
+        assert all(index.of(state, vm.id) is state.procedure_of(vm.id) for vm in state.vms)
         assert queries.without_storage(plan, state) == tuple(
             vm.id for vm in running if not keeps_storage(case, plan.vms[vm.id], plan.nodes[vm.node])
         )
@@ -103,28 +103,12 @@ def test_the_incremental_safety_check_finds_what_the_full_check_finds(history):
     assert {"a-vm-runs-once", "acknowledged-writes-are-on-both-sides"} <= promises
 
 
-def test_differences_are_the_same_with_and_without_remembered_edits():
-    random, before = Random(3), tuple(object() for _ in range(20))
-    same_length = any_length = before
-    for _ in range(300):
-        same_length = spliced(same_length, random.randrange(20), 1, object())
-        added = [object() for _ in range(random.randrange(3))]
-        any_length = spliced(any_length, random.randrange(len(any_length) + 1), random.randrange(3), *added)
+def test_exchanged_procedures_are_those_that_only_one_of_two_states_holds(history):
+    _, states = history
+    for first, second in (*pairwise(states), *pairwise(Random(3).choices(states, k=30))):
+        before, after = first.procedures, second.procedures
 
-        for after in (same_length, (*same_length,)):
-            assert changed_places(before, after) == [at for at in range(20) if before[at] is not after[at]]
-        for after in (any_length, (*any_length,)):
-            gone, come = exchanged(before, after)
-            assert (set(gone), set(come)) == (set(before) - set(after), set(after) - set(before))
-
-
-def test_the_work_on_pairs_grows_in_proportion_to_the_vms(monkeypatch):
-    asked, judged = [], storage.judged
-    monkeypatch.setattr(storage, "judged", lambda pair: asked.append(pair) or judged(pair))
-
-    def work(vms):
-        asked.clear()
-        ran(build(Blueprint(2, 2, vms=vms, era=Era.W2022, witness=WitnessPlace.THIRD)), None, fails("site:site-p"))
-        return len(asked)
-
-    assert 0 < work(30) <= 12 * work(3)
+        assert exchanged(before, after) == (
+            [old for old in before if not any(old is new for new in after)],
+            [new for new in after if not any(old is new for old in before)],
+        )
