@@ -83,7 +83,7 @@ def _cached_runner(heeds: frozenset[str]) -> Callable[[Design], tuple[Finding, .
 
     @cached_ignoring(*ignored, "name")
     def results(design: Design) -> _RuleResults:
-        passed = _passed_rules(design.classes.reduced)
+        passed = _passed_rules(design.reduced)
         return _RuleResults(
             design, tuple((rule, () if rule.id in passed else tuple(rule.findings(design))) for rule in rules)
         )

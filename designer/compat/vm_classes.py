@@ -14,4 +14,4 @@ class Specimens:
 
 
 def specimens(design: Design) -> Specimens:
-    return Specimens(design.classes.reduced, design.classes.vms.of, design.classes.vms.counts)
+    return Specimens(design.reduced, design.classes.vms.of, design.classes.vms.counts)

@@ -140,8 +140,25 @@ class Design(Frozen):
 
     @cached_property
     def classes(self) -> Classes:
-        """The equivalence classes of the VMs and of the nodes."""
-        return Classes(self)
+        """The equivalence classes of the VMs, the LUNs and the nodes."""
+        hosts = frozenset(one.hosted_by for one in (self.witness, *self.mediators) if one and one.hosted_by)
+        return Classes(self.vms, self.groups, self.luns, self.nodes, self.san_links, hosts)
+
+    @cached_property
+    def reduced(self) -> Self:
+        """The design with one VM of each class, and without the other VMs' groups and exclusive LUNs."""
+        kept = self.classes.vms.counts
+        if len(kept) == len(self.vms):
+            return self
+        vms = self.vms_by_id(kept)
+        spare = {lun_id for vm in self.vms for lun_id in vm.luns}.difference(*(vm.luns for vm in vms))
+        return self.evolve(
+            vms=vms,
+            groups=tuple([group for group in self.groups if group.vm in kept]),
+            luns=tuple([lun for lun in self.luns if lun.id not in spare]),
+            notes=(),
+            layout=Layout(),
+        )
 
     @cached_property
     def distinct_groups(self) -> tuple[ResourceGroup, ...]:

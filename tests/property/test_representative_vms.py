@@ -35,7 +35,7 @@ def test_every_vm_is_placed_where_the_failure_matrix_has_it(design):
 @example(changed_all(build(Blueprint(1, 1)), "vms", luns=("lun-01",)))
 @example(build(Blueprint(1, 1, vms=300)))
 def test_a_rule_that_judges_by_make_is_broken_by_the_representatives_if_it_is_broken_at_all(design):
-    few = design.classes.reduced
+    few = design.reduced
 
     for rule in (rule for rule in RULES if rule.by_make):
         assert any(rule.findings(few)) or not any(rule.findings(design)), rule.id

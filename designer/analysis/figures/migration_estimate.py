@@ -85,8 +85,8 @@ class Moves:
 
     def __init__(self, design: Design) -> None:
         self._first_of = design.classes.vms.of
-        self._across = {vm.id: _route(design, vm, crosses=True) for vm in design.classes.reduced.vms}
-        self._inside = {vm.id: _route(design, vm, crosses=False) for vm in design.classes.reduced.vms}
+        self._across = {vm.id: _route(design, vm, crosses=True) for vm in design.reduced.vms}
+        self._inside = {vm.id: _route(design, vm, crosses=False) for vm in design.reduced.vms}
         self._design = design
         self._held = held_mib(design)
         self._drained_us = drained_us(design)

@@ -186,8 +186,7 @@ def _after_losses(design: Design) -> tuple[_PlacementIds, ...]:
 def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) -> _PlacementIds:
     known = _placement_cache(design)
     if lost not in known:
-        classes = design.classes
-        ahead, has_quorum = _candidates(classes.reduced).after(instant, classes.vms.counts)
+        ahead, has_quorum = _candidates(design.reduced).after(instant, design.classes.vms.counts)
         places = _at_first_choice(design, ahead) or _place_individually(design, ahead, has_quorum=has_quorum)
         known[lost] = _of_places(lost, rest, places)
     return known[lost]
@@ -280,7 +279,7 @@ def _candidates(reduced: Design) -> _Candidates:
 
 @cached_ignoring(*PLACEMENT_NEUTRAL_FIELDS)
 def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
-    held, reduced = held_mib(design), design.classes.reduced
+    held, reduced = held_mib(design), design.reduced
     brought = {vm.id: max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib for vm in design.vms}
     ways, choices = _candidates(reduced).unharmed, FirstChoices(design, lambda vm: brought[vm.id])
     homes, found = {vm.id: vm.node for vm in reduced.vms}, []

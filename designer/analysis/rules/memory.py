@@ -217,11 +217,10 @@ def move_refused(design: Design) -> Iterator[Observation]:
 
 def larger_than_numa_node(design: Design) -> Iterator[Observation]:
     """ME08: a VM above 90 % of a NUMA node (host memory per socket) spans two and runs slower."""
-    classes = design.classes
-    numa = {vm.id: min(node.memory_mib // node.sockets for node in _hosts(design, vm)) for vm in classes.reduced.vms}
+    numa = {vm.id: min(node.memory_mib // node.sockets for node in _hosts(design, vm)) for vm in design.reduced.vms}
     wrong: dict[str, int] = {}
     for vm in design.vms:
-        smallest = numa[classes.vms.of[vm.id]]
+        smallest = numa[design.classes.vms.of[vm.id]]
         if vm.is_vm and target_mib(vm.memory) > smallest * limits.NUMA_SHARE.value:
             wrong[vm.id] = smallest
     if wrong:

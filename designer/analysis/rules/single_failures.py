@@ -111,7 +111,7 @@ def _restarted_with_loss(verdict: Verdict) -> tuple[VmVerdict, ...]:
 @cached_ignoring(*FIGURES - _HEEDS)
 def _failures(design: Design) -> tuple[SingleFailure, ...]:
     """Evaluate the single failures that disturb a VM. Where VMs restart depends on memory, so all VMs take part."""
-    disturbing = _disturbing(design.classes.reduced)
+    disturbing = _disturbing(design.reduced)
     return tuple(single_failures(design, (element for element in design.elements() if element.id in disturbing)))
 
 

@@ -19,10 +19,10 @@ def in_sets(*names: str) -> Design:
 
 
 def test_the_first_vm_of_each_node_stays_with_its_group_and_its_lun():
-    found = build(Blueprint(2, 1, vms=5)).classes
+    found = build(Blueprint(2, 1, vms=5))
 
-    assert list(found.vms.of.values()) == ["vm-01", "vm-02", "vm-01", "vm-02", "vm-01"]
-    assert found.vms.counts == {"vm-01": 3, "vm-02": 2}
+    assert list(found.classes.vms.of.values()) == ["vm-01", "vm-02", "vm-01", "vm-02", "vm-01"]
+    assert found.classes.vms.counts == {"vm-01": 3, "vm-02": 2}
     assert [one.id for one in (*found.reduced.groups, *found.reduced.luns)] == [
         "group-01",
         "group-02",
@@ -52,9 +52,9 @@ def test_a_setting_of_the_vm_its_group_or_its_lun_sets_it_apart(collection, elem
 
 
 def test_vms_on_one_lun_are_a_make_of_their_own_and_a_lun_that_nobody_uses_stays():
-    found = changed(FOUR, "vms", "vm-04", luns=("lun-03",)).classes
+    found = changed(FOUR, "vms", "vm-04", luns=("lun-03",))
 
-    assert found.vms.counts == {"vm-01": 2, "vm-03": 2}
+    assert found.classes.vms.counts == {"vm-01": 2, "vm-03": 2}
     assert [lun.id for lun in found.reduced.luns] == ["lun-01", "lun-03", "lun-04"]
 
 
