@@ -2,8 +2,8 @@
 
 from collections.abc import Mapping
 from enum import StrEnum
-from types import MappingProxyType
 
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
@@ -12,6 +12,7 @@ from designer.model.design import Design
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.verdict import Verdict
 from designer.storage.failover_table import DataLoss
+from designer.storage.lookup import kinds_of
 
 
 class Judgement(StrEnum):
@@ -22,40 +23,54 @@ class Judgement(StrEnum):
     BAD = "bad"
 
 
-SHORT_WORDS: Mapping[Outcome, Message] = MappingProxyType(
-    {
-        Outcome.N: msg_in("outcome", "no impact"),
-        Outcome.L: msg_in("outcome", "restart"),
-        Outcome.X: msg_in("outcome", "other site"),
-        Outcome.T: msg_in("outcome", "failover"),
-        Outcome.T_SPLIT: msg_in("outcome", "split brain?"),
-        Outcome.M_X: msg_in("outcome", "manual"),
-        Outcome.M_T: msg_in("outcome", "manual"),
-        Outcome.Q: msg_in("outcome", "no quorum"),
-        Outcome.QX: msg_in("outcome", "no quorum"),
-        Outcome.QT: msg_in("outcome", "no quorum"),
-        Outcome.O: msg_in("outcome", "outage"),
-        Outcome.R: msg_in("outcome", "race"),
-    }
-)
-"""Labels of one or two words, for use inside a sentence."""
+@record
+class OutcomeWords:
+    """An outcome's capitalised label, its rating, and the lower-case meaning of its code."""
+
+    label: Message
+    tone: Judgement
+    meaning: Message
+
 
 _AUTOMATIC_FAILOVER = msg_in("outcome", "Automatic failover")
 _MANUAL_FAILOVER = msg_in("outcome", "Manual failover")
-_LABELS: Mapping[Outcome, tuple[Message, Judgement]] = {
-    Outcome.N: (msg_in("outcome", "No impact"), Judgement.GOOD),
-    Outcome.L: (msg_in("outcome", "Automatic restart"), Judgement.GOOD),
-    Outcome.X: (_AUTOMATIC_FAILOVER, Judgement.GOOD),
-    Outcome.T: (_AUTOMATIC_FAILOVER, Judgement.GOOD),
-    Outcome.T_SPLIT: (msg_in("outcome", "Split-brain risk"), Judgement.DOUBTFUL),
-    Outcome.M_X: (_MANUAL_FAILOVER, Judgement.DOUBTFUL),
-    Outcome.M_T: (_MANUAL_FAILOVER, Judgement.DOUBTFUL),
-    Outcome.Q: (msg_in("outcome", "Manual restart"), Judgement.DOUBTFUL),
-    Outcome.QX: (_MANUAL_FAILOVER, Judgement.DOUBTFUL),
-    Outcome.QT: (_MANUAL_FAILOVER, Judgement.DOUBTFUL),
-    Outcome.O: (msg_in("outcome", "Outage"), Judgement.BAD),
-    Outcome.R: (msg_in("outcome", "Race for the witness"), Judgement.DOUBTFUL),
+OUTCOME_WORDS: Mapping[Outcome, OutcomeWords] = {
+    Outcome.N: OutcomeWords(msg_in("outcome", "No impact"), Judgement.GOOD, msg("no impact")),
+    Outcome.L: OutcomeWords(msg_in("outcome", "Automatic restart"), Judgement.GOOD, msg("restart on the same storage")),
+    Outcome.X: OutcomeWords(_AUTOMATIC_FAILOVER, Judgement.GOOD, msg("failover to the other site, replication up")),
+    Outcome.T: OutcomeWords(
+        _AUTOMATIC_FAILOVER, Judgement.GOOD, msg("forced failover to the other site, partner array unreachable")
+    ),
+    Outcome.T_SPLIT: OutcomeWords(
+        msg_in("outcome", "Split-brain risk"),
+        Judgement.DOUBTFUL,
+        msg("forced failover to the other site while the isolated nodes can still write: risk of split brain"),
+    ),
+    Outcome.M_X: OutcomeWords(_MANUAL_FAILOVER, Judgement.DOUBTFUL, msg("manual failover, replication up")),
+    Outcome.M_T: OutcomeWords(
+        _MANUAL_FAILOVER, Judgement.DOUBTFUL, msg("manual forced failover to the other site, replication down")
+    ),
+    Outcome.Q: OutcomeWords(
+        msg_in("outcome", "Manual restart"),
+        Judgement.DOUBTFUL,
+        msg("quorum is lost; an administrator forces quorum on surviving nodes whose storage is writable"),
+    ),
+    Outcome.QX: OutcomeWords(
+        _MANUAL_FAILOVER,
+        Judgement.DOUBTFUL,
+        msg("quorum is lost; an administrator forces quorum on the surviving nodes, replication up"),
+    ),
+    Outcome.QT: OutcomeWords(
+        _MANUAL_FAILOVER,
+        Judgement.DOUBTFUL,
+        msg("quorum is lost; an administrator forces quorum on the surviving nodes, replication down"),
+    ),
+    Outcome.O: OutcomeWords(msg_in("outcome", "Outage"), Judgement.BAD, msg("outage until repair")),
+    Outcome.R: OutcomeWords(
+        msg_in("outcome", "Race for the witness"), Judgement.DOUBTFUL, msg("race for the witness: either side may win")
+    ),
 }
+_RESTARTS_ON_SITE = SiteText(msg_in("outcome", "Restarts on site"), msg_in("outcome", "Restarts in the rack"))
 _DATA_LOSS_NOTES = {
     DataLoss.SECONDS: msg("seconds of data lost"),
     DataLoss.SINCE_SUSPEND: msg("unreplicated data lost"),
@@ -84,20 +99,22 @@ class Impact:
 
 def outcome_impact(outcome: Outcome) -> Impact:
     """Describe an outcome without its verdict. Prefer :func:`impact_of`, which knows where the VMs restart."""
-    return Impact(*_LABELS[outcome])
+    words = OUTCOME_WORDS[outcome]
+    return Impact(words.label, words.tone)
 
 
 def impact_of(design: Design, verdict: Verdict) -> Impact:
     """Describe a verdict. A restart on storage that both sites share is a failover if VMs change site."""
     if verdict.branches:
         return _race_impact(design, verdict)
-    label, tone = _LABELS[verdict.outcome]
+    words = OUTCOME_WORDS[verdict.outcome]
+    label = words.label
     if verdict.outcome is Outcome.L:
-        label = _AUTOMATIC_FAILOVER if changes_site(design, verdict) else msg_in("outcome", "Restarts on site")
+        label = _AUTOMATIC_FAILOVER if changes_site(design, verdict) else worded_for(_RESTARTS_ON_SITE, design)
     elif verdict.outcome is Outcome.Q and changes_site(design, verdict):
         label = _MANUAL_FAILOVER
     notes = () if verdict.outcome is Outcome.O else _notes(design, verdict)
-    return Impact(label, Judgement.BAD if verdict.not_started else tone, notes)
+    return Impact(label, Judgement.BAD if verdict.not_started else words.tone, notes)
 
 
 def changes_site(design: Design, verdict: Verdict) -> bool:
@@ -129,9 +146,9 @@ def _race_impact(design: Design, verdict: Verdict) -> Impact:
     """Name the worse ending of a race, with its qualifiers."""
     worse = max((branch for _, branch in verdict.branches), key=lambda b: (RANK[b.outcome], len(b.not_started)))
     ending = impact_of(design, worse)
-    label, tone = _LABELS[Outcome.R]
+    race = OUTCOME_WORDS[Outcome.R]
     at_worst = msg("at worst: {outcome}", outcome=ending.label)
-    return Impact(label, Judgement.BAD if ending.tone is Judgement.BAD else tone, (at_worst, *ending.notes))
+    return Impact(race.label, Judgement.BAD if ending.tone is Judgement.BAD else race.tone, (at_worst, *ending.notes))
 
 
 def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
@@ -149,23 +166,6 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     if (pause := io_pause_note(verdict)) is not None:
         found.append(pause)
     if verdict.unprotected:
-        found.append(msg("replication stops") if design.pool is None else msg("redundancy reduced"))
+        replicates = any(kind.has_replica for kind in kinds_of(design))
+        found.append(msg("replication stops") if replicates else msg("redundancy reduced"))
     return tuple(found)
-
-
-BRIEF_WORDS: Mapping[Outcome, Message] = MappingProxyType(
-    dict(SHORT_WORDS)
-    | {
-        Outcome.N: msg_in("outcome, briefly", "runs"),
-        Outcome.X: msg_in("outcome, briefly", "moves"),
-        Outcome.T: msg_in("outcome, briefly", "moves"),
-        Outcome.T_SPLIT: msg_in("outcome, briefly", "split?"),
-        Outcome.M_X: msg_in("outcome, briefly", "waits"),
-        Outcome.M_T: msg_in("outcome, briefly", "waits"),
-        Outcome.Q: msg_in("outcome, briefly", "stops"),
-        Outcome.QX: msg_in("outcome, briefly", "stops"),
-        Outcome.QT: msg_in("outcome, briefly", "stops"),
-        Outcome.O: msg_in("outcome, briefly", "down"),
-    }
-)
-"""Labels of about six letters, for narrow columns."""

@@ -1,50 +1,22 @@
 """The conclusions about a campus cluster say "rack" where those about other clusters say "site"."""
 
-from dataclasses import replace
-
-from designer.base.texts import Message, Param, msg, msg_in, msg_n
+from designer.base.record import record
+from designer.base.texts import Message
 from designer.model.design import Design
-
-_FOR_RACKS = {
-    "a site": msg_in("what fails", "a rack"),
-    "both sites": msg("both racks"),
-    "A site fails": msg("A rack fails"),
-    "A site, then a node": msg("A rack, then a node"),
-    "If a site fails": msg("If a rack fails"),
-    "when a site fails": msg("when a rack fails"),
-    "when a site and then a node fail": msg("when a rack and then a node fail"),
-    "has more memory for the VMs when a site fails": msg("has more memory for the VMs when a rack fails"),
-    "restarts the VMs on site {when}": msg("restarts the VMs in the same rack {when}", when=""),
-    "{n} VM restarts on site": msg_n("{n} VM restarts in its rack", "{n} VMs restart in their rack", 0),
-    "{n} server at each site": msg_n("{n} server in each rack", "{n} servers in each rack", 0),
-    "{n} server at the primary site and {secondary} at the secondary": msg_n(
-        "{n} server in the first rack and {secondary} in the second",
-        "{n} servers in the first rack and {secondary} in the second",
-        0,
-        secondary=0,
-    ),
-    "The remaining site has less memory than the VMs demand.": msg(
-        "The remaining rack has less memory than the VMs demand."
-    ),
-    "Give each site at least two nodes.": msg("Give each rack at least two nodes."),
-    "Give the important VMs a high priority, or add memory or a node at each site.": msg(
-        "Give the important VMs a high priority, or add memory or a node in each rack."
-    ),
-}
-"""Each replacement takes the parameters of the text that it replaces."""
+from designer.storage.lookup import kinds_of
 
 
-def worded_for(message: Message, *designs: Design) -> Message:
-    """Return the message in terms of racks if all these designs are campus clusters, otherwise unchanged."""
-    return _in_racks(message) if designs and all(design.pool is not None for design in designs) else message
+@record
+class SiteText:
+    """A text that names sites, and the same for racks."""
+
+    for_sites: Message
+    for_racks: Message
 
 
-def _in_racks(message: Message) -> Message:
-    params = tuple((name, _param_in_racks(value)) for name, value in message.params)
-    return replace(_FOR_RACKS.get(message.text, message), params=params)
-
-
-def _param_in_racks(value: Param) -> Param:
-    if isinstance(value, tuple):
-        return tuple(_in_racks(item) if isinstance(item, Message) else item for item in value)
-    return _in_racks(value) if isinstance(value, Message) else value
+def worded_for(text: Message | SiteText, *designs: Design) -> Message:
+    """Choose the wording for racks if all these designs are campus clusters; a plain message fits both."""
+    if isinstance(text, Message):
+        return text
+    in_racks = bool(designs) and all(any(kind.spans_racks for kind in kinds_of(design)) for design in designs)
+    return text.for_racks if in_racks else text.for_sites

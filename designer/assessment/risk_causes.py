@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from functools import reduce
 
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.model.design import Design
 from designer.model.site import SiteRole
@@ -11,10 +12,10 @@ from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, de
 Event = tuple[Instant, ...]
 
 _MOST_NAMES = 2
-_KINDS = {
+_KINDS: dict[LossKind, Message | SiteText] = {
     LossKind.NODE: msg_in("what fails", "a node"),
     LossKind.ARRAY: msg_in("what fails", "an array"),
-    LossKind.SITE: msg_in("what fails", "a site"),
+    LossKind.SITE: SiteText(msg_in("what fails", "a site"), msg_in("what fails", "a rack")),
     LossKind.LINK: msg_in("what fails", "a link"),
 }
 
@@ -72,7 +73,7 @@ def kind_of(design: Design, loss: Loss) -> Message:
     if any(path.id == loss.id for path in design.witness_paths):
         return msg_in("what fails", "a witness link")
     name = name_of(design, loss)
-    return _KINDS.get(loss.kind, name) if name == describe(design, ((loss,),)) else name
+    return worded_for(_KINDS.get(loss.kind, name), design) if name == describe(design, ((loss,),)) else name
 
 
 def _subject(design: Design, events: Sequence[Event], step: int) -> Message:

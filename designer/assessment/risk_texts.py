@@ -5,6 +5,7 @@ from math import inf
 from designer.analysis.caveats import has_synchronous_replica
 from designer.analysis.outage_causes import Cause, remedy_for
 from designer.assessment.effects import Effect
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, microseconds
 from designer.help.role_texts import has_only_vms
@@ -47,10 +48,13 @@ _REPLICA_LAG = msg("The asynchronous copy lags behind, so the latest writes are 
 _NO_WITNESS_REMEDY = msg("Add a witness, repair a first failure at once, and rehearse forced quorum.")
 _NO_MEDIATOR_REMEDY = msg("Add a mediator, keep the links' routes apart, and rehearse forcing a volume online.")
 _ASSUMED_LOSS = msg("This is assumed, to be cautious; Microsoft states no loss.")
-_DOUBLE_FAILURE_REMEDIES = {
-    Cause.NO_NODE: msg("Give each site at least two nodes."),
+_DOUBLE_FAILURE_REMEDIES: dict[Cause, Message | SiteText] = {
+    Cause.NO_NODE: SiteText(msg("Give each site at least two nodes."), msg("Give each rack at least two nodes.")),
     Cause.QUORUM: msg("Monitor the witness and the links, repair a first failure at once, and rehearse forced quorum."),
-    Cause.MEMORY: msg("Give the important VMs a high priority, or add memory or a node at each site."),
+    Cause.MEMORY: SiteText(
+        msg("Give the important VMs a high priority, or add memory or a node at each site."),
+        msg("Give the important VMs a high priority, or add memory or a node in each rack."),
+    ),
     Cause.NO_STORAGE: msg("Repair a first failure at once, and keep backups on separate storage."),
     Cause.STALE_COPY: msg("Raise an alarm when replication stops, and give it a second, separate route."),
     Cause.SUSPENDED: msg(
@@ -84,7 +88,7 @@ def remedy(design: Design, cause: Cause, *, is_single: bool) -> Message:
         return _NO_WITNESS_REMEDY
     if cause is Cause.SUSPENDED and mediator_of(design) is None:
         return _NO_MEDIATOR_REMEDY
-    return _DOUBLE_FAILURE_REMEDIES.get(cause, remedy_for(cause))
+    return worded_for(_DOUBLE_FAILURE_REMEDIES.get(cause, remedy_for(cause)), design)
 
 
 def _outage(effect: Effect) -> Message | None:

@@ -16,7 +16,6 @@ from designer.assessment.effects import (
     site_then_node_effects,
 )
 from designer.assessment.likelihood import Likelihood
-from designer.assessment.rack_words import worded_for
 from designer.assessment.risk_causes import cause_clause, kind_of
 from designer.assessment.risk_texts import CAMPUS_CAUSE, CAMPUS_CONSEQUENCE, CAMPUS_REMEDY, consequence, remedy
 from designer.base.record import record
@@ -152,9 +151,9 @@ def _risk(design: Design, groups: list[list[_Harm]], likelihood: Likelihood) -> 
     return Risk(
         worst.effect,
         sum(rates) if rates else None,
-        worded_for(cause_clause(design, events), design),
+        cause_clause(design, events),
         consequence(design, worst.effect, worst.cause),
-        worded_for(remedy(design, worst.cause, is_single=is_single_failure(design, worst.instants)), design),
+        remedy(design, worst.cause, is_single=is_single_failure(design, worst.instants)),
     )
 
 

@@ -4,12 +4,12 @@ from collections.abc import Collection, Mapping, Sequence
 from math import inf
 
 from designer.assessment.assess import assess
-from designer.assessment.outcome_words import SHORT_WORDS
 from designer.base.texts import Message, msg
 from designer.comparison.criterion import HEADROOM, Cell, Criterion, figure_text
 from designer.comparison.ranking.measures import Question
 from designer.comparison.ranking.scorecard import scorecards
 from designer.comparison.recommend import Recommendation, recommendation_of
+from designer.compat.outcome_tables import LABELS
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
@@ -102,4 +102,4 @@ def _harm(letter: str) -> float:
 
 
 def _value_text(criterion: Criterion, cell: Cell) -> Message:
-    return SHORT_WORDS[Outcome(cell.value)] if isinstance(cell.value, str) else figure_text(criterion, cell)
+    return LABELS[Outcome(cell.value)] if isinstance(cell.value, str) else figure_text(criterion, cell)

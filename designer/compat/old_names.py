@@ -454,8 +454,12 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "CRITERIA_OF": "compat.criteria_ranking:CRITERIA_OF",
         "broken_text": "compat.criteria_ranking:missed_targets_text",
         "is_survived": "compat.criteria_ranking:is_survived",
-        "outcome_words": "cli.outcome_legend:outcome_words",
+        "outcome_words": "compat.outcome_tables:outcome_words",
         "recommend": "compat.criteria_ranking:recommend",
+    },
+    "comparison.short_words": {
+        "BRIEF_WORDS": "compat.outcome_tables:LABELS",
+        "SHORT_WORDS": "compat.outcome_tables:LABELS",
     },
     "comparison.sweep": {
         "judge": "comparison.sweep:evaluate_shape",
@@ -784,6 +788,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "report.sheets": {
         "Division": "report.sheets:Tiling",
     },
+    "report.terms": {"OUTCOME": "compat.outcome_tables:MEANINGS", "tone_of": "compat.outcome_tables:tone_of"},
     "report.typesetting.flowables": {
         "led_by": "report.typesetting.flowables:keep_with_next",
         "press_contents": "report.typesetting.flowables:tighten_contents",

@@ -7,6 +7,7 @@ from typing import Any, TypeVar
 from pydantic import BaseModel, ConfigDict
 
 from designer.base.texts import msg
+from designer.compat.outcome_tables import MEANINGS, tone_of
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.memory_copy import migration_way
@@ -15,7 +16,6 @@ from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.reference import limits
 from designer.report.content import Align, Cell, Column, Table
-from designer.report.terms import OUTCOME, tone_of
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row
 from designer.resilience.failover.resync import entered_mib_s
@@ -78,7 +78,7 @@ def outcome_codes(*failures: tuple[Row, ...]) -> Table:
     verdicts = [row.verdict for rows in failures for row in rows]
     used = {one.outcome for verdict in verdicts for one in (verdict, *(branch for _, branch in verdict.branches))}
     rows = tuple(
-        (Cell(outcome.value, tone_of(outcome), strong=True), Cell(OUTCOME[outcome], capital=True))
+        (Cell(outcome.value, tone_of(outcome), strong=True), Cell(MEANINGS[outcome], capital=True))
         for outcome in Outcome
         if outcome in used
     )

@@ -1,4 +1,4 @@
-"""Display texts for the model's enumerations, dates and outages in documents."""
+"""Display texts for the model's enumerations, dates and outages, shared by documents, terminal and window."""
 
 from designer.analysis.finding import Severity
 from designer.assessment.outcome_words import Judgement
@@ -16,7 +16,6 @@ from designer.model.site import SiteRole
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace
 from designer.report.content import Tone
-from designer.resilience.cluster.outcome import Outcome
 from designer.storage.failover_table import DataLoss
 
 STATUS: dict[DocumentStatus, Message] = {
@@ -87,22 +86,6 @@ DATA_LOSS: dict[DataLoss, Message] = {
     DataLoss.SINCE_SUSPEND: msg_in("loss of data", "since replication stopped"),
     DataLoss.POSSIBLE: msg_in("loss of data", "possible"),
 }
-OUTCOME: dict[Outcome, Message] = {
-    Outcome.N: msg("no impact"),
-    Outcome.L: msg("restart on the same storage"),
-    Outcome.X: msg("failover to the other site, replication up"),
-    Outcome.T: msg("forced failover to the other site, partner array unreachable"),
-    Outcome.T_SPLIT: msg(
-        "forced failover to the other site while the isolated nodes can still write: risk of split brain"
-    ),
-    Outcome.M_X: msg("manual failover, replication up"),
-    Outcome.M_T: msg("manual forced failover to the other site, replication down"),
-    Outcome.Q: msg("quorum is lost; an administrator forces quorum on surviving nodes whose storage is writable"),
-    Outcome.QX: msg("quorum is lost; an administrator forces quorum on the surviving nodes, replication up"),
-    Outcome.QT: msg("quorum is lost; an administrator forces quorum on the surviving nodes, replication down"),
-    Outcome.O: msg("outage until repair"),
-    Outcome.R: msg("race for the witness: either side may win"),
-}
 JUDGEMENT: dict[Judgement | None, Tone] = {
     None: Tone.PLAIN,
     Judgement.GOOD: Tone.GOOD,
@@ -136,18 +119,6 @@ PHASE: dict[Phase, Message] = {
     Phase.RESYNC: msg_in("phase", "Resynchronization"),
     Phase.MANUAL: msg_in("phase", "Manual step"),
 }
-_TONES = {
-    Outcome.N: Tone.GOOD,
-    Outcome.L: Tone.GOOD,
-    Outcome.X: Tone.PLAIN,
-    Outcome.T: Tone.PLAIN,
-    Outcome.T_SPLIT: Tone.CAUTION,
-    Outcome.M_X: Tone.CAUTION,
-    Outcome.M_T: Tone.CAUTION,
-    Outcome.R: Tone.CAUTION,
-}
-
-
 _MONTHS = (
     msg_in("month in a date", "January"),
     msg_in("month in a date", "February"),
@@ -177,10 +148,6 @@ def date_text(date: str) -> Message | str:
     if not 1 <= int(month) <= len(_MONTHS):
         return date
     return msg("{day}\u00a0{month} {year}", day=str(int(day)), month=_MONTHS[int(month) - 1], year=year)
-
-
-def tone_of(outcome: Outcome) -> Tone:
-    return _TONES.get(outcome, Tone.BAD)
 
 
 def outage_text(rto_us: int | None) -> Message:

@@ -4,13 +4,12 @@ from argparse import Namespace
 from collections.abc import Sequence
 from textwrap import wrap
 
-from designer.assessment.outcome_words import Judgement
+from designer.assessment.outcome_words import OUTCOME_WORDS, Judgement
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.cli.baseline_changes import print_changes
 from designer.cli.commands.failures import outcome_text
 from designer.cli.console import Console, rounded
-from designer.cli.outcome_legend import outcome_words
 from designer.cli.projects import add_project_options, find_design
 from designer.cli.usage import Options
 from designer.comparison.compare import Comparison, compare
@@ -222,7 +221,7 @@ def _print_legend(comparison: Comparison, console: Console) -> None:
         side.outcome for verdict in verdicts for _, side in verdict.branches
     }
     rows: list[tuple[Message | str, ...]] = [
-        (outcome.value, outcome_words(outcome)) for outcome in Outcome if outcome in shown
+        (outcome.value, OUTCOME_WORDS[outcome].meaning) for outcome in Outcome if outcome in shown
     ]
     if any(verdict.unprotected for verdict in verdicts):
         rows.append(("u", msg("replication is down afterwards")))

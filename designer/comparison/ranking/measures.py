@@ -6,7 +6,7 @@ from math import floor, inf
 from operator import attrgetter
 
 from designer.analysis.bom.costs import money_text
-from designer.assessment.rack_words import worded_for
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.targets import TargetCheck
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
@@ -66,7 +66,7 @@ class Measure:
     question: Question | None
     tier: Tier
     figure: Callable[[Scorecard], float]
-    claim: Callable[[Scorecard, Scorecard], Message]
+    claim: Callable[[Scorecard, Scorecard], Message | SiteText]
     shown: Callable[[float], Message] | None = None
 
     def is_ahead(self, card: Scorecard, other: Scorecard) -> bool:
@@ -122,38 +122,56 @@ class _FailureRow:
     topic: Topic
     question: Question | None
     failure: Callable[[Scorecard], Failure | None]
-    when: Message
+    when: Message | SiteText
 
     def recovery(self) -> Measure:
         figure = self._figure(attrgetter("recovery"))
-        claims = {
-            Recovery.UNAFFECTED: msg("keeps all VMs running {when}", when=self.when),
-            Recovery.ON_SITE: msg("restarts the VMs on site {when}", when=self.when),
-            Recovery.FAILOVER: msg("fails over automatically {when}", when=self.when),
-            Recovery.MANUAL: msg("can recover without a repair {when}", when=self.when),
-        }
-        return Measure(
-            self.topic, self.question, Tier.ESSENTIAL, figure, lambda card, _: claims[Recovery(int(figure(card)))]
-        )
+
+        def claim(card: Scorecard, other: Scorecard) -> Message | SiteText:
+            when = self._when(card, other)
+            claims: dict[Recovery, Message | SiteText] = {
+                Recovery.UNAFFECTED: msg("keeps all VMs running {when}", when=when),
+                Recovery.ON_SITE: SiteText(
+                    msg("restarts the VMs on site {when}", when=when),
+                    msg("restarts the VMs in the same rack {when}", when=when),
+                ),
+                Recovery.FAILOVER: msg("fails over automatically {when}", when=when),
+                Recovery.MANUAL: msg("can recover without a repair {when}", when=when),
+            }
+            return claims[Recovery(int(figure(card)))]
+
+        return Measure(self.topic, self.question, Tier.ESSENTIAL, figure, claim)
 
     def data_loss(self) -> Measure:
         figure = self._figure(attrgetter("effect.rpo_s"))
-        less, none = msg("loses less data {when}", when=self.when), msg("loses no data {when}", when=self.when)
-        return Measure(
-            self.topic, self.question, Tier.ESSENTIAL, figure, lambda card, _: less if figure(card) else none
-        )
+
+        def claim(card: Scorecard, other: Scorecard) -> Message:
+            when = self._when(card, other)
+            return msg("loses less data {when}", when=when) if figure(card) else msg("loses no data {when}", when=when)
+
+        return Measure(self.topic, self.question, Tier.ESSENTIAL, figure, claim)
 
     def off(self, question: Question | None, tier: Tier = Tier.ESSENTIAL) -> Measure:
-        claim = msg("leaves fewer VMs off {when}", when=self.when)
-        return Measure(self.topic, question, tier, self._figure(attrgetter("off")), lambda *_: claim, _number)
+        def claim(*cards: Scorecard) -> Message:
+            return msg("leaves fewer VMs off {when}", when=self._when(*cards))
+
+        return Measure(self.topic, question, tier, self._figure(attrgetter("off")), claim, _number)
 
     def degrees(self) -> tuple[Measure, ...]:
-        sooner, fewer = msg("recovers sooner {when}", when=self.when), msg("stops fewer VMs {when}", when=self.when)
+        def sooner(*cards: Scorecard) -> Message:
+            return msg("recovers sooner {when}", when=self._when(*cards))
+
+        def fewer(*cards: Scorecard) -> Message:
+            return msg("stops fewer VMs {when}", when=self._when(*cards))
+
         time, stopped = self._figure(attrgetter("effect.rto_s")), self._figure(attrgetter("stopped"))
         return (
-            Measure(self.topic, self.question, Tier.DEGREE, stopped, lambda *_: fewer, _number),
-            Measure(self.topic, self.question, Tier.DEGREE, time, lambda *_: sooner, time_text),
+            Measure(self.topic, self.question, Tier.DEGREE, stopped, fewer, _number),
+            Measure(self.topic, self.question, Tier.DEGREE, time, sooner, time_text),
         )
+
+    def _when(self, *cards: Scorecard) -> Message:
+        return worded_for(self.when, *(card.design for card in cards))
 
     def _figure(self, read: Callable[[Failure], float]) -> Callable[[Scorecard], float]:
         return lambda card: 0 if (failure := self.failure(card)) is None else read(failure)
@@ -188,10 +206,15 @@ def _fewer_servers(card: Scorecard, other: Scorecard) -> Message:
 
 
 _NODE = _FailureRow(Topic.NODE, Question.NODE, attrgetter("node"), msg("when a node fails"))
-_SITE = _FailureRow(Topic.SITE, Question.SITE, attrgetter("site"), msg("when a site fails"))
+_SITE = _FailureRow(
+    Topic.SITE, Question.SITE, attrgetter("site"), SiteText(msg("when a site fails"), msg("when a rack fails"))
+)
 _LINK = _FailureRow(Topic.LINK, Question.LAN, attrgetter("link"), msg("when a link is cut"))
 _SITE_THEN_NODE = _FailureRow(
-    Topic.SITE_THEN_NODE, None, attrgetter("site_then_node"), msg("when a site and then a node fail")
+    Topic.SITE_THEN_NODE,
+    None,
+    attrgetter("site_then_node"),
+    SiteText(msg("when a site and then a node fail"), msg("when a rack and then a node fail")),
 )
 
 PRICE = Measure(Topic.COST, Question.SERVERS, Tier.EXPENSE, lambda card: card.price or 0, _costs_less)
@@ -235,7 +258,9 @@ MEASURES: tuple[Measure, ...] = (
         Question.MEMORY,
         Tier.ESSENTIAL,
         attrgetter("fit"),
-        lambda *_: msg("has more memory for the VMs when a site fails"),
+        lambda *_: SiteText(
+            msg("has more memory for the VMs when a site fails"), msg("has more memory for the VMs when a rack fails")
+        ),
     ),
     _LINK.off(Question.LAN),
     _LINK.recovery(),

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from designer.assessment.rack_words import worded_for
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.risk_causes import any_of, name_of
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.memory_left import Fit
@@ -15,6 +15,10 @@ from designer.resilience.evaluation.reasons import never_running_text
 
 _MOST_RIVALS = 3
 _MAIN_CLAIMS = 2
+_TOO_LITTLE_MEMORY = SiteText(
+    msg("The remaining site has less memory than the VMs demand."),
+    msg("The remaining rack has less memory than the VMs demand."),
+)
 
 
 def paragraph(
@@ -24,16 +28,16 @@ def paragraph(
     labels = tuple(card.design.label for card in close)
     nearest = rivals[:_MOST_RIVALS]
     rival = next((card for card in nearest if _wins_despite_targets(first, card, dismissed)), None)
+    condition = worded_for(SiteText(msg("If a site fails"), msg("If a rack fails")), first.design)
     decision = None if rival is None else _decision_sentence(first, rival)
-    text = sentences(
+    return sentences(
         introduction(first),
         decision,
-        never_running_text(first.idle) if first.idle else failure_sentence(msg("If a site fails"), first.site),
+        never_running_text(first.idle) if first.idle else failure_sentence(condition, first.site),
         memory_sentence(first),
         *(_lead_sentence(first, card, dismissed) for card in nearest if card is not rival),
         msg("It is a close call with {others}.", others=labels) if close else None,
     )
-    return worded_for(text, first.design)
 
 
 def introduction(card: Scorecard) -> Message:
@@ -68,7 +72,7 @@ def failure_sentence(condition: Message, failure: Failure | None) -> Message | N
 def memory_sentence(card: Scorecard) -> Message | None:
     """Report VMs that run short of memory after a site failure; those that stay off are part of its outcome."""
     if card.fit in {Fit.SQUEEZED, Fit.STARVED}:
-        return msg("The remaining site has less memory than the VMs demand.")
+        return worded_for(_TOO_LITTLE_MEMORY, card.design)
     return None
 
 
@@ -142,13 +146,22 @@ def _layout(card: Scorecard) -> Message:
     sites = (card.design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
     primary, secondary = (0 if site is None else len(card.design.nodes_in(site.id)) for site in sites)
     if primary == secondary:
-        return msg_n("{n} server at each site", "{n} servers at each site", primary)
-    return msg_n(
-        "{n} server at the primary site and {secondary} at the secondary",
-        "{n} servers at the primary site and {secondary} at the secondary",
-        primary,
-        secondary=secondary,
-    )
+        at_sites = msg_n("{n} server at each site", "{n} servers at each site", primary)
+        in_racks = msg_n("{n} server in each rack", "{n} servers in each rack", primary)
+    else:
+        at_sites = msg_n(
+            "{n} server at the primary site and {secondary} at the secondary",
+            "{n} servers at the primary site and {secondary} at the secondary",
+            primary,
+            secondary=secondary,
+        )
+        in_racks = msg_n(
+            "{n} server in the first rack and {secondary} in the second",
+            "{n} servers in the first rack and {secondary} in the second",
+            primary,
+            secondary=secondary,
+        )
+    return worded_for(SiteText(at_sites, in_racks), card.design)
 
 
 def _consequence(failure: Failure) -> Message:

@@ -8,7 +8,7 @@ from designer.analysis.availability.texts import nines_text
 from designer.analysis.rules.products import figures_note
 from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import Judgement, io_pause_note, joined
-from designer.assessment.rack_words import worded_for
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.targets import exceeds_rto
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -86,7 +86,9 @@ def failure_answer(design: Design, kind: FailureKind, failure: Failure | None) -
     effect = failure.effect
     text, count = effect.impact.label, None
     if kind is not FailureKind.SITE and failure.recovery is Recovery.ON_SITE and not failure.off:
-        text = msg_n("{n} VM restarts on site", "{n} VMs restart on site", failure.stopped)
+        on_site = msg_n("{n} VM restarts on site", "{n} VMs restart on site", failure.stopped)
+        in_rack = msg_n("{n} VM restarts in its rack", "{n} VMs restart in their rack", failure.stopped)
+        text = worded_for(SiteText(on_site, in_rack), design)
     elif failure.off:
         count = _off_text(failure.off)
     elif failure.stopped:
@@ -101,7 +103,7 @@ def failure_answer(design: Design, kind: FailureKind, failure: Failure | None) -
         tone = Judgement.BAD
     elif tone is Judgement.GOOD and (effect.rpo_s or (kind is FailureKind.LINK and failure.stopped)):
         tone = Judgement.DOUBTFUL
-    return Answer(worded_for(text, design), _explanation(failure), note, tone, effect.event)
+    return Answer(text, _explanation(failure), note, tone, effect.event)
 
 
 def _answers(comparison: Comparison, answer: Callable[[Scorecard], Answer], criterion_id: str | None) -> list[Answer]:
@@ -231,8 +233,8 @@ def _blank(reason: Message) -> Answer:
 
 _TONES = {True: Judgement.GOOD, False: Judgement.BAD, None: None}
 _WORST = msg("worst case")
-_ROWS: tuple[tuple[Topic, Message, Message, Callable[[Scorecard], Answer], str | None], ...] = (
-    (Topic.HARDWARE, msg("Hardware"), msg("both sites"), _hardware, "licences"),
+_ROWS: tuple[tuple[Topic, Message | SiteText, Message | SiteText, Callable[[Scorecard], Answer], str | None], ...] = (
+    (Topic.HARDWARE, msg("Hardware"), SiteText(msg("both sites"), msg("both racks")), _hardware, "licences"),
     (Topic.COST, msg("Cost"), msg("as entered"), _cost, "cost"),
     (Topic.TARGETS, msg("Targets"), msg("any single failure"), _targets, None),
     (
@@ -244,7 +246,7 @@ _ROWS: tuple[tuple[Topic, Message, Message, Callable[[Scorecard], Answer], str |
     ),
     (
         Topic.SITE,
-        msg("A site fails"),
+        SiteText(msg("A site fails"), msg("A rack fails")),
         _WORST,
         lambda card: failure_answer(card.design, FailureKind.SITE, card.site),
         None,
@@ -256,7 +258,13 @@ _ROWS: tuple[tuple[Topic, Message, Message, Callable[[Scorecard], Answer], str |
         lambda card: failure_answer(card.design, FailureKind.LINK, card.link),
         None,
     ),
-    (Topic.SITE_THEN_NODE, msg("A site, then a node"), _WORST, _site_then_node, None),
+    (
+        Topic.SITE_THEN_NODE,
+        SiteText(msg("A site, then a node"), msg("A rack, then a node")),
+        _WORST,
+        _site_then_node,
+        None,
+    ),
     (Topic.HEADROOM, msg("Memory headroom"), msg("after the worst failure"), _headroom, HEADROOM),
     (Topic.DOWNTIME, msg("Downtime per VM"), msg("estimated"), _downtime, "minutes-per-year"),
     (Topic.WARNINGS, msg("Other findings"), msg("not in the rows above"), _findings, None),

@@ -27,6 +27,7 @@ from designer.analysis.availability.texts import (
 )
 from designer.analysis.availability.uncertainty import Range, uncertainty
 from designer.assessment.downtime import downtime_of, trial_study
+from designer.assessment.outcome_words import OUTCOME_WORDS
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import percent_text
 from designer.drawing.charts.tornado import Tornado, tornado_bars
@@ -50,7 +51,6 @@ from designer.report.content import (
 from designer.report.evidence import Evidence
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.requirements import error_caveat
-from designer.report.terms import OUTCOME
 
 _MOST_PARTS = 10
 _MOST_PAIRS = 6
@@ -165,7 +165,7 @@ def _causes(found: Availability) -> Iterator[Block]:
 def _cause(cause: Cause) -> Row:
     return (
         Cell(cause.title, capital=True),
-        Cell(OUTCOME[cause.outcome], capital=True),
+        Cell(OUTCOME_WORDS[cause.outcome].meaning, capital=True),
     )
 
 

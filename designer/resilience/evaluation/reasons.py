@@ -1,20 +1,40 @@
 """The explanation of an outcome: quorum, storage, memory and replication, in that order."""
 
-from collections.abc import Callable
+from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
-from designer.help.role_wording import for_roles
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected
 from designer.resilience.cluster.votes import Quorum
+from designer.resilience.evaluation import outcome_sentences as say
 from designer.resilience.evaluation.name_lists import hosts_text, named
-from designer.resilience.evaluation.role_reasons import ROLE_REASONS
 from designer.resilience.evaluation.vote_texts import quorum_text
 from designer.resilience.failover.options import is_configured, is_started_by_hand, policy_of
-from designer.resilience.storage.replica_wording import in_replica_words, uses_replica_only
-from designer.resilience.storage.storage_replica import is_replica
+from designer.storage.lookup import kind_of, kinds_of
+
+_BY_OUTCOME = {
+    Outcome.L: say.LOCAL,
+    Outcome.X: say.SWAP,
+    Outcome.T: say.STORAGE_FAILOVER,
+    Outcome.T_SPLIT: say.STORAGE_FAILOVER,
+    Outcome.Q: say.FORCE_HERE,
+    Outcome.QX: say.FORCE_THERE,
+    Outcome.QT: say.FORCE_AND_CHECK,
+    Outcome.O: say.OUTAGE,
+}
+_BY_OUTCOME_IF_NODES_REPLICATE = _BY_OUTCOME | {
+    Outcome.X: say.REVERSAL,
+    Outcome.T: say.DESTINATION_ONLINE,
+    Outcome.T_SPLIT: say.DESTINATION_ONLINE,
+    Outcome.QX: say.FORCE_AND_REVERSE,
+}
+_BY_COPY = {"D7": say.STALE_COPY, "D12": say.LAGGING_COPY, "D16": say.SUSPENDED}
+"""Rows of the storage decision table that require a manual start to protect the data."""
+
+_OPEN_SIDES = frozenset({"D14", "D15"})
+"""Rows for an active-active pair that is synchronized, and for its winning side."""
 
 
 def reason(
@@ -22,78 +42,80 @@ def reason(
 ) -> Message:
     """Explain the VMs' outcomes in a few sentences. ``pool`` describes the storage pool, if there is one.
 
-    Without ``quorum`` the votes are left out.
+    Without ``quorum`` the votes are left out. The text speaks of roles if one that it concerns is not a VM.
     """
     touched = affected(vms)
     stopped = {vm.vm for vm in touched}
-    carried = _redirected_text(design, [vm for vm in vms if vm.vm not in stopped])
-    text = sentences(
+    roles = not all(design.vm(vm.vm).is_vm for vm in touched or vms)
+    carried = _redirected_text(design, [vm for vm in vms if vm.vm not in stopped], roles=roles)
+    return sentences(
         None if quorum is None else quorum_text(design, quorum),
-        _move_text(design, touched, unharmed=len(vms) - len(touched)) if touched or carried is None else None,
+        _move_text(design, touched, len(vms) - len(touched), roles=roles) if touched or carried is None else None,
         _redirected_afterwards_text(design, touched),
         carried,
         _resiliency_wait_text(touched),
-        _memory_text(design, touched),
-        msg("Replication has stopped: the data is unprotected until the pair is synchronized again.")
-        if unprotected and not design.pools
-        else None,
+        _memory_text(design, touched, roles=roles),
+        _unprotected_text(design) if unprotected else None,
         pool,
     )
-    if not all(design.vm(vm.vm).is_vm for vm in touched or vms):
-        text = for_roles(text, ROLE_REASONS)
-    return in_replica_words(text) if uses_replica_only(design) else text
 
 
-def _move_text(design: Design, touched: tuple[VmVerdict, ...], *, unharmed: int) -> Message | None:
+def _who(count: int, *, roles: bool) -> Message:
+    return msg_n("{n} role", "{n} roles", count) if roles else msg_n("{n} VM", "{n} VMs", count)
+
+
+def _move_text(design: Design, touched: tuple[VmVerdict, ...], unharmed: int, *, roles: bool) -> Message | None:
     """Describe the VMs' outcomes, worst first, and how many were already down."""
     ran = tuple(vm for vm in touched if not vm.never_ran)
-    standing = len(touched) - len(ran)
-    if not standing:
-        return _outcomes_text(design, ran)
-    return sentences(_outcomes_text(design, ran) if ran or unharmed else None, never_running_text(standing))
+    never_ran = len(touched) - len(ran)
+    if not never_ran:
+        return _outcomes_text(design, ran, roles=roles)
+    outcomes = _outcomes_text(design, ran, roles=roles) if ran or unharmed else None
+    return sentences(outcomes, never_running_text(never_ran, roles=roles))
 
 
-def never_running_text(count: int) -> Message:
+def never_running_text(count: int, *, roles: bool = False) -> Message:
     """State that some VMs cannot run even without a failure."""
     return msg_n(
-        "{n} VM cannot run at all in this variant as designed.",
-        "{n} VMs cannot run at all in this variant as designed.",
+        "{who} cannot run at all in this variant as designed.",
+        "{who} cannot run at all in this variant as designed.",
         count,
+        who=_who(count, roles=roles),
     )
 
 
-def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...]) -> Message | None:
+def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: bool) -> Message | None:
     """Build one sentence per group of VMs with the same outcome. VMs that lack memory are reported separately."""
     if not touched:
-        return msg("No VM is affected.")
-    groups: dict[object, list[VmVerdict]] = {}
+        return msg("No role is affected.") if roles else msg("No VM is affected.")
+    groups: dict[tuple[Message, str, Message | None], list[VmVerdict]] = {}
     for vm in sorted(touched, key=lambda verdict: RANK[verdict.outcome], reverse=True):
         if not vm.has_no_room:
-            groups.setdefault(vm.broken or _text_of(design, vm), []).append(vm)
-    follows_forced_quorum = _force_there in groups or _force_and_check in groups
-    texts = [
-        _also_forced(len(vms)) if text is _force_here and follows_forced_quorum else _group_text(design, vms)
-        for text, vms in groups.items()
-    ]
+            sentence = _sentence_for(design, vm)
+            splits = vm.outcome is Outcome.T_SPLIT and sentence in {say.STORAGE_FAILOVER, say.DESTINATION_ONLINE}
+            groups.setdefault((sentence, vm.broken, _split_brain_text(design, vm) if splits else None), []).append(vm)
+    is_forced = any(key[0] in {say.FORCE_THERE, say.FORCE_AND_REVERSE, say.FORCE_AND_CHECK} for key in groups)
+    texts = []
+    for (sentence, resource, warning), alike in groups.items():
+        where = hosts_text(design, tuple(dict.fromkeys(vm.node for vm in alike if vm.node)))
+        params = (("n", len(alike)), ("who", _who(len(alike), roles=roles)), ("where", where), ("resource", resource))
+        chosen = say.ALSO_FORCED if is_forced and sentence is say.FORCE_HERE else sentence
+        texts.append(sentences(replace(chosen, params=params), warning))
     return sentences(*texts) if texts else None
 
 
-def _group_text(design: Design, alike: list[VmVerdict]) -> Message:
-    hosts = tuple(dict.fromkeys(vm.node for vm in alike if vm.node))
-    return _text_of(design, alike[0])(len(alike), hosts_text(design, hosts))
-
-
-def _redirected_text(design: Design, vms: list[VmVerdict]) -> Message | None:
+def _redirected_text(design: Design, vms: list[VmVerdict], *, roles: bool) -> Message | None:
     """Describe the VMs that keep running, more slowly, in CSV redirected access."""
     carried = [vm.through for vm in vms if vm.through]
     if not carried:
         return None
     return msg_n(
-        "{n} VM keeps running with redirected access: its I/O goes over the cluster network to {nodes}, which is "
+        "{who} keeps running with redirected access: its I/O goes over the cluster network to {nodes}, which is "
         "slower.",
-        "{n} VMs keep running with redirected access: their I/O goes over the cluster network to {nodes}, which is "
+        "{who} keep running with redirected access: their I/O goes over the cluster network to {nodes}, which is "
         "slower.",
         len(carried),
+        who=_who(len(carried), roles=roles),
         nodes=tuple(dict.fromkeys(map(design.name_of, carried))),
     )
 
@@ -128,305 +150,79 @@ def _resiliency_wait_text(vms: tuple[VmVerdict, ...]) -> Message | None:
     )
 
 
-def _text_of(design: Design, vm: VmVerdict) -> Callable[[int, Message], Message]:
+def _sentence_for(design: Design, vm: VmVerdict) -> Message:
     """Choose the sentence for VMs with this verdict."""
-    if vm.broken:
-        return lambda count, _: _kept_down(count, vm.broken)
     by_hand = vm.over_limit and is_started_by_hand(design, design.vm(vm.vm))
     for applies, text in (
-        (vm.paused and vm.io_pause_us, _paused_by_arrays),
-        (vm.paused, _paused),
-        (by_hand, _no_auto_start),
-        (vm.over_limit, _no_failover_left),
-        (vm.tied, _no_owner),
-        (vm.bound, _kept_by_another),
-        (vm.halted, _stopped_by_domino),
+        (vm.broken, say.KEPT_DOWN),
+        (vm.paused and vm.io_pause_us, say.PAUSED_BY_ARRAYS),
+        (vm.paused, say.PAUSED),
+        (by_hand, say.NO_AUTO_START),
+        (vm.over_limit, say.NO_FAILOVER_LEFT),
+        (vm.tied, say.NO_OWNER),
+        (vm.bound, say.KEPT_BY_ANOTHER),
+        (vm.halted, say.STOPPED_BY_DOMINO),
     ):
         if applies:
             return text
     if vm.outcome in {Outcome.M_X, Outcome.M_T}:
-        return _manual_failover_text(design, vm)
+        return _manual_failover_sentence(design, vm)
     if vm.outcome is Outcome.L and vm.row in _OPEN_SIDES:
-        return _at_open_side
-    return _TEXTS[vm.outcome]
+        return say.AT_OPEN_SIDE
+    return (_BY_OUTCOME_IF_NODES_REPLICATE if _nodes_replicate(design, vm) else _BY_OUTCOME)[vm.outcome]
 
 
-def _manual_failover_text(design: Design, vm: VmVerdict) -> Callable[[int, Message], Message]:
+def _manual_failover_sentence(design: Design, vm: VmVerdict) -> Message:
     """Choose why the failover is manual: a stale copy, the restart action, or no automatic R1/R2 swap."""
     if vm.outcome is Outcome.M_T and vm.row in _BY_COPY:
         return _BY_COPY[vm.row]
     if vm.by_settings:
-        return _stays_failed
+        return say.STAYS_FAILED
     group = design.group_of(vm.vm)
-    by_windows = any(is_replica(design.lun(lun_id)) for lun_id in design.vm(vm.vm).luns)
-    if by_windows or group is None or not is_configured(design, group):
-        return _no_automatic_swap
+    if _nodes_replicate(design, vm) or group is None or not is_configured(design, group):
+        return say.NO_AUTOMATIC_SWAP
     if vm.node is not None and not design.node(vm.node).cluster_enabler_installed:
-        return _no_automatic_swap
-    return _manual_swap if policy_of(design, group) is FailoverPolicy.RESTRICT else _manual_when_link_down
+        return say.NO_AUTOMATIC_SWAP
+    return say.MANUAL_SWAP if policy_of(design, group) is FailoverPolicy.RESTRICT else say.MANUAL_WHEN_LINK_DOWN
 
 
-def _kept_down(count: int, resource: str) -> Message:
-    return msg_n(
-        "{n} VM stays down until {resource} is repaired: the cluster has tried it on every node it is allowed to.",
-        "{n} VMs stay down until {resource} is repaired: the cluster has tried it on every node it is allowed to.",
-        count,
-        resource=resource,
+def _nodes_replicate(design: Design, vm: VmVerdict) -> bool:
+    return any(kind_of(design, design.lun(lun_id)).replicates_by_nodes for lun_id in design.vm(vm.vm).luns)
+
+
+def _split_brain_text(design: Design, vm: VmVerdict) -> Message:
+    if _nodes_replicate(design, vm):
+        return msg(
+            "Nodes that lose quorum are assumed to write to the old source for some seconds without replication (split "
+            "brain); those writes are lost."
+        )
+    return msg(
+        "Nodes that lost quorum keep writing to the old side for some seconds (split brain): those writes are lost and "
+        "the copies diverge."
     )
 
 
-def _local(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM restarts on {where}; no storage failover is needed.",
-        "{n} VMs restart on {where}; no storage failover is needed.",
-        count,
-        where=where,
-    )
+def _unprotected_text(design: Design) -> Message | None:
+    """Say that replication has stopped; None if the storage has no replica."""
+    kinds = [kind for kind in kinds_of(design) if kind.has_replica]
+    if not kinds:
+        return None
+    if all(kind.replicates_by_nodes for kind in kinds):
+        return msg(
+            "Storage Replica has stopped: it needs a node with storage at each site, and the links between them. The "
+            "data is unprotected until it has caught up."
+        )
+    return msg("Replication has stopped: the data is unprotected until the pair is synchronized again.")
 
 
-def _at_open_side(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM restarts on {where}, where its storage is already writable.",
-        "{n} VMs restart on {where}, where their storage is already writable.",
-        count,
-        where=where,
-    )
-
-
-def _swap(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM restarts on {where} after the R1/R2 roles are swapped.",
-        "{n} VMs restart on {where} after the R1/R2 roles are swapped.",
-        count,
-        where=where,
-    )
-
-
-def _storage_failover(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM restarts on {where}: the other array is unreachable, so the local copy, which was in sync, is made "
-        "writable.",
-        "{n} VMs restart on {where}: the other array is unreachable, so the local copy, which was in sync, is made "
-        "writable.",
-        count,
-        where=where,
-    )
-
-
-def _split_brain(count: int, where: Message) -> Message:
-    return sentences(
-        _storage_failover(count, where),
-        msg(
-            "Nodes that lost quorum keep writing to the old side for some seconds (split brain): those writes are "
-            "lost and the copies diverge."
-        ),
-    )
-
-
-def _manual_swap(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM could run on {where}, but the group policy requires manual failover between sites.",
-        "{n} VMs could run on {where}, but the group policy requires manual failover between sites.",
-        count,
-        where=where,
-    )
-
-
-def _no_automatic_swap(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM could run on {where}, but nothing fails the storage over automatically: an administrator must do it.",
-        "{n} VMs could run on {where}, but nothing fails the storage over automatically: an administrator must do it.",
-        count,
-        where=where,
-    )
-
-
-def _manual_when_link_down(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM could run on {where}, but the other array is unreachable, and Cluster Enabler is set to manual "
-        "failover in that case.",
-        "{n} VMs could run on {where}, but the other array is unreachable, and Cluster Enabler is set to manual "
-        "failover in that case.",
-        count,
-        where=where,
-    )
-
-
-def _stays_failed(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM could run on {where}, but the restart action of its resources does not allow failover: an "
-        "administrator must start it.",
-        "{n} VMs could run on {where}, but the restart action of their resources does not allow failover: an "
-        "administrator must start them.",
-        count,
-        where=where,
-    )
-
-
-def _stale_copy(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM could run on {where}, but its copy is stale because replication stopped earlier: an administrator "
-        "must accept the data loss.",
-        "{n} VMs could run on {where}, but their copies are stale because replication stopped earlier: an "
-        "administrator must accept the data loss.",
-        count,
-        where=where,
-    )
-
-
-def _lagging_copy(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM could run on {where}, but its asynchronous copy is up to two cycles behind: an administrator must "
-        "accept the data loss.",
-        "{n} VMs could run on {where}, but their asynchronous copies are up to two cycles behind: an administrator "
-        "must accept the data loss.",
-        count,
-        where=where,
-    )
-
-
-def _suspended(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM could run on {where}, but the storage there has suspended I/O: an administrator must resume it.",
-        "{n} VMs could run on {where}, but the storage there has suspended I/O: an administrator must resume it.",
-        count,
-        where=where,
-    )
-
-
-def _no_auto_start(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM could run on {where}, but is set not to start automatically.",
-        "{n} VMs could run on {where}, but are set not to start automatically.",
-        count,
-        where=where,
-    )
-
-
-def _no_failover_left(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM could run on {where}, but its group has reached its failover threshold: an administrator must start "
-        "it.",
-        "{n} VMs could run on {where}, but their groups have reached their failover threshold: an administrator must "
-        "start them.",
-        count,
-        where=where,
-    )
-
-
-def _force_here(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM is down until an administrator forces quorum on {where}, where its storage is writable.",
-        "{n} VMs are down until an administrator forces quorum on {where}, where their storage is writable.",
-        count,
-        where=where,
-    )
-
-
-def _also_forced(count: int) -> Message:
-    return msg_n(
-        "Another {n} starts as soon as quorum is forced, because its storage is already writable there.",
-        "Another {n} start as soon as quorum is forced, because their storage is already writable there.",
-        count,
-    )
-
-
-def _force_there(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM is down until an administrator forces quorum on {where}; then the R1/R2 roles are swapped.",
-        "{n} VMs are down until an administrator forces quorum on {where}; then the R1/R2 roles are swapped.",
-        count,
-        where=where,
-    )
-
-
-def _force_and_check(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM is down until an administrator forces quorum on {where} and decides to use the copy there.",
-        "{n} VMs are down until an administrator forces quorum on {where} and decides to use the copy there.",
-        count,
-        where=where,
-    )
-
-
-def _outage(count: int, _where: Message) -> Message:
-    return msg_n(
-        "{n} VM is down until repair: no surviving node can reach a usable copy of its storage.",
-        "{n} VMs are down until repair: no surviving node can reach a usable copy of their storage.",
-        count,
-    )
-
-
-def _stopped_by_domino(count: int, _where: Message) -> Message:
-    return msg_n(
-        "{n} VM is down until repair: writes to its storage cannot be mirrored, so domino mode blocks it at both "
-        "sites.",
-        "{n} VMs are down until repair: writes to their storage cannot be mirrored, so domino mode blocks it at both "
-        "sites.",
-        count,
-    )
-
-
-def _paused(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM is paused on {where} until its CSV has failed over to the other array; it resumes without a reboot.",
-        "{n} VMs are paused on {where} until their CSVs have failed over to the other array; they resume without a "
-        "reboot.",
-        count,
-        where=where,
-    )
-
-
-def _paused_by_arrays(count: int, where: Message) -> Message:
-    return msg_n(
-        "{n} VM is paused on {where} because the arbitration exceeds the disk timeout; it resumes without a reboot.",
-        "{n} VMs are paused on {where} because the arbitration exceeds the disk timeout; they resume without a reboot.",
-        count,
-        where=where,
-    )
-
-
-def _no_owner(count: int, _where: Message) -> Message:
-    return msg_n(
-        "{n} VM is down until repair: none of its possible owners is left.",
-        "{n} VMs are down until repair: none of their possible owners is left.",
-        count,
-    )
-
-
-def _kept_by_another(count: int, _where: Message) -> Message:
-    return msg_n(
-        "{n} VM is down until repair: another VM holds their shared storage on the other side.",
-        "{n} VMs are down until repair: other VMs hold their shared storage on the other side.",
-        count,
-    )
-
-
-_BY_COPY = {"D7": _stale_copy, "D12": _lagging_copy, "D16": _suspended}
-"""Rows of the storage decision table that require a manual start to protect the data."""
-
-_OPEN_SIDES = frozenset({"D14", "D15"})
-"""Rows for an active-active pair that is synchronized, and for its winning side."""
-
-_TEXTS = {
-    Outcome.L: _local,
-    Outcome.X: _swap,
-    Outcome.T: _storage_failover,
-    Outcome.T_SPLIT: _split_brain,
-    Outcome.Q: _force_here,
-    Outcome.QX: _force_there,
-    Outcome.QT: _force_and_check,
-    Outcome.O: _outage,
-}
-
-
-def _memory_text(design: Design, vms: tuple[VmVerdict, ...]) -> Message | None:
+def _memory_text(design: Design, vms: tuple[VmVerdict, ...], *, roles: bool) -> Message | None:
     off = [vm.vm for vm in vms if vm.has_no_room]
     if not off:
         return None
     return msg_n(
-        "{n} VM does not fit into memory: {vms}.",
-        "{n} VMs do not fit into memory: {vms}.",
+        "{who} does not fit into memory: {vms}.",
+        "{who} do not fit into memory: {vms}.",
         len(off),
+        who=_who(len(off), roles=roles),
         vms=named(design, off),
     )

@@ -2,39 +2,12 @@
 
 from collections.abc import Mapping
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg
 from designer.help.role_wording import for_roles
 from designer.model.design import Design
 from designer.resilience.storage.storage_replica import is_replica
 
 REPLICA_WORDING: Mapping[str, Message] = {
-    "{n} VM restarts on {where}: the other array is unreachable, so the local copy, which was in sync, is made "
-    "writable.": msg_n(
-        "{n} VM restarts on {where}: the source is unreachable, so the destination volume, which was in sync, comes "
-        "online.",
-        "{n} VMs restart on {where}: the source is unreachable, so the destination volume, which was in sync, comes "
-        "online.",
-        0,
-    ),
-    "{n} VM restarts on {where} after the R1/R2 roles are swapped.": msg_n(
-        "{n} VM restarts on {where} after replication is reversed.",
-        "{n} VMs restart on {where} after replication is reversed.",
-        0,
-    ),
-    "{n} VM is down until an administrator forces quorum on {where}; then the R1/R2 roles are swapped.": msg_n(
-        "{n} VM is down until an administrator forces quorum on {where}; then replication is reversed.",
-        "{n} VMs are down until an administrator forces quorum on {where}; then replication is reversed.",
-        0,
-    ),
-    "Replication has stopped: the data is unprotected until the pair is synchronized again.": msg(
-        "Storage Replica has stopped: it needs a node with storage at each site, and the links between them. The data "
-        "is unprotected until it has caught up."
-    ),
-    "Nodes that lost quorum keep writing to the old side for some seconds (split brain): those writes are lost and "
-    "the copies diverge.": msg(
-        "Nodes that lose quorum are assumed to write to the old source for some seconds without replication (split "
-        "brain); those writes are lost."
-    ),
     "{pair}: {source} and {target} have lost connectivity": msg(
         "{pair}: Storage Replica stops replicating from {source} to {target}"
     ),

@@ -5,12 +5,12 @@ import re
 import pytest
 
 from designer.analysis.run import analyse
+from designer.assessment.outcome_words import OUTCOME_WORDS
 from designer.model.array import ReplicationTechnology
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.workload import ServiceRole
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.report.terms import OUTCOME
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.support.designs import changed, changed_all, with_settings
@@ -102,4 +102,4 @@ def test_active_active_storage_is_not_said_to_switch():
 
 @pytest.mark.parametrize("outcome", Outcome)
 def test_the_meaning_of_an_outcome_needs_no_other_code_and_names_no_particular_site(outcome):
-    assert not re.search(r"\b[A-Z]\b|primary|secondary", str(OUTCOME[outcome]))
+    assert not re.search(r"\b[A-Z]\b|primary|secondary", str(OUTCOME_WORDS[outcome].meaning))

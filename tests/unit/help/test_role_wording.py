@@ -7,7 +7,6 @@ from babel.messages.pofile import read_po
 
 from designer.base.texts import msg
 from designer.help.role_wording import ROLE_WORDING, worded_for
-from designer.resilience.evaluation.role_reasons import ROLE_REASONS
 from tests.support.builders import two_plus_one
 from tests.support.roles import with_role
 
@@ -26,6 +25,6 @@ def test_every_counterpart_replaces_a_text_that_the_program_has_and_takes_its_pa
     with next((Path(__file__).parents[3] / "resources" / "locale").rglob("*.po")).open("rb") as file:
         known = {entry.id if isinstance(entry.id, str) else entry.id[0] for entry in read_po(file)}
 
-    counterparts = {**ROLE_WORDING, **ROLE_REASONS}
+    counterparts = ROLE_WORDING
     assert set(counterparts) - known == set()
     assert [text for text, wording in counterparts.items() if not names(wording.text) <= names(text)] == []

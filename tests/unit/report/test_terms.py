@@ -2,6 +2,7 @@
 
 import pytest
 
+from designer.assessment.outcome_words import OUTCOME_WORDS
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import Outcome as RunOutcome
@@ -15,7 +16,7 @@ from designer.storage.failover_table import DataLoss
 @pytest.mark.parametrize(
     ("named", "kind"),
     [
-        (terms.OUTCOME, Outcome),
+        (OUTCOME_WORDS, Outcome),
         (terms.RUN_OUTCOME, RunOutcome),
         (terms.PHASE, Phase),
         (terms.DATA_LOSS, DataLoss),

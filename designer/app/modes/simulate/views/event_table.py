@@ -8,7 +8,6 @@ from PySide6.QtCore import QModelIndex, Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QVBoxLayout, QWidget
 
-from designer.app.modes.simulate.views.phases import PHASE_NAMES
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, FactTable, Row
@@ -16,6 +15,7 @@ from designer.base.texts import msg, msg_in
 from designer.base.units import US_PER_S, seconds_text
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.timeline import Step
+from designer.report.terms import PHASE
 
 _STEP_RANGE = re.compile(r"#(\d{1,9})[-–](\d{1,9})")
 """A filter word such as ``#12-71``, which keeps the steps with these numbers."""
@@ -92,7 +92,7 @@ class EventTable(QWidget):
             (
                 Cell(str(step.n), Role.DIM, right=True, hint=text(msg("Toggle breakpoint"))),
                 Cell(text(seconds_text(step.time_us / US_PER_S, 3)), right=True),
-                Cell(text(PHASE_NAMES[step.phase]), Role.DIM),
+                Cell(text(PHASE[step.phase]), Role.DIM),
                 Cell(text(facts.subject_text(step))),
                 Cell(shown, hint=f"{shown}\n{transition}".strip()),
                 Cell("" if step.cause is None else f"#{step.cause}", Role.PRIMARY, hint=self._cause_hint(facts, step)),

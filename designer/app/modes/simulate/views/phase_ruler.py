@@ -25,7 +25,7 @@ from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.simulate.playback import Clock, Cursor, Pace, Playback, Track
-from designer.app.modes.simulate.views.phases import PHASE_NAMES, PHASE_ROLES
+from designer.app.modes.simulate.views.phases import PHASE_ROLES
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import blended
 from designer.base.record import record
@@ -33,6 +33,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import Phase
+from designer.report.terms import PHASE
 
 _HEAD = 8
 _BAND = 24
@@ -57,7 +58,7 @@ class Band:
 
     @property
     def name(self) -> Message:
-        return self.title or PHASE_NAMES[self.phase]
+        return self.title or PHASE[self.phase]
 
 
 def phase_bands(phases: Sequence[str]) -> tuple[Band, ...]:
