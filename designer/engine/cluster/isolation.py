@@ -26,13 +26,13 @@ from designer.engine.kernel.state import (
     VmState,
 )
 from designer.engine.narration.isolation import (
-    given_up_saying,
-    isolated_saying,
-    paused_saying,
-    quarantine_ended_saying,
-    quarantined_saying,
-    resumed_saying,
-    unmonitored_saying,
+    explain_given_up,
+    explain_isolation,
+    explain_pause,
+    explain_quarantine,
+    explain_quarantine_end,
+    explain_resumption,
+    explain_unmonitored,
 )
 from designer.resilience.cluster.isolation import isolation_us, most_quarantined, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
@@ -109,14 +109,14 @@ def paused(state: ClusterState) -> tuple[VmState, ...]:
     return tuple(vm for vm in state.vms if vm.condition is VmCondition.PAUSED_CRITICAL)
 
 
-def tell_resumed(turn: EventContext, waited: tuple[VmState, ...], phase: Phase) -> None:
+def record_resumed(turn: EventContext, waited: tuple[VmState, ...], phase: Phase) -> None:
     """Record a step for each paused VM that has resumed."""
     for vm in waited:
         if turn.vm(vm.id).condition is not VmCondition.RUNNING:
             continue
         since = turn.now_us if vm.down_since_us is None else vm.down_since_us
-        saying = resumed_saying(turn.plan.name(vm.id), turn.plan.name(vm.node), turn.now_us - since)
-        turn.tell(saying, phase=phase, subject=vm.id, before=vm.condition.value, after="running")
+        narration = explain_resumption(turn.plan.name(vm.id), turn.plan.name(vm.node), turn.now_us - since)
+        turn.record(narration, phase=phase, subject=vm.id, before=vm.condition.value, after="running")
 
 
 def begin_resiliency_periods(turn: EventContext, members: tuple[str, ...] = ()) -> None:
@@ -145,17 +145,17 @@ def isolate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     node = procedure.subject
     condition = turn.state.node(node).condition
     if condition is not NodeCondition.ISOLATED:
-        saying = unmonitored_saying(turn.plan.name(node), stage.duration_us)
-        turn.tell_stage(saying, stage, subject=node, before=condition.value)
+        narration = explain_unmonitored(turn.plan.name(node), stage.duration_us)
+        turn.record_stage(narration, stage, subject=node, before=condition.value)
         return
-    saying = isolated_saying(turn.plan.name(node), stage.duration_us)
-    turn.tell_stage(saying, stage, subject=node, before="up", after="isolated")
+    narration = explain_isolation(turn.plan.name(node), stage.duration_us)
+    turn.record_stage(narration, stage, subject=node, before="up", after="isolated")
     cause = turn.cause
     for vm in paused(turn.state):
         if vm.node == node:
             turn.cause = cause
-            saying = paused_saying(turn.plan.name(vm.id), turn.plan.name(node))
-            turn.tell(saying, phase=stage.phase, subject=vm.id, before="running", after=vm.condition.value)
+            narration = explain_pause(turn.plan.name(vm.id), turn.plan.name(node))
+            turn.record(narration, phase=stage.phase, subject=vm.id, before="running", after=vm.condition.value)
     turn.cause = cause
 
 
@@ -169,9 +169,9 @@ def end_resiliency_period(turn: EventContext, procedure: Procedure, stage: Stage
     for vm_id in there:
         turn.crash(vm_id)
     names = tuple(turn.plan.name(vm_id) for vm_id in there)
-    saying = given_up_saying(turn.plan.name(node_id), names, lives=bool(state.quorum.living))
+    narration = explain_given_up(turn.plan.name(node_id), names, lives=bool(state.quorum.living))
     after = turn.state.node(node_id).condition.value
-    turn.tell(saying, phase=stage.phase, subject=node_id, before=before, after=after)
+    turn.record(narration, phase=stage.phase, subject=node_id, before=before, after=after)
     turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
 
 
@@ -204,15 +204,15 @@ def note_losses(turn: EventContext, living: tuple[str, ...]) -> None:
 def quarantine(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of a node's quarantine."""
     node = turn.state.node(procedure.subject)
-    saying = quarantined_saying(turn.plan.name(node.id), len(node.lost_us), stage.duration_us)
+    narration = explain_quarantine(turn.plan.name(node.id), len(node.lost_us), stage.duration_us)
     state = node.condition.value
-    turn.tell_stage(saying, stage, subject=node.id, before=state)
+    turn.record_stage(narration, stage, subject=node.id, before=state)
 
 
 def end_quarantine(turn: EventContext, node_id: str, *, by_hand: bool) -> None:
     """Let a node rejoin and reset its failure count."""
     node = turn.state.node(node_id)
     turn.put_node(replace(node, lost_us=()))
-    saying, state = quarantine_ended_saying(turn.plan.name(node_id), by_hand=by_hand), node.condition.value
+    narration, state = explain_quarantine_end(turn.plan.name(node_id), by_hand=by_hand), node.condition.value
     phase = Phase.MANUAL if by_hand else Phase.REGROUP
-    turn.tell(saying, phase=phase, subject=node_id, before=state, after=state)
+    turn.record(narration, phase=phase, subject=node_id, before=state, after=state)

@@ -16,8 +16,8 @@ from designer.engine.cluster.isolation import (
     note_losses,
     paused,
     quarantined_nodes,
+    record_resumed,
     take_back,
-    tell_resumed,
 )
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
@@ -113,27 +113,27 @@ def force(turn: EventContext, node_id: str) -> None:
     elif quorum.living:
         problem = msg("{nodes} have quorum; both sides would run the same VMs.", nodes=_names(turn, quorum.living))
     if problem is not None:
-        saying = Narration(
+        narration = Narration(
             msg("Quorum is not forced on {node}", node=node),
             problem,
             msg("Two partitions would run on diverging copies (split brain)."),
             "docs/model/quorum.md; S42",
             StepKind.FORCED_QUORUM_REFUSED,
         )
-        turn.tell(saying, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
+        turn.record(narration, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
         return
     running = turn.state.procedure_of(CLUSTER)
     if running is not None:
         turn.drop(running)
     turn.set(quorum=replace(quorum, settled=False, forced_by=node_id, by_hand=True))
-    saying = Narration(
+    narration = Narration(
         msg("An administrator forces quorum on {node}; the other nodes are started with prevent quorum", node=node),
         msg("The administrator has verified that the other side is down, which the cluster cannot determine."),
         msg("The VMs would stay off until a majority of votes is restored."),
         "docs/model/quorum.md; S42, S60",
         StepKind.QUORUM_FORCED,
     )
-    turn.tell(saying, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
+    turn.record(narration, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
     turn.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(plan, 0)))
 
 
@@ -144,7 +144,7 @@ def start_to_join(turn: EventContext, node_id: str) -> None:
     turn.node_does(node_id, NodeTrigger.START)
     if node.condition is not NodeCondition.UP:
         turn.put_node(replace(turn.state.node(node_id), joins_only=True))
-    saying = Narration(
+    narration = Narration(
         msg("{node} is started with prevent quorum", node=turn.plan.name(node_id)),
         msg("It joins a running cluster or waits for one, even if the waiting nodes have a majority of votes."),
         msg("If quorum was forced in another partition, nodes with a majority would form a second cluster."),
@@ -152,12 +152,12 @@ def start_to_join(turn: EventContext, node_id: str) -> None:
         StepKind.QUORUM_PREVENTED,
     )
     after = turn.state.node(node_id).condition.value
-    turn.tell(saying, phase=Phase.MANUAL, subject=node_id, before=before, after=after)
+    turn.record(narration, phase=Phase.MANUAL, subject=node_id, before=before, after=after)
 
 
 def detect(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """Record the wait for the heartbeat threshold."""
-    saying = Narration(
+    narration = Narration(
         msg(
             "Heartbeats are missed; the heartbeat threshold is {time}",
             time=seconds_text(stage.duration_us / 1_000_000),
@@ -168,7 +168,7 @@ def detect(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # n
         StepKind.HEARTBEATS_MISSED,
     )
     state = _membership_text(turn)
-    turn.tell_stage(saying, stage, subject=CLUSTER, before=state)
+    turn.record_stage(narration, stage, subject=CLUSTER, before=state)
 
 
 def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -176,7 +176,7 @@ def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     count = _count(turn)
     partitions = tuple(standing.nodes for standing in count.standings)
     turn.set(quorum=replace(turn.state.quorum, partitions=partitions))
-    saying = Narration(
+    narration = Narration(
         msg_n(
             "Regroup: {n} partition, {groups}; {need} of {total} votes are needed",
             "Regroup: {n} partitions, {groups}; {need} of {total} votes are needed",
@@ -195,7 +195,7 @@ def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         StepKind.REGROUP,
     )
     state = _membership_text(turn)
-    turn.tell_stage(saying, stage, subject=CLUSTER, before=state)
+    turn.record_stage(narration, stage, subject=CLUSTER, before=state)
     if count.needed_witness:
         arbitration = Stage(Phase.ARBITRATE, Act.ARBITRATE, arbitration_us(turn.plan, turn.state))
         head, tail = procedure.stages[: procedure.index + 1], procedure.stages[procedure.index + 1 :]
@@ -225,8 +225,8 @@ def arbitrate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  
         why = msg("The node votes alone are not a majority; the witness vote goes to the partition that locks it.")
         otherwise = msg("No partition would have a majority, and the cluster would stop.")
     state = _membership_text(turn)
-    saying = Narration(text, why, otherwise, "docs/model/quorum.md; S10, S42", StepKind.WITNESS_LOCKED)
-    turn.tell_stage(saying, stage, subject=CLUSTER, before=state)
+    narration = Narration(text, why, otherwise, "docs/model/quorum.md; S10, S42", StepKind.WITNESS_LOCKED)
+    turn.record_stage(narration, stage, subject=CLUSTER, before=state)
 
 
 def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
@@ -240,9 +240,9 @@ def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # n
     after = _membership_text(turn)
     waiting = _by_votes(turn).living
     if count.living:
-        saying = _quorum_retained_saying(turn, count)
+        narration = _explain_quorum_retained(turn, count)
     elif waiting:
-        saying = Narration(
+        narration = Narration(
             msg("{nodes} wait for a cluster to join, although they have a majority", nodes=_names(turn, waiting)),
             msg("All of them were started with prevent quorum."),
             msg("They would form a second cluster if quorum had been forced in a partition they cannot reach."),
@@ -250,16 +250,16 @@ def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # n
             StepKind.CLUSTER_AWAITED,
         )
     else:
-        saying = Narration(
+        narration = Narration(
             msg("No partition has quorum: the Cluster service stops on every node (event 1177)"),
             sentences(_no_quorum_why(count), tie_break_text(turn.plan.design, count)),
             msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
             "docs/model/quorum.md, docs/model/failures.md; S42",
             StepKind.QUORUM_LOST,
         )
-    turn.tell(saying, phase=stage.phase, subject=CLUSTER, before=before, after=after)
+    turn.record(narration, phase=stage.phase, subject=CLUSTER, before=before, after=after)
     _record_stopped(turn, stopped, stage.phase)
-    tell_resumed(turn, waited, stage.phase)
+    record_resumed(turn, waited, stage.phase)
     begin_resiliency_periods(turn, held)
     if not count.living and held:
         _record_quorum_lost(turn)
@@ -287,7 +287,7 @@ def _keep_off(turn: EventContext) -> None:
     for vm in kept:
         turn.cause = cause
         turn.put_vm(replace(vm, waits_for=Waiting.START))
-        saying = Narration(
+        narration = Narration(
             msg("{vm} stays off: its group does not come online when the cluster starts", vm=plan.name(vm.id)),
             msg("Its persistent state, its priority or the cluster setting requires a manual start."),
             msg("It would come online with the others, in priority order."),
@@ -295,7 +295,7 @@ def _keep_off(turn: EventContext) -> None:
             StepKind.VM_STAYS_OFF,
         )
         state = vm.condition.value
-        turn.tell(saying, phase=Phase.MANUAL, subject=vm.id, before=state, after=state)
+        turn.record(narration, phase=Phase.MANUAL, subject=vm.id, before=state, after=state)
     turn.cause = cause
 
 
@@ -349,18 +349,18 @@ def _record_stopped(turn: EventContext, stopped: tuple[str, ...], phase: Phase) 
     for vm_id in stopped:
         node = turn.plan.name(turn.vm(vm_id).node)
         vm = turn.plan.name(vm_id)
-        saying = Narration(
+        narration = Narration(
             msg("{vm} goes down: {node} must stop its Cluster service", vm=vm, node=node),
             msg("No clustered VM may run outside the partition with quorum, because another node may start it."),
             msg("The VM would run on both sides, on diverging copies (split brain)."),
             "docs/model/quorum.md, docs/model/failures.md",
             StepKind.VM_DOWN,
         )
-        turn.tell(saying, phase=phase, subject=vm_id, before="running", after="failed")
+        turn.record(narration, phase=phase, subject=vm_id, before="running", after="failed")
 
 
 def _record_quorum_lost(turn: EventContext) -> None:
-    saying = Narration(
+    narration = Narration(
         msg("Manual intervention required: verify that one side is down, then force quorum on the other"),
         msg(
             "The cluster cannot distinguish a site failure from a link failure, so it must not start anything "
@@ -371,10 +371,10 @@ def _record_quorum_lost(turn: EventContext) -> None:
         StepKind.ADMINISTRATOR_NEEDED,
     )
     text = _membership_text(turn)
-    turn.tell(saying, phase=Phase.MANUAL, subject=CLUSTER, before=text, after=text)
+    turn.record(narration, phase=Phase.MANUAL, subject=CLUSTER, before=text, after=text)
 
 
-def _quorum_retained_saying(turn: EventContext, count: Quorum) -> Narration:
+def _explain_quorum_retained(turn: EventContext, count: Quorum) -> Narration:
     own = sum(standing.own for standing in count.standings if standing.nodes == count.living)
     if turn.state.quorum.forced_by is not None:
         why = msg(

@@ -11,8 +11,13 @@ from designer.engine.kernel.queries import has_storage, lacks_enabler
 from designer.engine.kernel.stages import roll_back
 from designer.engine.kernel.state import Phase, Procedure
 from designer.engine.kernel.timeline import Outcome
-from designer.engine.narration.isolation import aborted_saying
-from designer.engine.narration.movement import cancelled_saying, failed_saying, rollback_saying, service_stopped_saying
+from designer.engine.narration.isolation import explain_abort
+from designer.engine.narration.movement import (
+    explain_cancellation,
+    explain_failed_move,
+    explain_rollback,
+    explain_service_stopped,
+)
 
 
 def cancel(turn: EventContext, procedure: Procedure, reason: Message, *, phase: Phase) -> None:
@@ -22,8 +27,8 @@ def cancel(turn: EventContext, procedure: Procedure, reason: Message, *, phase: 
     vm, source = turn.plan.name(procedure.subject), turn.plan.name(procedure.source)
     state = turn.vm(procedure.subject).condition.value
     service_stopped = lacks_enabler(turn.state, procedure.subject, procedure.source)
-    turn.tell(
-        service_stopped_saying(vm, source, reason) if service_stopped else cancelled_saying(vm, source, reason),
+    turn.record(
+        explain_service_stopped(vm, source, reason) if service_stopped else explain_cancellation(vm, source, reason),
         phase=phase,
         subject=procedure.subject,
         before=state,
@@ -39,8 +44,8 @@ def fail_movement(turn: EventContext, procedure: Procedure, reason: Message) -> 
     turn.conclude(procedure.subject, Outcome.FAILED)
     phase = procedure.phase or Phase.PRE_CHECK
     state = turn.vm(procedure.subject).condition.value
-    turn.tell(
-        failed_saying(turn.plan.name(procedure.subject), reason, turn.vm(procedure.subject).condition),
+    turn.record(
+        explain_failed_move(turn.plan.name(procedure.subject), reason, turn.vm(procedure.subject).condition),
         phase=phase,
         subject=procedure.subject,
         before="moving",
@@ -55,8 +60,8 @@ def abort_movement(turn: EventContext, procedure: Procedure) -> None:
     turn.drop(procedure)
     turn.conclude(procedure.subject, Outcome.FAILED)
     vm = turn.vm(procedure.subject)
-    saying, state = aborted_saying(turn.plan.name(vm.id), turn.plan.name(vm.node)), vm.condition.value
-    turn.tell(saying, phase=procedure.phase or Phase.PRE_CHECK, subject=vm.id, before=state, after=state)
+    narration, state = explain_abort(turn.plan.name(vm.id), turn.plan.name(vm.node)), vm.condition.value
+    turn.record(narration, phase=procedure.phase or Phase.PRE_CHECK, subject=vm.id, before=state, after=state)
     turn.call(MoveNext(), Priority.WORKLOAD)
 
 
@@ -70,9 +75,11 @@ def start_roll_back(turn: EventContext, procedure: Procedure, reason: Message) -
     turn.drop(procedure)
     stages = roll_back(plan, group, procedure.kind, source=procedure.source, memory_mib=turn.vm(vm_id).assigned_mib)
     turn.start(replace(procedure, stages=stages, index=-1, target=procedure.source, reserved_mib=0))
-    saying = rollback_saying(plan.name(vm_id), plan.name(procedure.source), reason)
+    narration = explain_rollback(plan.name(vm_id), plan.name(procedure.source), reason)
     phase = procedure.phase or Phase.OFFLINE
-    turn.tell(saying, phase=phase, subject=vm_id, before=plan.name(procedure.target), after=plan.name(procedure.source))
+    turn.record(
+        narration, phase=phase, subject=vm_id, before=plan.name(procedure.target), after=plan.name(procedure.source)
+    )
 
 
 def roll_back_or_fail(turn: EventContext, procedure: Procedure, reason: Message) -> None:

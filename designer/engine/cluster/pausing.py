@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS
-from designer.engine.cluster.isolation import tell_resumed
+from designer.engine.cluster.isolation import record_resumed
 from designer.engine.cluster.placement import failover_options
 from designer.engine.cluster.restart_policy import roles_of
 from designer.engine.kernel.event_context import EventContext
@@ -20,10 +20,10 @@ from designer.engine.kernel.state import Act, Phase, Procedure, ProcedureKind, S
 from designer.engine.narration.pausing import (
     CANNOT_CONTINUE,
     TIMED_OUT,
-    continued_saying,
-    paused_saying,
-    turned_off_saying,
-    volume_failover_saying,
+    explain_continuation,
+    explain_pause,
+    explain_turn_off,
+    explain_volume_failover,
 )
 from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.failover.durations import fails_over
@@ -58,11 +58,11 @@ def _begin(turn: EventContext, vm: VmState, *, tries_us: int) -> None:
     turn.start(Procedure(0, ProcedureKind.RESTART, vm.id, vm.node, vm.node, tuple(stages)))
 
 
-def tell_paused(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def record_paused(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of the pause."""
     plan, vm = turn.plan, turn.vm(procedure.subject)
-    saying = paused_saying(plan.name(vm.id), plan.name(vm.node), pause_us(plan.design, plan.vms[vm.id]))
-    turn.tell(saying, phase=stage.phase, subject=vm.id, before="stalled", after=vm.condition.value)
+    narration = explain_pause(plan.name(vm.id), plan.name(vm.node), pause_us(plan.design, plan.vms[vm.id]))
+    turn.record(narration, phase=stage.phase, subject=vm.id, before="stalled", after=vm.condition.value)
 
 
 def await_storage(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
@@ -93,7 +93,7 @@ def resume_paused(turn: EventContext) -> None:
         elif procedure is None:
             turn.put_vm(replace(vm, waits_for=None, only_copies=()))
             turn.vm_does(vm.id, VmTrigger.RESUME)
-            tell_resumed(turn, (vm,), Phase.REGROUP)
+            record_resumed(turn, (vm,), Phase.REGROUP)
             turn.call(EvaluateStorage(parts=False), Priority.STORAGE)
         else:
             turn.drop(procedure)
@@ -144,8 +144,8 @@ def _fail_over(turn: EventContext, vm: VmState, option: Option, *, position: int
         Stage(Phase.ONLINE, Act.WAIT, plan.timings.disk_online_ms * US_PER_MS),
         Stage(Phase.RESUME, Act.CONTINUE),
     )
-    saying, state = volume_failover_saying(plan.name(vm.id), plan.name(option.node)), vm.condition.value
-    turn.tell(saying, phase=Phase.ROLE_CHANGE, subject=vm.id, before=state, after=state)
+    narration, state = explain_volume_failover(plan.name(vm.id), plan.name(option.node)), vm.condition.value
+    turn.record(narration, phase=Phase.ROLE_CHANGE, subject=vm.id, before=state, after=state)
     turn.start(Procedure(0, ProcedureKind.RESTART, vm.id, vm.node, option.node, stages))
 
 
@@ -164,8 +164,8 @@ def _end_pause(turn: EventContext, vm: VmState, *, continues: bool) -> None:
     since_us = turn.now_us if vm.down_since_us is None else vm.down_since_us
     turn.put_vm(replace(vm, waits_for=None, only_copies=()))
     turn.vm_does(vm.id, VmTrigger.RESUME)
-    saying = continued_saying(turn.plan.name(vm.id), turn.plan.name(vm.node), turn.now_us - since_us)
-    turn.tell(saying, phase=Phase.RESUME, subject=vm.id, before=vm.condition.value, after="running")
+    narration = explain_continuation(turn.plan.name(vm.id), turn.plan.name(vm.node), turn.now_us - since_us)
+    turn.record(narration, phase=Phase.RESUME, subject=vm.id, before=vm.condition.value, after="running")
     turn.call(EvaluateStorage(parts=False), Priority.STORAGE)
 
 
@@ -173,5 +173,5 @@ def _turn_off(turn: EventContext, vm_id: str, why: Message) -> None:
     before = turn.vm(vm_id).condition.value
     turn.put_vm(replace(turn.vm(vm_id), only_copies=()))
     turn.crash(vm_id)
-    saying = turned_off_saying(turn.plan.name(vm_id), why)
-    turn.tell(saying, phase=Phase.RESTART, subject=vm_id, before=before, after="failed")
+    narration = explain_turn_off(turn.plan.name(vm_id), why)
+    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before=before, after="failed")

@@ -159,7 +159,7 @@ def _restart_without_resource(
     if back is None:
         return None
     turn.put_group(replace(group, left_by=""))
-    saying = Narration(
+    narration = Narration(
         msg("The group of {vm} comes online on {node} again", vm=vm.name, node=plan.name(back.node)),
         msg("No other node has enough memory left, and the VM does not depend on the failed resource."),
         msg("The VM would stay off because of a resource that it does not need."),
@@ -167,7 +167,7 @@ def _restart_without_resource(
         StepKind.GROUP_RESTARTED,
     )
     state = turn.vm(vm.id).condition.value
-    turn.tell(saying, phase=Phase.RESTART, subject=vm.id, before=state, after=state)
+    turn.record(narration, phase=Phase.RESTART, subject=vm.id, before=state, after=state)
     _reserve(turn, vm, back)
     return back
 
@@ -251,15 +251,15 @@ def _wait_for(turn: EventContext, vm: VirtualMachine, reason: Waiting, option: O
         return
     turn.put_vm(replace(state, waits_for=reason))
     phase = Phase.MANUAL if reason is Waiting.PERSON else Phase.RESTART
-    saying = _storage_saying(turn, vm, reason) or _waiting_saying(turn, vm, reason, option)
-    turn.tell(saying, phase=phase, subject=vm.id, before=state.condition.value, after=state.condition.value)
+    narration = _explain_storage(turn, vm, reason) or _explain_waiting(turn, vm, reason, option)
+    turn.record(narration, phase=phase, subject=vm.id, before=state.condition.value, after=state.condition.value)
 
 
-def _storage_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting) -> Narration | None:
+def _explain_storage(turn: EventContext, vm: VirtualMachine, reason: Waiting) -> Narration | None:
     """Explain why the VM cannot be placed, if its disk layout is the cause."""
     plan = turn.plan
     if reason is Waiting.STORAGE and not vm.luns:
-        return _without_lun_saying(turn, vm)
+        return _explain_without_lun(turn, vm)
     if reason not in {Waiting.STORAGE, Waiting.MEMORY} or vm.id not in plan.bonds.of:
         return None
     claim = claim_against(turn, storage_case(plan, turn.state), vm.id, turn.state.quorum.living)
@@ -279,7 +279,7 @@ def _storage_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting) -> 
     )
 
 
-def _without_lun_saying(turn: EventContext, vm: VirtualMachine) -> Narration:
+def _explain_without_lun(turn: EventContext, vm: VirtualMachine) -> Narration:
     return Narration(
         msg("{vm} stays off: its disks are local to {node}", vm=vm.name, node=turn.plan.name(vm.node)),
         msg("It has no LUN, so no other node has its data."),
@@ -289,7 +289,7 @@ def _without_lun_saying(turn: EventContext, vm: VirtualMachine) -> Narration:
     )
 
 
-def _waiting_saying(turn: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> Narration:
+def _explain_waiting(turn: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> Narration:
     name = vm.name
     why: Message = msg("–") if option is None or option.decision is None else option.decision.why
     row = (

@@ -5,7 +5,7 @@ from dataclasses import replace
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.queries import new_carriers
 from designer.engine.kernel.state import Phase, VmCondition
-from designer.engine.narration.redirection import direct_saying, other_carrier_saying, redirected_saying
+from designer.engine.narration.redirection import explain_direct_access, explain_other_carrier, explain_redirection
 
 
 def redirect(turn: EventContext) -> None:
@@ -23,10 +23,10 @@ def redirect(turn: EventContext) -> None:
 def _record_change(turn: EventContext, vm_id: str, *, before: str, through: str) -> None:
     vm, name = turn.vm(vm_id), turn.plan.name
     if not through:
-        saying = direct_saying(name(vm_id), name(vm.node))
+        narration = explain_direct_access(name(vm_id), name(vm.node))
     elif before:
-        saying = other_carrier_saying(name(vm_id), name(through))
+        narration = explain_other_carrier(name(vm_id), name(through))
     else:
-        saying = redirected_saying(name(vm_id), name(vm.node), name(through))
+        narration = explain_redirection(name(vm_id), name(vm.node), name(through))
     state = vm.condition.value
-    turn.tell(saying, phase=Phase.DETECT, subject=vm_id, before=state, after=state)
+    turn.record(narration, phase=Phase.DETECT, subject=vm_id, before=state, after=state)

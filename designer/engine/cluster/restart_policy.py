@@ -104,7 +104,7 @@ def fail_resource(
     assert before is not None
     fell = take_down_with(turn, vm_id, key)
     label = name_of(turn, vm_id, key)
-    turn.tell(
+    turn.record(
         saying,
         phase=phase,
         subject=vm_id,
@@ -118,7 +118,7 @@ def fail_resource(
 
 def _record_vm_down(turn: EventContext, vm_id: str, label: str) -> None:
     name = turn.plan.name(vm_id)
-    saying = Narration(
+    narration = Narration(
         msg("{vm} goes down with {resource}", vm=name, resource=label),
         msg(
             "A resource stays online only while its dependency expression is satisfied; no other resource of the "
@@ -128,7 +128,7 @@ def _record_vm_down(turn: EventContext, vm_id: str, label: str) -> None:
         "docs/model/failover.md; S8, S60",
         StepKind.VM_DOWN,
     )
-    turn.tell(saying, phase=Phase.RESTART, subject=vm_id, before="running", after="failed")
+    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="running", after="failed")
 
 
 def take_down_with(turn: EventContext, vm_id: str, key: str) -> frozenset[str]:
@@ -271,7 +271,7 @@ def _record_restart(turn: EventContext, group: GroupState, key: str) -> None:
     settings = turn.plan.chain(group.vm).settings[key]
     left = restarts_left(turn.plan, group, key, turn.now_us) - 1
     label = name_of(turn, group.vm, key)
-    saying = Narration(
+    narration = Narration(
         msg(
             "{resource} of {vm} is restarted on {node} after {delay}",
             resource=label,
@@ -291,7 +291,7 @@ def _record_restart(turn: EventContext, group: GroupState, key: str) -> None:
         StepKind.RESOURCE_RESTARTED,
     )
     state = status_text(label, ResourceStatus.FAILED)
-    turn.tell(saying, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
+    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
 
 
 def _fail_over(turn: EventContext, group: GroupState, key: str) -> None:
@@ -299,7 +299,7 @@ def _fail_over(turn: EventContext, group: GroupState, key: str) -> None:
     plan, vm = turn.plan, turn.vm(group.vm)
     turn.put_group(replace(with_tried(group, turn.now_us), left_by=key, wandered=group.wandered + 1))
     label = name_of(turn, group.vm, key)
-    saying = Narration(
+    narration = Narration(
         msg(
             "Restart attempts of {resource} are exhausted: the group of {vm} fails over from {node}",
             resource=label,
@@ -312,7 +312,7 @@ def _fail_over(turn: EventContext, group: GroupState, key: str) -> None:
         StepKind.RESTARTS_EXHAUSTED,
     )
     state = status_text(label, ResourceStatus.FAILED)
-    turn.tell(saying, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
+    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
     runs = vm.condition is VmCondition.RUNNING
     stages = leave_node(plan, group, saved_mib=vm.assigned_mib if runs else None)
     turn.start(Procedure(0, ProcedureKind.RESTART, group.vm, group.owner, group.owner, stages))
@@ -328,7 +328,7 @@ def _hold(turn: EventContext, group: GroupState, key: str, why: Message, *, last
         turn.put_vm(replace(vm, waits_for=Waiting.RESTARTS))
     wait = retry_us(plan, group, key)
     tried_again = wait is not None and plan.chain(group.vm).settings[key].restart_action is not RestartAction.NONE
-    saying = Narration(
+    narration = Narration(
         msg(
             "{resource} of {vm} stays failed on {node}",
             resource=label,
@@ -341,7 +341,7 @@ def _hold(turn: EventContext, group: GroupState, key: str, why: Message, *, last
         StepKind.RESOURCE_LEFT_FAILED,
     )
     state = status_text(label, ResourceStatus.FAILED)
-    turn.tell(saying, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
+    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
     # While the fault persists every retry ends the same way, so the retries are not simulated.
     if tried_again and wait is not None and not lasting:
         turn.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(wait, key)))
@@ -483,7 +483,7 @@ def _has_lost_its_place(turn: EventContext, group: GroupState) -> bool:
     return not fits or claim_against(turn, case_of(plan, state), group.vm, (group.owner,)) is not None
 
 
-def fault_saying(turn: EventContext, vm_id: str, key: str) -> Narration:
+def explain_resource_fault(turn: EventContext, vm_id: str, key: str) -> Narration:
     """Explain that a poll or an online attempt has found a resource faulty."""
     return Narration(
         msg("{resource} of {vm} has failed", resource=name_of(turn, vm_id, key), vm=turn.plan.name(vm_id)),

@@ -7,7 +7,7 @@ from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
 from designer.engine.kernel.events import Advance
 from designer.engine.kernel.queries import are_connected, planned_obstacle, role_changes
 from designer.engine.kernel.state import Act, Phase, Procedure, Stage
-from designer.engine.narration.movement import unreachable_saying, update_first_saying
+from designer.engine.narration.movement import explain_unreachable, explain_update_first
 from designer.engine.transfer.resync import bring_up_to_date
 from designer.storage.pair import R2_WRITABLE
 
@@ -35,8 +35,8 @@ def hold_for_regroup(turn: EventContext, procedure: Procedure) -> bool:
     turn.put_procedure(replace(procedure, stages=(*procedure.stages[:index], wait, *procedure.stages[index:])))
     turn.call(Advance(procedure.serial, index), PRIORITY_OF[procedure.kind], wait_us)
     name, state = turn.plan.name, turn.vm(vm_id).condition.value
-    saying = unreachable_saying(name(vm_id), name(procedure.source), name(procedure.target))
-    turn.tell(saying, phase=phase, subject=vm_id, before=state, after=state, duration_us=wait_us)
+    narration = explain_unreachable(name(vm_id), name(procedure.source), name(procedure.target))
+    turn.record(narration, phase=phase, subject=vm_id, before=state, after=state, duration_us=wait_us)
     return True
 
 
@@ -62,8 +62,8 @@ def hold_for_update(turn: EventContext, procedure: Procedure) -> bool:
     turn.call(Advance(procedure.serial, index), PRIORITY_OF[procedure.kind], wait_us)
     if not waited:
         state = turn.vm(vm_id).condition.value
-        saying = update_first_saying(name(vm_id), name(procedure.source), name(procedure.target))
-        turn.tell(saying, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state, duration_us=wait_us)
+        narration = explain_update_first(name(vm_id), name(procedure.source), name(procedure.target))
+        turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state, duration_us=wait_us)
     return True
 
 

@@ -104,16 +104,16 @@ class EventContext:
         self.calls: list[ScheduledEvent] = []
         self._next_n = next_n
 
-    def tell(
-        self, saying: Narration, *, phase: Phase, subject: str, before: str, after: str, duration_us: int = 0
+    def record(
+        self, narration: Narration, *, phase: Phase, subject: str, before: str, after: str, duration_us: int = 0
     ) -> None:
         """Record a step with the current state. It becomes the cause of whatever follows in this event."""
         if subject in self.plan.role_subjects:
-            saying = saying.reworded(for_roles)
+            narration = narration.reworded(for_roles)
         if uses_replica_only(self.plan.design):
-            saying = saying.reworded(in_replica_words)
+            narration = narration.reworded(in_replica_words)
         if self.plan.active_active and len(self.plan.active_active) == len(self.plan.luns):
-            saying = saying.reworded(lambda text: for_roles(text, ACTIVE_WORDING))
+            narration = narration.reworded(lambda text: for_roles(text, ACTIVE_WORDING))
         step = Step(
             n=self._next_n,
             time_us=self.now_us,
@@ -123,28 +123,32 @@ class EventContext:
             before=before,
             after=after,
             cause=self.cause,
-            text=saying.text,
-            why=saying.why,
-            otherwise=saying.otherwise,
-            source=saying.source,
+            text=narration.text,
+            why=narration.why,
+            otherwise=narration.otherwise,
+            source=narration.source,
             state=self.state,
-            kind=saying.kind,
+            kind=narration.kind,
         )
         self.steps.append(step)
         self.cause = step.n
         self._next_n += 1
 
-    def tell_stage(
-        self, saying: Narration, stage: Stage, *, subject: str, before: str, after: str | None = None
+    def record_stage(
+        self, narration: Narration, stage: Stage, *, subject: str, before: str, after: str | None = None
     ) -> None:
         """Record a step with the stage's phase and duration. Without ``after`` the subject's state is unchanged."""
         state = before if after is None else after
-        self.tell(saying, phase=stage.phase, subject=subject, before=before, after=state, duration_us=stage.duration_us)
+        self.record(
+            narration, phase=stage.phase, subject=subject, before=before, after=state, duration_us=stage.duration_us
+        )
 
     @property
     def down(self) -> Down:
         """The components that have failed by now."""
         return self.plan.down(self.state)
+
+    tell, tell_stage = record, record_stage  # the names in 0.1.0
 
     def call(self, event: Event, priority: Priority, delay_us: int = 0) -> None:
         """Schedule an event after ``delay_us``."""

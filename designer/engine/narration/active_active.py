@@ -7,7 +7,7 @@ from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.state import PairCondition
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.narration.pair import caught_up_saying, pair_saying, partitioned_saying, stopped_saying
+from designer.engine.narration.pair import explain_automatic_resync, explain_partition, explain_stop, explain_transition
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
@@ -17,22 +17,22 @@ from designer.storage.io_pause import ruling_text
 from designer.topology.down import Down
 
 
-def active_saying(design: Design, down: Down, before: PairCondition, trigger: PairTrigger) -> Narration:
+def explain_active_transition(design: Design, down: Down, before: PairCondition, trigger: PairTrigger) -> Narration:
     """Explain a transition of an active-active volume from the condition ``before``."""
     lun, name = design.lun(before.id), design.name_of
     if trigger is PairTrigger.SEPARATE and before.state is PairState.SYNCHRONIZED:
-        saying = _arbitration_saying(design, down, lun, before.writable or before.source)
+        narration = _explain_arbitration(design, down, lun, before.writable or before.source)
     else:
-        saying = pair_saying(lun.name, trigger, name(before.source), name(before.target or before.source))
-    return replace(saying, source=_source(design, lun))
+        narration = explain_transition(lun.name, trigger, name(before.source), name(before.target or before.source))
+    return replace(narration, source=_source(design, lun))
 
 
-def auto_resume_saying(design: Design, lun: LunPair) -> Narration:
+def explain_auto_resume(design: Design, lun: LunPair) -> Narration:
     """Explain that the product resynchronizes the suspended side without being asked."""
-    return replace(caught_up_saying(lun.name, product_of(design, lun).label), source=_source(design, lun))
+    return replace(explain_automatic_resync(lun.name, product_of(design, lun).label), source=_source(design, lun))
 
 
-def no_side_serves_saying(vm: str, node: str) -> Narration:
+def explain_no_side_serves(vm: str, node: str) -> Narration:
     """Explain that a failover cannot help, because no node gets the volume from either array."""
     return Narration(
         msg("{vm}: restart attempts on {node} are exhausted, and no other node can start it", vm=vm, node=node),
@@ -43,24 +43,24 @@ def no_side_serves_saying(vm: str, node: str) -> Narration:
     )
 
 
-def _arbitration_saying(design: Design, down: Down, lun: LunPair, preferred: str) -> Narration:
+def _explain_arbitration(design: Design, down: Down, lun: LunPair, preferred: str) -> Narration:
     ruling, name = ruling_on(design, down, lun, preferred), design.name_of
     winner = ruling.winner or preferred
     loser = other_side(lun, winner)
-    saying = partitioned_saying(lun.name, name(winner), name(loser))
+    narration = explain_partition(lun.name, name(winner), name(loser))
     if {winner, loser} <= down.arrays:
         text = msg("{pair}: both arrays have failed", pair=lun.name)
-        return replace(saying, text=text, why=msg("No copy is left."), otherwise=msg("One array would continue."))
-    text = saying.text
+        return replace(narration, text=text, why=msg("No copy is left."), otherwise=msg("One array would continue."))
+    text = narration.text
     if ruling.ground is Ground.DEADLOCK:
         text = msg("{pair}: the arrays have lost each other and the mediator; neither continues", pair=lun.name)
     elif ruling.ground is Ground.UNCONFIRMED:
-        text = stopped_saying(lun.name, name(winner), name(loser)).text
+        text = explain_stop(lun.name, name(winner), name(loser)).text
     elif loser in down.arrays:
         text = msg(
             "{pair}: {lost} has failed, and {left} continues", pair=lun.name, lost=name(loser), left=name(winner)
         )
-    return replace(saying, text=text, why=ruling_text(design, lun, preferred, ruling))
+    return replace(narration, text=text, why=ruling_text(design, lun, preferred, ruling))
 
 
 def _source(design: Design, lun: LunPair) -> str:

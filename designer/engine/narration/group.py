@@ -24,7 +24,7 @@ def status_text(name: str, status: ResourceStatus) -> str:
     return f"{name}: {status.label}"
 
 
-def resource_saying(vm: str, node: str, kind: str, trigger: str, *, phase: Phase, name: str = "") -> Narration:
+def explain_resource_change(vm: str, node: str, kind: str, trigger: str, *, phase: Phase, name: str = "") -> Narration:
     """Explain a resource's state transition on a node; ``name`` is its display name."""
     label = name or str(kind)
     texts = {
@@ -103,7 +103,7 @@ _ONLINE_WHY: dict[ResourceKind, tuple[Message, Message]] = {
 }
 
 
-def owner_saying(vm: str, source: str, target: str) -> Narration:
+def explain_owner_change(vm: str, source: str, target: str) -> Narration:
     return Narration(
         msg("Ownership of the {vm} group moves from {source} to {target}", vm=vm, source=source, target=target),
         msg("All resources of a group are on one node, and all of them are offline now."),
@@ -113,7 +113,7 @@ def owner_saying(vm: str, source: str, target: str) -> Narration:
     )
 
 
-def group_offline_saying(vm: str, node: str) -> Narration:
+def explain_group_offline(vm: str, node: str) -> Narration:
     return Narration(
         msg("The group of {vm} is offline on {node}", vm=vm, node=node),
         msg("All resources of a group are on one node, so all go offline before the owner changes."),
@@ -123,7 +123,7 @@ def group_offline_saying(vm: str, node: str) -> Narration:
     )
 
 
-def terminated_saying(vm: str, node: str, name: str, *, limit_us: int, deadlock: bool, online: bool) -> Narration:
+def explain_termination(vm: str, node: str, name: str, *, limit_us: int, deadlock: bool, online: bool) -> Narration:
     """Explain that a resource exceeded PendingTimeout or DeadlockTimeout."""
     time = seconds_text(limit_us / 1_000_000)
     if deadlock:
@@ -151,7 +151,7 @@ def terminated_saying(vm: str, node: str, name: str, *, limit_us: int, deadlock:
     return Narration(text, why, otherwise, "docs/model/failover.md; S5", StepKind.RESOURCE_TERMINATED)
 
 
-def left_failed_saying(vm: str, kind: str, node: str) -> Narration:
+def explain_left_failed(vm: str, kind: str, node: str) -> Narration:
     """Explain that a resource whose restart action excludes failover has used up its restarts."""
     return Narration(
         msg("{resource} of {vm} stays failed on {node}", resource=str(kind), vm=vm, node=node),
@@ -162,7 +162,7 @@ def left_failed_saying(vm: str, kind: str, node: str) -> Narration:
     )
 
 
-def given_up_saying(vm: str) -> Narration:
+def explain_given_up(vm: str) -> Narration:
     return Narration(
         msg("{vm}: restart attempts on this array are exhausted; the group must fail over", vm=vm),
         msg("Neither the node nor another node on this array regained access to the disk."),
@@ -172,7 +172,7 @@ def given_up_saying(vm: str) -> Narration:
     )
 
 
-def disk_back_saying(vm: str, node: str) -> Narration:
+def explain_disk_back(vm: str, node: str) -> Narration:
     """Explain that the storage came back during the restart attempts of a failed disk."""
     return Narration(
         msg("{node} regains access to the disk of {vm}: its group comes online", node=node, vm=vm),
@@ -183,7 +183,7 @@ def disk_back_saying(vm: str, node: str) -> Narration:
     )
 
 
-def restarts_over_saying(vm: str, node: str) -> Narration:
+def explain_restarts_over(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm}: restart attempts on {node} are exhausted; its group fails over", vm=vm, node=node),
         msg("Only this node has lost its storage paths; another node can still access the disk."),
@@ -193,7 +193,7 @@ def restarts_over_saying(vm: str, node: str) -> Narration:
     )
 
 
-def no_copy_reached_saying(vm: str, node: str) -> Narration:
+def explain_no_copy_reached(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm}: restart attempts on {node} are exhausted, and no other node can start it", vm=vm, node=node),
         msg("No node of the cluster can access a copy of its disk."),
@@ -203,7 +203,7 @@ def no_copy_reached_saying(vm: str, node: str) -> Narration:
     )
 
 
-def retry_saying(vm: str) -> Narration:
+def explain_retry(vm: str) -> Narration:
     return Narration(
         msg("The cluster retries starting {vm}", vm=vm),
         msg("The retry period after failure has elapsed; failovers older than the failover period no longer count."),
@@ -213,7 +213,7 @@ def retry_saying(vm: str) -> Narration:
     )
 
 
-def failback_window_saying(vm: str) -> Narration:
+def explain_failback_window(vm: str) -> Narration:
     return Narration(
         msg("The failback window of the {vm} group opens", vm=vm),
         msg("The cluster now checks whether the preferred owner is available."),
@@ -223,7 +223,7 @@ def failback_window_saying(vm: str) -> Narration:
     )
 
 
-def service_restart_saying(vm: str, node: str) -> Narration:
+def explain_service_restart(vm: str, node: str) -> Narration:
     return Narration(
         msg("The Cluster Enabler service is restarted on {node}; {vm} keeps running", node=node, vm=vm),
         msg(
@@ -236,7 +236,7 @@ def service_restart_saying(vm: str, node: str) -> Narration:
     )
 
 
-def no_service_saying(vm: str, node: str) -> Narration:
+def explain_no_service(vm: str, node: str) -> Narration:
     return Narration(
         msg(
             "{vm}: the Cluster Enabler service does not recover on {node}; the group must fail over",
@@ -250,7 +250,7 @@ def no_service_saying(vm: str, node: str) -> Narration:
     )
 
 
-def service_back_saying(vm: str, node: str) -> Narration:
+def explain_service_back(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} is unaffected: the Cluster Enabler service on {node} is running again", vm=vm, node=node),
         msg("The service recovered before its resource ran out of restart attempts."),
@@ -260,7 +260,7 @@ def service_back_saying(vm: str, node: str) -> Narration:
     )
 
 
-def boot_saying(vm: str, node: str) -> Narration:
+def explain_boot(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} boots on {node}", vm=vm, node=node),
         msg("Its memory state is lost; the disk is crash-consistent, or as the shutdown left it."),
@@ -270,7 +270,7 @@ def boot_saying(vm: str, node: str) -> Narration:
     )
 
 
-def running_saying(vm: str, node: str, outage_us: int, *, kept_us: int | None = None) -> Narration:
+def explain_running(vm: str, node: str, outage_us: int, *, kept_us: int | None = None) -> Narration:
     """Explain that a VM is running again. ``kept_us`` is the TCP tolerance, or None if the guest booted."""
     if kept_us is not None and outage_us > kept_us:
         return Narration(
@@ -302,5 +302,5 @@ def running_saying(vm: str, node: str, outage_us: int, *, kept_us: int | None = 
     )
 
 
-def stopped_saying(vm: str, text: Message, why: Message, kind: StepKind = StepKind.VM_DOWN) -> Narration:
+def explain_stop(vm: str, text: Message, why: Message, kind: StepKind = StepKind.VM_DOWN) -> Narration:
     return Narration(text, why, msg("{vm} would still be running.", vm=vm), "docs/model/failures.md", kind)

@@ -11,7 +11,7 @@ from designer.engine.kernel.step_kind import StepKind
 _SOURCE = "docs/model/failover.md, docs/model/timings.md; S7"
 
 
-def isolated_saying(node: str, time_us: int) -> Narration:
+def explain_isolation(node: str, time_us: int) -> Narration:
     return Narration(
         msg("{node} is isolated: it keeps its VMs for {time}", node=node, time=seconds_text(time_us / US_PER_S, 0)),
         msg(
@@ -24,7 +24,7 @@ def isolated_saying(node: str, time_us: int) -> Narration:
     )
 
 
-def unmonitored_saying(node: str, time_us: int) -> Narration:
+def explain_unmonitored(node: str, time_us: int) -> Narration:
     time = seconds_text(time_us / US_PER_S, 0)
     return Narration(
         msg("The cluster waits {time} for {node}; its VMs are Unmonitored", node=node, time=time),
@@ -38,7 +38,7 @@ def unmonitored_saying(node: str, time_us: int) -> Narration:
     )
 
 
-def paused_saying(vm: str, node: str) -> Narration:
+def explain_pause(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} is paused on {node} (PausedCritical)", vm=vm, node=node),
         msg("An isolated node cannot access cluster disks. With its files on an SMB share, the VM would keep running."),
@@ -48,7 +48,7 @@ def paused_saying(vm: str, node: str) -> Narration:
     )
 
 
-def resumed_saying(vm: str, node: str, outage_us: int) -> Narration:
+def explain_resumption(vm: str, node: str, outage_us: int) -> Narration:
     time = seconds_text(outage_us / US_PER_S)
     return Narration(
         msg("{vm} continues on {node} after a pause of {time}", vm=vm, node=node, time=time),
@@ -59,7 +59,7 @@ def resumed_saying(vm: str, node: str, outage_us: int) -> Narration:
     )
 
 
-def given_up_saying(node: str, vms: tuple[str, ...], *, lives: bool) -> Narration:
+def explain_given_up(node: str, vms: tuple[str, ...], *, lives: bool) -> Narration:
     """Explain that the resiliency period has expired; ``lives`` is whether the cluster is up to take the groups."""
     why = msg("It did not rejoin within the resiliency period.")
     otherwise = msg("Its VMs would stay down until it rejoins.")
@@ -78,7 +78,7 @@ def given_up_saying(node: str, vms: tuple[str, ...], *, lives: bool) -> Narratio
     return Narration(text, why, otherwise, _SOURCE, StepKind.NODE_GIVEN_UP)
 
 
-def aborted_saying(vm: str, node: str) -> Narration:
+def explain_abort(vm: str, node: str) -> Narration:
     return Narration(
         msg("The migration of {vm} is aborted: {node} is isolated", vm=vm, node=node),
         msg("A node outside the cluster cannot take part in a migration; the VM stays paused on its current node."),
@@ -88,7 +88,7 @@ def aborted_saying(vm: str, node: str) -> Narration:
     )
 
 
-def quarantined_saying(node: str, times: int, time_us: int) -> Narration:
+def explain_quarantine(node: str, times: int, time_us: int) -> Narration:
     return Narration(
         msg("{node} is quarantined for {time}", node=node, time=seconds_text(time_us / US_PER_S, 0)),
         _times_text(times),
@@ -106,7 +106,7 @@ def _times_text(times: int) -> Message:
     )
 
 
-def quarantine_ended_saying(node: str, *, by_hand: bool) -> Narration:
+def explain_quarantine_end(node: str, *, by_hand: bool) -> Narration:
     why = msg("The quarantine duration has elapsed.")
     if by_hand:
         why = msg("An administrator started it with the option that clears the quarantine.")

@@ -13,7 +13,7 @@ from designer.model.policy import MigrationTransport
 from designer.resilience.network.migration_path import MigrationPath
 
 
-def check_saying(what: str, vm: str, source: str, target: str, **facts: Message | str) -> Narration:
+def explain_check(what: str, vm: str, source: str, target: str, **facts: Message | str) -> Narration:
     """Explain a passed precheck; ``what`` is "state", "hosts", "memory", or anything else for storage."""
     match what:
         case "state":
@@ -65,7 +65,7 @@ def check_saying(what: str, vm: str, source: str, target: str, **facts: Message 
             )
 
 
-def connect_saying(vm: str, source: str, target: str, memory_mib: int, *, way: MigrationPath) -> Narration:
+def explain_setup(vm: str, source: str, target: str, memory_mib: int, *, way: MigrationPath) -> Narration:
     passed = tuple(network.name for network in way.passed_over)
     network = way.network.name
     if passed:
@@ -97,7 +97,7 @@ def connect_saying(vm: str, source: str, target: str, memory_mib: int, *, way: M
     )
 
 
-def round_saying(  # noqa: PLR0913 - the facts of one round
+def explain_round(  # noqa: PLR0913 - the facts of one round
     vm: str,
     source: str,
     target: str,
@@ -141,7 +141,7 @@ def round_saying(  # noqa: PLR0913 - the facts of one round
     )
 
 
-def share_saying(subject: str, left_kib: int, rate: Message, why: Message) -> Narration:
+def explain_bandwidth_share(subject: str, left_kib: int, rate: Message, why: Message) -> Narration:
     """Explain that the bandwidth share of a running transfer has changed."""
     return Narration(
         msg(
@@ -157,7 +157,7 @@ def share_saying(subject: str, left_kib: int, rate: Message, why: Message) -> Na
     )
 
 
-def pause_saying(vm: str, target: str, volume_kib: int) -> Narration:
+def explain_pause(vm: str, target: str, volume_kib: int) -> Narration:
     return Narration(
         msg(
             "{vm} is paused; its last {volume} and its CPU state are sent to {target}",
@@ -172,7 +172,7 @@ def pause_saying(vm: str, target: str, volume_kib: int) -> Narration:
     )
 
 
-def save_saying(vm: str, memory_mib: int) -> Narration:
+def explain_save(vm: str, memory_mib: int) -> Narration:
     return Narration(
         msg("{vm} is stopped and its {memory} of memory are saved to its disk", vm=vm, memory=memory_text(memory_mib)),
         msg("A quick migration saves the memory to the LUN that moves with the VM. The blackout begins here."),
@@ -182,7 +182,7 @@ def save_saying(vm: str, memory_mib: int) -> Narration:
     )
 
 
-def restore_saying(vm: str, node: str, memory_mib: int) -> Narration:
+def explain_restore(vm: str, node: str, memory_mib: int) -> Narration:
     return Narration(
         msg(
             "The saved state of {vm} ({memory}) is restored on {node}", memory=memory_text(memory_mib), vm=vm, node=node
@@ -194,7 +194,7 @@ def restore_saying(vm: str, node: str, memory_mib: int) -> Narration:
     )
 
 
-def shut_down_saying(vm: str) -> Narration:
+def explain_shutdown(vm: str) -> Narration:
     return Narration(
         msg("The guest OS of {vm} shuts down", vm=vm),
         msg("A planned move is a normal shutdown and start: no memory is transferred. The blackout begins here."),
@@ -204,7 +204,7 @@ def shut_down_saying(vm: str) -> Narration:
     )
 
 
-def resume_saying(vm: str, target: str) -> Narration:
+def explain_resume(vm: str, target: str) -> Narration:
     return Narration(
         msg("{vm} resumes on {target} and sends a gratuitous ARP", vm=vm, target=target),
         msg("The gratuitous ARP updates the MAC address tables of the switches."),
@@ -214,7 +214,7 @@ def resume_saying(vm: str, target: str) -> Narration:
     )
 
 
-def cleanup_saying(vm: str, source: str, *, heard: bool = True) -> Narration:
+def explain_cleanup(vm: str, source: str, *, heard: bool = True) -> Narration:
     """Explain the cleanup on the source node; ``heard`` is whether that node is reachable."""
     if not heard:
         return Narration(
@@ -233,7 +233,7 @@ def cleanup_saying(vm: str, source: str, *, heard: bool = True) -> Narration:
     )
 
 
-def update_first_saying(vm: str, source: str, target: str) -> Narration:
+def explain_update_first(vm: str, source: str, target: str) -> Narration:
     """Explain that a failback waits for the R1 update."""
     return Narration(
         msg(
@@ -249,7 +249,7 @@ def update_first_saying(vm: str, source: str, target: str) -> Narration:
     )
 
 
-def unreachable_saying(vm: str, source: str, target: str) -> Narration:
+def explain_unreachable(vm: str, source: str, target: str) -> Narration:
     return Narration(
         msg(
             "{source} and {target} cannot communicate: the migration of {vm} waits",
@@ -267,7 +267,7 @@ def unreachable_saying(vm: str, source: str, target: str) -> Narration:
     )
 
 
-def done_saying(vm: str, target: str) -> Narration:
+def explain_completion(vm: str, target: str) -> Narration:
     return Narration(
         msg("The migration of {vm} to {target} is complete", vm=vm, target=target),
         msg("All phases have finished."),
@@ -277,7 +277,7 @@ def done_saying(vm: str, target: str) -> Narration:
     )
 
 
-def refused_saying(vm: str, reason: Message) -> Narration:
+def explain_refusal(vm: str, reason: Message) -> Narration:
     return Narration(
         msg("The migration of {vm} is refused: {reason}", vm=vm, reason=reason),
         msg("The request is invalid in this state, so nothing starts."),
@@ -287,7 +287,7 @@ def refused_saying(vm: str, reason: Message) -> Narration:
     )
 
 
-def nothing_to_drain_saying(node: str) -> Narration:
+def explain_nothing_to_drain(node: str) -> Narration:
     return Narration(
         msg("{node} is paused; it runs no clustered VM, so there is nothing to drain", node=node),
         msg("A paused node accepts no new groups."),
@@ -297,7 +297,7 @@ def nothing_to_drain_saying(node: str) -> Narration:
     )
 
 
-def not_drained_saying(node: str) -> Narration:
+def explain_not_drained(node: str) -> Narration:
     return Narration(
         msg("{node} is not drained: it is not currently a cluster member", node=node),
         msg("Only a cluster member can be paused or run clustered VMs."),
@@ -307,7 +307,7 @@ def not_drained_saying(node: str) -> Narration:
     )
 
 
-def not_moved_along_saying(vm: str, node: str) -> Narration:
+def explain_not_moved_along(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} stays on {node}: it is not clustered", vm=vm, node=node),
         msg("The cluster moves only its own groups; this VM must be moved or shut down manually."),
@@ -317,7 +317,7 @@ def not_moved_along_saying(vm: str, node: str) -> Narration:
     )
 
 
-def all_home_saying() -> Narration:
+def explain_all_home() -> Narration:
     return Narration(
         msg("There is nothing to fail back: every running VM is on its home node"),
         msg("A VM's home node is its first preferred owner, or the node it is placed on in the design."),
@@ -327,7 +327,7 @@ def all_home_saying() -> Narration:
     )
 
 
-def cancelled_saying(vm: str, source: str, reason: Message) -> Narration:
+def explain_cancellation(vm: str, source: str, reason: Message) -> Narration:
     return Narration(
         msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason),
         msg("The VM keeps running on {source}; nothing has been handed over yet.", source=source),
@@ -337,7 +337,7 @@ def cancelled_saying(vm: str, source: str, reason: Message) -> Narration:
     )
 
 
-def rollback_saying(vm: str, source: str, reason: Message) -> Narration:
+def explain_rollback(vm: str, source: str, reason: Message) -> Narration:
     """Explain a rollback during the blackout: the group comes online on the source again."""
     return Narration(
         msg("The migration of {vm} is rolled back: {reason}", vm=vm, reason=reason),
@@ -348,7 +348,7 @@ def rollback_saying(vm: str, source: str, reason: Message) -> Narration:
     )
 
 
-def service_stopped_saying(vm: str, source: str, reason: Message) -> Narration:
+def explain_service_stopped(vm: str, source: str, reason: Message) -> Narration:
     """Explain a cancellation because the Cluster Enabler service has stopped on the source."""
     return Narration(
         msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason),
@@ -363,7 +363,7 @@ def service_stopped_saying(vm: str, source: str, reason: Message) -> Narration:
     )
 
 
-def not_cancelled_saying(what: str, reason: Message) -> Narration:
+def explain_not_cancelled(what: str, reason: Message) -> Narration:
     return Narration(
         msg("Cancelling {what} is refused: {reason}", what=what, reason=reason),
         msg("A live migration can be cancelled only between its setup and the pause of the VM."),
@@ -373,7 +373,7 @@ def not_cancelled_saying(what: str, reason: Message) -> Narration:
     )
 
 
-def failed_saying(vm: str, reason: Message, condition: VmCondition = VmCondition.FAILED) -> Narration:
+def explain_failed_move(vm: str, reason: Message, condition: VmCondition = VmCondition.FAILED) -> Narration:
     """Explain a failed migration that took the VM down; ``condition`` is the state it left the VM in."""
     why = msg("The memory state is lost at this point, so the guest must boot again.")
     otherwise = msg("Before the memory handover, the VM would have kept running on the source.")
@@ -392,7 +392,7 @@ def failed_saying(vm: str, reason: Message, condition: VmCondition = VmCondition
     )
 
 
-def rolled_back_saying(vm: str, node: str) -> Narration:
+def explain_rollback_end(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} is running on {node} again; the migration has been rolled back", vm=vm, node=node),
         msg("The source still had the writable copy, so it could take the group back."),

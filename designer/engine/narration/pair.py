@@ -31,7 +31,7 @@ _KINDS = {
 }
 
 
-def pair_saying(pair: str, trigger: str, source: str, target: str) -> Narration:
+def explain_transition(pair: str, trigger: str, source: str, target: str) -> Narration:
     """Explain a pair's transition; ``source`` and ``target`` name the R1 and R2 arrays before it."""
     texts: dict[PairTrigger, tuple[Message, Message, Message, str]] = {
         PairTrigger.SEPARATE: (
@@ -193,8 +193,8 @@ def pair_saying(pair: str, trigger: str, source: str, target: str) -> Narration:
     return Narration(*texts[PairTrigger(trigger)], _KINDS[PairTrigger(trigger)])
 
 
-def replica_saying(pair: str, trigger: str, source: str, target: str) -> Narration:
-    """Like :func:`pair_saying`, in Storage Replica's terms where they differ."""
+def explain_replica_transition(pair: str, trigger: str, source: str, target: str) -> Narration:
+    """Like :func:`explain_transition`, in Storage Replica's terms where they differ."""
     texts: dict[PairTrigger, tuple[Message, Message, Message, str]] = {
         PairTrigger.FAIL_OVER: (
             msg(
@@ -230,11 +230,13 @@ def replica_saying(pair: str, trigger: str, source: str, target: str) -> Narrati
     }
     parts = texts.get(PairTrigger(trigger))
     return (
-        pair_saying(pair, trigger, source, target) if parts is None else Narration(*parts, _KINDS[PairTrigger(trigger)])
+        explain_transition(pair, trigger, source, target)
+        if parts is None
+        else Narration(*parts, _KINDS[PairTrigger(trigger)])
     )
 
 
-def partitioned_saying(pair: str, left: str, suspended: str) -> Narration:
+def explain_partition(pair: str, left: str, suspended: str) -> Narration:
     """Explain a partition of an active-active pair; ``left`` is the array that continues."""
     return Narration(
         msg(
@@ -250,7 +252,7 @@ def partitioned_saying(pair: str, left: str, suspended: str) -> Narration:
     )
 
 
-def stopped_saying(pair: str, lost: str, suspended: str) -> Narration:
+def explain_stop(pair: str, lost: str, suspended: str) -> Narration:
     """Explain the failure of an active-active pair's preferred array without a mediator."""
     return Narration(
         msg(
@@ -269,7 +271,7 @@ def stopped_saying(pair: str, lost: str, suspended: str) -> Narration:
     )
 
 
-def caught_up_saying(pair: str, product: Message | str = msg("The storage")) -> Narration:  # noqa: B008 - immutable
+def explain_automatic_resync(pair: str, product: Message | str = msg("The storage")) -> Narration:  # noqa: B008 - immutable
     """Explain that an active-active product resynchronizes the suspended side without being asked."""
     return Narration(
         msg("{pair}: the arrays are reconnected, and the suspended side is resynchronized", pair=pair),
@@ -280,7 +282,7 @@ def caught_up_saying(pair: str, product: Message | str = msg("The storage")) -> 
     )
 
 
-def r1_updated_saying(pair: str, source: str, target: str) -> Narration:
+def explain_r1_updated(pair: str, source: str, target: str) -> Narration:
     """Explain that R1 has caught up while hosts still write to R2."""
     return Narration(
         msg("{pair}: {source} has caught up and is ready for failback", pair=pair, source=source),
@@ -301,7 +303,7 @@ def loss_text(array: str, lost: int, time_us: int) -> Message:
     )
 
 
-def limbo_saying(pair: str, wait_us: int) -> Narration:
+def explain_limbo(pair: str, wait_us: int) -> Narration:
     return Narration(
         msg("{pair}: its link is down; writes wait up to {time}", pair=pair, time=seconds_text(wait_us / US_PER_S)),
         msg("The link limbo period rides out a short link outage, so no resync is needed afterwards."),
@@ -311,7 +313,7 @@ def limbo_saying(pair: str, wait_us: int) -> Narration:
     )
 
 
-def limbo_over_saying(pair: str) -> Narration:
+def explain_limbo_end(pair: str) -> Narration:
     return Narration(
         msg("{pair}: its link is restored in time; the pair state is unchanged", pair=pair),
         msg("The outage was shorter than the link limbo period."),
@@ -321,7 +323,7 @@ def limbo_over_saying(pair: str) -> Narration:
     )
 
 
-def autolink_saying(pair: str) -> Narration:
+def explain_autolink(pair: str) -> Narration:
     return Narration(
         msg("The link of {pair} is restored; auto link recovery resumes replication", pair=pair),
         msg("Auto link recovery is enabled for this pair."),
@@ -331,7 +333,7 @@ def autolink_saying(pair: str) -> Narration:
     )
 
 
-def resumed_saying(pair: str) -> Narration:
+def explain_resumption(pair: str) -> Narration:
     return Narration(
         msg("{pair}: the sites are reconnected, and Storage Replica resumes", pair=pair),
         msg("The source sends the changes in its log, and those that no longer fitted in it."),
@@ -341,7 +343,7 @@ def resumed_saying(pair: str) -> Narration:
     )
 
 
-def resync_interrupted_saying(pair: str, newer: str, older: str, only_there: tuple[int, int]) -> Narration:
+def explain_resync_interrupted(pair: str, newer: str, older: str, only_there: tuple[int, int]) -> Narration:
     """Explain the failure of the source array during a resync; ``only_there`` is (KiB not copied, their span in µs)."""
     left_kib, time_us = only_there
     return Narration(
@@ -364,7 +366,7 @@ def resync_interrupted_saying(pair: str, newer: str, older: str, only_there: tup
     )
 
 
-def manual_suspend_saying(pair: str, source: str, target: str) -> Narration:
+def explain_manual_suspend(pair: str, source: str, target: str) -> Narration:
     return Narration(
         msg(
             "{pair}: an administrator suspends replication from {source} to {target}",
@@ -383,7 +385,7 @@ def manual_suspend_saying(pair: str, source: str, target: str) -> Narration:
     )
 
 
-def manual_resume_saying(pair: str) -> Narration:
+def explain_manual_resume(pair: str) -> Narration:
     return Narration(
         msg("An administrator resumes replication of {pair}", pair=pair),
         msg("Resync does not start automatically when the link is restored."),
@@ -393,7 +395,7 @@ def manual_resume_saying(pair: str) -> Narration:
     )
 
 
-def manual_promote_saying(pair: str, array: str) -> Narration:
+def explain_manual_promote(pair: str, array: str) -> Narration:
     return Narration(
         msg("An administrator makes the copy of {pair} on {array} writable", pair=pair, array=array),
         msg("This is a storage failover by hand. The R1/R2 roles are swapped only if the other array is reachable."),
@@ -403,7 +405,7 @@ def manual_promote_saying(pair: str, array: str) -> Narration:
     )
 
 
-def not_done_saying(what: Message, reason: Message) -> Narration:
+def explain_rejection(what: Message, reason: Message) -> Narration:
     """Explain that a manual operation on a pair was rejected."""
     return Narration(
         msg("Not done: {what}", what=what),
@@ -414,7 +416,7 @@ def not_done_saying(what: Message, reason: Message) -> Narration:
     )
 
 
-def drain_saying(pair: str, target: str) -> Narration:
+def explain_pending_writes(pair: str, target: str) -> Narration:
     """Explain that an asynchronous pair drains its pending writes before a role swap."""
     return Narration(
         msg("{pair}: pending writes are sent to {target}", pair=pair, target=target),
@@ -425,7 +427,7 @@ def drain_saying(pair: str, target: str) -> Narration:
     )
 
 
-def copy_back_saying(pair: str, first: str, second: str) -> Narration:
+def explain_copy_back(pair: str, first: str, second: str) -> Narration:
     """Explain the copy of R2's changes to R1 before failback; ``first`` is the R1 array, ``second`` the R2 array."""
     return Narration(
         msg("{pair}: changes on {second} are copied to {first}", pair=pair, first=first, second=second),
@@ -436,7 +438,7 @@ def copy_back_saying(pair: str, first: str, second: str) -> Narration:
     )
 
 
-def copying_saying(pair: str, first: str, second: str) -> Narration:
+def explain_running_resync(pair: str, first: str, second: str) -> Narration:
     """Explain a resync that was already running at the start of the simulation."""
     return Narration(
         msg("{pair}: resync from {first} to {second} is in progress", pair=pair, first=first, second=second),
@@ -447,7 +449,7 @@ def copying_saying(pair: str, first: str, second: str) -> Narration:
     )
 
 
-def swap_failed_saying(pair: str, writable: str, other: str) -> Narration:
+def explain_swap_failed(pair: str, writable: str, other: str) -> Narration:
     return Narration(
         msg("{pair}: the roles are not swapped; {array} continues without a mirror", pair=pair, array=writable),
         msg("The swap failed although the arrays are connected. The copies were in sync, so this one is safe to use."),

@@ -8,7 +8,7 @@ from designer.engine.kernel.step_kind import StepKind
 _SOURCE = "S7"
 
 
-def paused_saying(vm: str, node: str, limit_us: int) -> Narration:
+def explain_pause(vm: str, node: str, limit_us: int) -> Narration:
     return Narration(
         msg("{vm} is paused on {node} (PausedCritical)", vm=vm, node=node),
         msg(
@@ -22,7 +22,7 @@ def paused_saying(vm: str, node: str, limit_us: int) -> Narration:
     )
 
 
-def volume_failover_saying(vm: str, node: str) -> Narration:
+def explain_volume_failover(vm: str, node: str) -> Narration:
     return Narration(
         msg("The CSV of {vm} fails over to {node}; the VM stays paused", vm=vm, node=node),
         msg("The other array has every acknowledged write, so the VM can continue with redirected access."),
@@ -32,7 +32,7 @@ def volume_failover_saying(vm: str, node: str) -> Narration:
     )
 
 
-def continued_saying(vm: str, node: str, outage_us: int) -> Narration:
+def explain_continuation(vm: str, node: str, outage_us: int) -> Narration:
     time = seconds_text(outage_us / US_PER_S)
     return Narration(
         msg("{vm} continues on {node} after a pause of {time}", vm=vm, node=node, time=time),
@@ -49,7 +49,7 @@ CANNOT_CONTINUE = msg(
 )
 
 
-def turned_off_saying(vm: str, why: Message) -> Narration:
+def explain_turn_off(vm: str, why: Message) -> Narration:
     return Narration(
         msg("The paused {vm} is turned off", vm=vm),
         why,

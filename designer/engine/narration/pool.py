@@ -9,7 +9,7 @@ _SOURCE = "S87, S101"
 _REPAIR_SOURCE = "S100; assumed"
 
 
-def left_behind_saying(pool: str, nodes: tuple[str, ...]) -> Narration:
+def explain_left_behind(pool: str, nodes: tuple[str, ...]) -> Narration:
     return Narration(
         msg("{pool} continues without the drives of {nodes}", pool=pool, nodes=nodes),
         msg("The remaining nodes have pool quorum and a current copy of all data. The absent copies now miss writes."),
@@ -19,7 +19,7 @@ def left_behind_saying(pool: str, nodes: tuple[str, ...]) -> Narration:
     )
 
 
-def offline_saying(pool: str, why: Message) -> Narration:
+def explain_offline(pool: str, why: Message) -> Narration:
     return Narration(
         msg("The volumes of {pool} are offline", pool=pool),
         why,
@@ -29,7 +29,7 @@ def offline_saying(pool: str, why: Message) -> Narration:
     )
 
 
-def online_saying(pool: str) -> Narration:
+def explain_online(pool: str) -> Narration:
     return Narration(
         msg("The volumes of {pool} are online again", pool=pool),
         msg("The cluster has pool quorum and a current copy of all data."),
@@ -39,7 +39,7 @@ def online_saying(pool: str) -> Narration:
     )
 
 
-def repair_saying(node: str, *, of_drive: bool, volume_kib: int, time_us: int) -> Narration:
+def explain_repair(node: str, *, of_drive: bool, volume_kib: int, time_us: int) -> Narration:
     size, time = memory_text(-(-volume_kib // KIB_PER_MIB)), duration_text(time_us)
     if of_drive:
         text = msg("The pool rebuilds the failed drive of {node}: {size} in {time}", node=node, size=size, time=time)
@@ -56,7 +56,7 @@ def repair_saying(node: str, *, of_drive: bool, volume_kib: int, time_us: int) -
     )
 
 
-def repaired_saying(node: str) -> Narration:
+def explain_repair_end(node: str) -> Narration:
     return Narration(
         msg("The repair on {node} is complete", node=node),
         msg("The missing data has been copied from a current copy."),
@@ -66,7 +66,7 @@ def repaired_saying(node: str) -> Narration:
     )
 
 
-def interrupted_saying(node: str) -> Narration:
+def explain_interrupted_repair(node: str) -> Narration:
     return Narration(
         msg("The repair on {node} is interrupted", node=node),
         msg("Its source or target has changed. It is assumed to start again from the beginning."),
@@ -76,7 +76,7 @@ def interrupted_saying(node: str) -> Narration:
     )
 
 
-def no_room_saying(node: str) -> Narration:
+def explain_no_room(node: str) -> Narration:
     return Narration(
         msg("The pool cannot rebuild the failed drive of {node} until it is replaced", node=node),
         msg("The other drives of its rack have too little free space."),
@@ -86,7 +86,7 @@ def no_room_saying(node: str) -> Narration:
     )
 
 
-def storage_check_saying(vm: str, target: str) -> Narration:
+def explain_storage_check(vm: str, target: str) -> Narration:
     return Narration(
         msg("Check: {target} can use the volumes of {vm}", vm=vm, target=target),
         msg("Every node uses the same pool, so only memory is copied."),

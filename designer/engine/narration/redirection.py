@@ -7,7 +7,7 @@ from designer.engine.kernel.step_kind import StepKind
 _SOURCE = "S68"
 
 
-def redirected_saying(vm: str, node: str, carrier: str) -> Narration:
+def explain_redirection(vm: str, node: str, carrier: str) -> Narration:
     return Narration(
         msg("{vm} keeps running with redirected access: its disk I/O goes through {carrier}", vm=vm, carrier=carrier),
         msg(
@@ -21,7 +21,7 @@ def redirected_saying(vm: str, node: str, carrier: str) -> Narration:
     )
 
 
-def other_carrier_saying(vm: str, carrier: str) -> Narration:
+def explain_other_carrier(vm: str, carrier: str) -> Narration:
     return Narration(
         msg("The disk I/O of {vm} now goes through {carrier}", vm=vm, carrier=carrier),
         msg(
@@ -34,7 +34,7 @@ def other_carrier_saying(vm: str, carrier: str) -> Narration:
     )
 
 
-def direct_saying(vm: str, node: str) -> Narration:
+def explain_direct_access(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} has direct access to its disk again", vm=vm),
         msg("{node} reaches the Cluster Shared Volume over its own storage paths.", node=node),

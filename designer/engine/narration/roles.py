@@ -6,7 +6,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.model.workload import VirtualMachine
 
 
-def not_a_vm_saying(role: VirtualMachine, *, is_live: bool) -> Narration:
+def explain_not_a_vm(role: VirtualMachine, *, is_live: bool) -> Narration:
     """Explain why a live or quick migration of the role is refused, and what to do instead."""
     if is_live:
         text = msg(

@@ -5,7 +5,7 @@ from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
 
 
-def former_source_saying(volume: str, former: str) -> Narration:
+def explain_former_source(volume: str, former: str) -> Narration:
     """Explain that the side which lost quorum becomes the destination when the sites are reconnected."""
     return Narration(
         msg("{volume}: the former source on {former} becomes the destination", volume=volume, former=former),

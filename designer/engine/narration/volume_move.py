@@ -8,7 +8,7 @@ from designer.engine.kernel.step_kind import StepKind
 _SOURCE = "docs/storage/storage-replica.md; S56, S68"
 
 
-def requested_saying(volumes: tuple[str, ...], node: str, *, reverses: bool) -> Narration:
+def explain_request(volumes: tuple[str, ...], node: str, *, reverses: bool) -> Narration:
     why = msg("{node} reaches the writable copy, so only the owner changes.", node=node)
     if reverses:
         why = msg("{node} reaches only the other copy, so replication must be reversed.", node=node)
@@ -21,7 +21,7 @@ def requested_saying(volumes: tuple[str, ...], node: str, *, reverses: bool) -> 
     )
 
 
-def io_paused_saying(volumes: tuple[str, ...], pause_us: int) -> Narration:
+def explain_io_pause(volumes: tuple[str, ...], pause_us: int) -> Narration:
     return Narration(
         msg(
             "{volumes}: I/O pauses for {time} (assumed) while replication is reversed",
@@ -35,7 +35,7 @@ def io_paused_saying(volumes: tuple[str, ...], pause_us: int) -> Narration:
     )
 
 
-def io_resumed_saying(volumes: tuple[str, ...]) -> Narration:
+def explain_io_resumption(volumes: tuple[str, ...]) -> Narration:
     return Narration(
         msg("{volumes}: I/O continues", volumes=volumes),
         msg("The volume is mounted, and the queued I/O is processed."),
@@ -45,7 +45,7 @@ def io_resumed_saying(volumes: tuple[str, ...]) -> Narration:
     )
 
 
-def owned_saying(volume: str, node: str) -> Narration:
+def explain_new_owner(volume: str, node: str) -> Narration:
     return Narration(
         msg("{node} now owns {volume}", node=node, volume=volume),
         msg("The owner coordinates the volume's metadata and serves nodes that use redirected access."),
@@ -55,7 +55,7 @@ def owned_saying(volume: str, node: str) -> Narration:
     )
 
 
-def not_moved_saying(volumes: tuple[str, ...], reason: Message) -> Narration:
+def explain_not_moved(volumes: tuple[str, ...], reason: Message) -> Narration:
     return Narration(
         msg("{volumes}: not moved, because {reason}", volumes=volumes, reason=reason),
         msg("A planned move must not lose data or leave a VM without its disk."),

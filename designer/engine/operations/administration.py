@@ -16,10 +16,10 @@ from designer.engine.kernel.machines.volume import PAIR, PairTrigger
 from designer.engine.kernel.queries import replicates
 from designer.engine.kernel.state import Health, PairCondition, Phase, Waiting
 from designer.engine.narration.pair import (
-    manual_promote_saying,
-    manual_resume_saying,
-    manual_suspend_saying,
-    not_done_saying,
+    explain_manual_promote,
+    explain_manual_resume,
+    explain_manual_suspend,
+    explain_rejection,
 )
 from designer.engine.transfer.resync import is_changing, lacks_changes, start_copying
 from designer.model.array import PairState
@@ -57,8 +57,8 @@ def stop_pair(turn: EventContext, loss: Loss) -> None:
         _end_copying(turn, pair_id)
         name = turn.plan.name
         ends = (name(pair.source), name(pair.target or pair.source))
-        saying = manual_suspend_saying(name(pair_id), *ends) if suspends else None
-        change_pair(turn, pair_id, trigger, Phase.MANUAL, saying=saying)
+        narration = explain_manual_suspend(name(pair_id), *ends) if suspends else None
+        change_pair(turn, pair_id, trigger, Phase.MANUAL, saying=narration)
         turn.put_pair(replace(turn.pair(pair_id), by_hand=True))
         changed = True
     if not changed:
@@ -94,8 +94,8 @@ def _resume(turn: EventContext, loss: Loss) -> None:
     elif any(is_changing(turn, member) and not _is_copying(turn, member) for member in ready):
         reason = msg("A role swap of the pair is in progress.")
     else:
-        saying = manual_resume_saying(turn.plan.name(loss.id))
-        turn.tell(saying, phase=Phase.MANUAL, subject=loss.id, before=pair.state.value, after=pair.state.value)
+        narration = explain_manual_resume(turn.plan.name(loss.id))
+        turn.record(narration, phase=Phase.MANUAL, subject=loss.id, before=pair.state.value, after=pair.state.value)
         for state in dict.fromkeys(turn.pair(member).state for member in ready):
             alike = tuple(member for member in ready if turn.pair(member).state is state)
             for member in alike:
@@ -129,9 +129,9 @@ def _request_promotion(turn: EventContext, loss: Loss) -> None:
     timings = turn.plan.timings
     together = all(_NEEDS_BOTH_ARRAYS.intersection(way) for way in ways.values())
     time_us = (timings.takeover_link_up_ms if together else timings.takeover_link_down_ms) * US_PER_MS
-    saying = manual_promote_saying(turn.plan.name(lun_id), turn.plan.name(array_id))
+    narration = explain_manual_promote(turn.plan.name(lun_id), turn.plan.name(array_id))
     state = turn.pair(lun_id).state.value
-    turn.tell(saying, phase=Phase.MANUAL, subject=lun_id, before=state, after=state, duration_us=time_us)
+    turn.record(narration, phase=Phase.MANUAL, subject=lun_id, before=state, after=state, duration_us=time_us)
     turn.call(Promote(loss), Priority.STORAGE, time_us)
 
 
@@ -213,6 +213,6 @@ def _end_copying(turn: EventContext, pair_id: str) -> None:
 
 
 def _record_rejection(turn: EventContext, loss: Loss, pair: PairCondition, reason: Message) -> None:
-    saying = not_done_saying(describe(turn.plan.design, ((loss,),)), reason)
+    narration = explain_rejection(describe(turn.plan.design, ((loss,),)), reason)
     state = pair.state.value
-    turn.tell(saying, phase=Phase.MANUAL, subject=pair.id, before=state, after=state)
+    turn.record(narration, phase=Phase.MANUAL, subject=pair.id, before=state, after=state)

@@ -30,14 +30,14 @@ def consult_mediator(turn: EventContext) -> None:
     if known != down:
         turn.set(mediator_missed=known.mediator_missed, witness_side=tuple(sorted(known.witness_side)))
     if known.mediator_missed and not down.mediator_missed:
-        saying = Narration(
+        narration = Narration(
             msg("The arrays have lost the mediator and agree that the preferred one continues if they are separated"),
             msg("They still reach each other, so replication and host I/O go on."),
             msg("With the mediator, either array could continue after the loss of the other."),
             SOURCE,
             StepKind.MEDIATOR_LOST,
         )
-        turn.tell(saying, phase=Phase.ARBITRATE, subject="mediator", before="–", after="–")
+        turn.record(narration, phase=Phase.ARBITRATE, subject="mediator", before="–", after="–")
     turn.cause = cause
 
 
@@ -67,14 +67,14 @@ def _end_deadlock(turn: EventContext, pair_id: str) -> None:
         return
     turn.count_writes(pair_id)
     turn.put_pair(served_by(lun, pair, ruling.winner))
-    saying = Narration(
+    narration = Narration(
         msg("{pair}: the mediator responds again, and I/O resumes", pair=lun.name),
         ruling_text(design, lun, pair.source, ruling),
         msg("The volume would stay offline until an administrator resumes one side."),
         SOURCE,
         StepKind.DEADLOCK_ENDED,
     )
-    turn.tell(saying, phase=Phase.ARBITRATE, subject=pair_id, before=pair.state.value, after=pair.state.value)
+    turn.record(narration, phase=Phase.ARBITRATE, subject=pair_id, before=pair.state.value, after=pair.state.value)
 
 
 def _begin_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> None:
@@ -84,7 +84,7 @@ def _begin_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> 
     for lun_id in lun_ids:
         turn.put_writes(replace(turn.count_writes(lun_id), held=True))
     turn.set(io_pauses=tuple(sorted({*turn.state.io_pauses, *lun_ids})))
-    saying = Narration(
+    narration = Narration(
         msg("I/O to {volumes} pauses", volumes=tuple(map(turn.plan.name, lun_ids))),
         why,
         msg("Both sides would accept writes and diverge (split brain)."),
@@ -92,5 +92,5 @@ def _begin_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> 
         StepKind.IO_PAUSED,
     )
     state = turn.pair(lun_ids[0]).state.value
-    turn.tell(saying, phase=Phase.ARBITRATE, subject=lun_ids[0], before=state, after=state, duration_us=time_us)
+    turn.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0], before=state, after=state, duration_us=time_us)
     turn.call(EndIoPause(lun_ids, time_us), Priority.STORAGE, time_us)

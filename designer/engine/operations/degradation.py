@@ -70,7 +70,7 @@ def await_silence(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     link = turn.plan.design.find(procedure.subject)
     assert isinstance(link, NetworkLink)
     delay_ms, threshold = heartbeat_between_sites(turn.plan.design)
-    saying = Narration(
+    narration = Narration(
         msg(
             "On {line}, {threshold} consecutive heartbeats are expected to be lost after {time}",
             line=link.name,
@@ -88,21 +88,21 @@ def await_silence(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
         "docs/model/quorum.md; S47; assumed",
         StepKind.HEARTBEAT_LOSS_EXPECTED,
     )
-    turn.tell_stage(saying, stage, subject=link.id, before="degraded")
+    turn.record_stage(narration, stage, subject=link.id, before="degraded")
 
 
 def fall_silent(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Stop the heartbeats over the link and let the cluster regroup."""
     link, before = procedure.subject, contact(turn)
     turn.set(silent=(*turn.state.silent, link))
-    saying = Narration(
+    narration = Narration(
         msg("Heartbeats over {line} no longer get through", line=turn.plan.name(link)),
         msg("The number of consecutive lost or late heartbeats has reached the cluster's threshold."),
         msg("A better link would keep the nodes of both sites connected."),
         "docs/model/quorum.md; S47; assumed",
         StepKind.HEARTBEATS_LOST,
     )
-    turn.tell(saying, phase=stage.phase, subject=link, before="degraded", after="silent")
+    turn.record(narration, phase=stage.phase, subject=link, before="degraded", after="silent")
     regroup_if_needed(turn, contact_changed=contact(turn) != before)
     turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
     turn.call(EvaluateGroups(), Priority.AVAILABILITY)
@@ -163,7 +163,7 @@ def _evaluate_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality
         _record_heartbeats(turn, link, quality)
     elif wait_us == 0:
         _set_silent(turn, link.id, on=True)
-        saying = Narration(
+        narration = Narration(
             msg(
                 "Every heartbeat over {line} is answered too late, after {rtt}",
                 line=link.name,
@@ -180,7 +180,7 @@ def _evaluate_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality
             "docs/model/quorum.md; S47; assumed",
             StepKind.HEARTBEATS_LOST,
         )
-        turn.tell(saying, phase=Phase.DETECT, subject=link.id, before="degraded", after="silent")
+        turn.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded", after="silent")
     else:
         stages = (Stage(Phase.DETECT, Act.AWAIT_SILENCE, wait_us), Stage(Phase.DETECT, Act.FALL_SILENT))
         turn.start(Procedure(0, ProcedureKind.HEARTBEAT_LOSS, link.id, "", "", stages))
@@ -197,7 +197,7 @@ def _record_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality) 
         )
     else:
         text = msg("Heartbeats over {line} still arrive in time", line=link.name)
-    saying = Narration(
+    narration = Narration(
         text,
         msg(
             "The threshold is {threshold} consecutive missed heartbeats, sent every {delay}; the simulation looks "
@@ -210,7 +210,7 @@ def _record_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality) 
         "docs/model/quorum.md; S47; assumed",
         StepKind.HEARTBEATS_ARRIVE,
     )
-    turn.tell(saying, phase=Phase.DETECT, subject=link.id, before="degraded", after="degraded")
+    turn.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded", after="degraded")
 
 
 def _long_duration_text(time_us: int) -> Message:
@@ -270,10 +270,10 @@ def _evaluate_mirrors(turn: EventContext, link: ReplicationLink) -> None:
     otherwise = msg("Writes would be acknowledged as fast as before, and the copies would stay in sync.")
     before = "silent" if was_silent else "degraded"
     after = "silent" if is_silent else "sound" if quality == NO_DEGRADATION else "degraded"
-    saying = Narration(
+    narration = Narration(
         text, why, otherwise, "docs/model/links.md; S37, S57, S58; assumed", StepKind.REPLICATION_LINK_QUALITY
     )
-    turn.tell(saying, phase=Phase.DETECT, subject=link.id, before=before, after=after)
+    turn.record(narration, phase=Phase.DETECT, subject=link.id, before=before, after=after)
 
 
 def _evaluate_witness_path(turn: EventContext, path: WitnessPath, quality: Quality) -> None:
@@ -295,7 +295,7 @@ def _evaluate_witness_path(turn: EventContext, path: WitnessPath, quality: Quali
             path=path.name,
             time=seconds_text(arbitration_us(turn.plan, turn.state) / US_PER_S, 2),
         )
-    saying = Narration(
+    narration = Narration(
         text,
         msg("A file share must respond within {limit}.", limit=milliseconds_text(WITNESS_RTT_US)),
         msg("Arbitration would take its normal time."),
@@ -303,7 +303,9 @@ def _evaluate_witness_path(turn: EventContext, path: WitnessPath, quality: Quali
         StepKind.WITNESS_PATH_QUALITY,
     )
     after = "silent" if too_far else "sound" if quality == NO_DEGRADATION else "degraded"
-    turn.tell(saying, phase=Phase.DETECT, subject=path.id, before="silent" if was_silent else "degraded", after=after)
+    turn.record(
+        narration, phase=Phase.DETECT, subject=path.id, before="silent" if was_silent else "degraded", after=after
+    )
 
 
 def _record_host_path(turn: EventContext, link_id: str) -> None:
@@ -318,11 +320,11 @@ def _record_host_path(turn: EventContext, link_id: str) -> None:
             path=path,
             latency=milliseconds_text(quality.latency_us),
         )
-    saying = Narration(
+    narration = Narration(
         text,
         msg("Fibre Channel retries lost I/O, and the disk still responds within its timeout."),
         msg("The guests would be unaffected."),
         "docs/model/links.md; assumed",
         StepKind.HOST_PATH_QUALITY,
     )
-    turn.tell(saying, phase=Phase.DETECT, subject=link_id, before="degraded", after="degraded")
+    turn.record(narration, phase=Phase.DETECT, subject=link_id, before="degraded", after="degraded")

@@ -57,17 +57,17 @@ def _try_failback(turn: EventContext, rule: ResourceGroup, group: GroupState) ->
         return
     if plan.design.cluster.enabler.delay_failback and group.resource(ResourceKind.ENABLER) is not None:
         turn.put_group(replace(group, is_away=False))
-        _record(turn, group, _delay_failback_saying(turn, group, home))
+        _record(turn, group, _explain_delay_failback(turn, group, home))
         return
     wait = opens_in_us(rule, plan.begins_at_min, turn.now_us)
     if wait:
-        _record(turn, group, _outside_window_saying(turn, group, rule))
+        _record(turn, group, _explain_outside_window(turn, group, rule))
         stages = (Stage(Phase.RESTART, Act.WAIT, wait), Stage(Phase.RESTART, Act.FINISH))
         turn.start(Procedure(0, ProcedureKind.FAILBACK, group.id, group.owner, home, stages))
         return
     room = can_receive(plan.nodes[home], vms_on(plan, state, home), plan.vms[rule.vm], vm.assigned_mib)
     if room and planned_obstacle(plan, state, rule.vm, home) is None:
-        _record(turn, group, _failback_saying(turn, group, home))
+        _record(turn, group, _explain_failback(turn, group, home))
         fail_back(turn, rule.vm, home)
 
 
@@ -83,12 +83,12 @@ def _better_owner(turn: EventContext, group: GroupState) -> str | None:
     )
 
 
-def _record(turn: EventContext, group: GroupState, saying: Narration) -> None:
+def _record(turn: EventContext, group: GroupState, narration: Narration) -> None:
     state = turn.vm(group.vm).condition.value
-    turn.tell(saying, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
+    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
 
 
-def _failback_saying(turn: EventContext, group: GroupState, home: str) -> Narration:
+def _explain_failback(turn: EventContext, group: GroupState, home: str) -> Narration:
     return Narration(
         msg("{node} is back: the group of {vm} fails back", node=turn.plan.name(home), vm=turn.plan.name(group.vm)),
         msg(
@@ -101,7 +101,7 @@ def _failback_saying(turn: EventContext, group: GroupState, home: str) -> Narrat
     )
 
 
-def _outside_window_saying(turn: EventContext, group: GroupState, rule: ResourceGroup) -> Narration:
+def _explain_outside_window(turn: EventContext, group: GroupState, rule: ResourceGroup) -> Narration:
     start, end = rule.failback_start_h or 0, rule.failback_end_h or 0
     hours: Message = msg("Failback is allowed from {start}:00 to {end}:00 only.", start=start, end=end)
     return Narration(
@@ -113,7 +113,7 @@ def _outside_window_saying(turn: EventContext, group: GroupState, rule: Resource
     )
 
 
-def _delay_failback_saying(turn: EventContext, group: GroupState, home: str) -> Narration:
+def _explain_delay_failback(turn: EventContext, group: GroupState, home: str) -> Narration:
     return Narration(
         msg(
             "The group of {vm} does not fail back to {node} automatically",

@@ -21,7 +21,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.operations.administration import MANUAL_OPERATIONS, resume_pair, stop_pair
 from designer.engine.operations.degradation import degrade, evaluate_links, restore
 from designer.engine.operations.guest_crashes import crash_guests
-from designer.engine.operations.pool_repair import change_drives, tell_without_room
+from designer.engine.operations.pool_repair import change_drives, record_without_room
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, newly_down, newly_up
 from designer.topology.down import Down
 
@@ -50,7 +50,7 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
         if loss.kind is LossKind.RACE:
             _record_race(turn, loss.id, begins=True)
             continue
-        saying = Narration(
+        narration = Narration(
             msg("Failure: {what}", what=describe(turn.plan.design, ((loss,),))),
             msg("Specified by the scenario."),
             msg("Everything would continue as before."),
@@ -58,20 +58,20 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
             StepKind.FAULT,
         )
         after = "down" if loss.quality is None else "degraded"
-        turn.tell(saying, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
+        turn.record(narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
     cause = turn.cause
     for loss in manual:
         turn.cause = cause
         stop_pair(turn, loss)
     turn.cause = cause
-    tell_without_room(turn, down)
+    record_without_room(turn, down)
     evaluate_links(turn, worse)
     fault_resources(turn, losses)
     crash_guests(turn, tuple(vm_id for vm_id in sorted(down.vms) if turn.vm(vm_id) not in lost))
     turn.cause = cause
     for vm in lost:
         node = turn.plan.name(vm.node)
-        saying = Narration(
+        narration = Narration(
             msg("{vm} goes down with {node}", vm=turn.plan.name(vm.id), node=node),
             msg("Its memory state is lost with the node; acknowledged writes are on its disk."),
             msg("A timely live migration would have kept it running."),
@@ -79,7 +79,7 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
             StepKind.VM_DOWN,
         )
         turn.cause = cause
-        turn.tell(saying, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
+        turn.record(narration, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
     turn.cause = cause
     _follow_up(turn, contact_changed=contact(turn) != before)
 
@@ -115,7 +115,7 @@ def repair(turn: EventContext, losses: tuple[Loss, ...]) -> None:
         if loss.kind is LossKind.RACE:
             _record_race(turn, loss.id, begins=False)
             continue
-        saying = Narration(
+        narration = Narration(
             msg("Repaired: {what}", what=describe(turn.plan.design, ((loss,),))),
             msg("Specified by the scenario."),
             msg("The fault would persist."),
@@ -123,7 +123,9 @@ def repair(turn: EventContext, losses: tuple[Loss, ...]) -> None:
             StepKind.REPAIR,
         )
         before_it = "down" if loss.quality is None else "degraded"
-        turn.tell(saying, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before=before_it, after="up")
+        turn.record(
+            narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before=before_it, after="up"
+        )
     evaluate_links(turn, better)
     for loss in manual:
         resume_pair(turn, loss)
@@ -201,14 +203,14 @@ def _record_race(turn: EventContext, site_id: str, *, begins: bool) -> None:
     text = msg("From now on, the nodes of {site} win a race for the witness", site=site)
     if not begins:
         text = msg("A race for the witness has its default winner again")
-    saying = Narration(
+    narration = Narration(
         text,
         msg("Which side locks it first is a matter of timing; usually it is the owner of the core cluster group."),
         msg("The side with the core group, or the preferred site, would win."),
         "docs/model/quorum.md; S10, S46",
         StepKind.RACE_WINNER_SET,
     )
-    turn.tell(saying, phase=Phase.DETECT, subject=site_id, before="–", after="–")
+    turn.record(narration, phase=Phase.DETECT, subject=site_id, before="–", after="–")
 
 
 def _changed(parts: tuple[PartState, ...], named: frozenset[str], trigger: PartTrigger) -> tuple[PartState, ...]:

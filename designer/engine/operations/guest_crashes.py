@@ -25,7 +25,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome
-from designer.engine.narration.movement import failed_saying
+from designer.engine.narration.movement import explain_failed_move
 from designer.engine.operations.replication import disk_restart_stages
 
 
@@ -72,14 +72,14 @@ def _try_disk(turn: EventContext, vm_id: str) -> None:
 
 def _record_crash(turn: EventContext, before: VmState) -> None:
     name = turn.plan.name(before.id)
-    saying = Narration(
+    narration = Narration(
         msg("The guest OS of {vm} crashes", vm=name),
         msg("The cluster detects this from the VM's state and first restarts the resource on the same node."),
         msg("{vm} would still be running.", vm=name),
         "docs/model/failover.md; S5, S8",
         StepKind.GUEST_CRASHED,
     )
-    turn.tell(saying, phase=Phase.DETECT, subject=before.id, before=before.condition.value, after="failed")
+    turn.record(narration, phase=Phase.DETECT, subject=before.id, before=before.condition.value, after="failed")
 
 
 def _end_movement(turn: EventContext, movement: Procedure) -> None:
@@ -99,9 +99,9 @@ def _end_movement(turn: EventContext, movement: Procedure) -> None:
         turn.drop(movement)
         _settle_pending(turn, vm_id)
     reason = msg("{vm} is not in the Running state", vm=turn.plan.name(vm_id))
-    saying = failed_saying(turn.plan.name(vm_id), reason)
+    narration = explain_failed_move(turn.plan.name(vm_id), reason)
     phase = movement.phase or Phase.PRE_CHECK
-    turn.tell(saying, phase=phase, subject=vm_id, before="moving", after=turn.vm(vm_id).condition.value)
+    turn.record(narration, phase=phase, subject=vm_id, before="moving", after=turn.vm(vm_id).condition.value)
     turn.call(MoveNext(), Priority.WORKLOAD)
 
 

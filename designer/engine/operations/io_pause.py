@@ -25,7 +25,7 @@ def end_io_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> 
     waited = [vm for vm in map(turn.vm, users) if vm.condition is VmCondition.RUNNING and not vm.restarted]
     for vm in waited:
         turn.put_vm(replace(vm, outage_us=max(vm.outage_us, time_us)))
-    saying = Narration(
+    narration = Narration(
         msg("The I/O pause of {volumes} ends", volumes=tuple(map(plan.name, lun_ids))),
         msg("It exceeded the disk timeout, so it counts as downtime.")
         if is_long
@@ -35,7 +35,7 @@ def end_io_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> 
         StepKind.IO_RESUMED,
     )
     state = turn.pair(lun_ids[0]).state.value
-    turn.tell(saying, phase=Phase.ARBITRATE, subject=lun_ids[0], before=state, after=state)
+    turn.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0], before=state, after=state)
     failed = tuple(vm.id for vm in waited if not outlasts(plan.design, plan.vms[vm.id], time_us))
     if failed:
         crash_guests(turn, failed)

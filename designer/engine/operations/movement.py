@@ -40,17 +40,17 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome
-from designer.engine.narration.group import stopped_saying
+from designer.engine.narration.group import explain_stop
 from designer.engine.narration.movement import (
-    all_home_saying,
-    cancelled_saying,
-    not_cancelled_saying,
-    not_drained_saying,
-    not_moved_along_saying,
-    nothing_to_drain_saying,
-    refused_saying,
+    explain_all_home,
+    explain_cancellation,
+    explain_not_cancelled,
+    explain_not_drained,
+    explain_not_moved_along,
+    explain_nothing_to_drain,
+    explain_refusal,
 )
-from designer.engine.narration.roles import not_a_vm_saying
+from designer.engine.narration.roles import explain_not_a_vm
 from designer.engine.operations.volume_move import abort_volume_move, fail_volumes_back, move_volume, volume_moves
 from designer.engine.transfer.resync import drain_us, saved_kib
 from designer.model.scenario import Movement, MovementKind
@@ -124,8 +124,8 @@ def cancel_on_request(turn: EventContext, vm_id: str | None) -> None:
     if not running and not waiting and not volumes:
         what = turn.plan.design.cluster.name if vm_id is None else turn.plan.name(vm_id)
         state = "–" if vm_id is None else turn.vm(vm_id).condition.value
-        saying = not_cancelled_saying(what, msg("no migration is in progress"))
-        turn.tell(saying, phase=Phase.MANUAL, subject=vm_id or "cluster", before=state, after=state)
+        narration = explain_not_cancelled(what, msg("no migration is in progress"))
+        turn.record(narration, phase=Phase.MANUAL, subject=vm_id or "cluster", before=state, after=state)
 
 
 def _cancel_one(turn: EventContext, procedure: Procedure) -> None:
@@ -146,17 +146,17 @@ def _cancel_one(turn: EventContext, procedure: Procedure) -> None:
     else:
         reason = msg("the VM is paused and is being handed over")
     state = turn.vm(vm_id).condition.value
-    saying = not_cancelled_saying(turn.plan.name(vm_id), reason)
-    turn.tell(saying, phase=phase, subject=vm_id, before=state, after=state)
+    narration = explain_not_cancelled(turn.plan.name(vm_id), reason)
+    turn.record(narration, phase=phase, subject=vm_id, before=state, after=state)
 
 
 def _cancel_waiting(turn: EventContext, vm_id: str) -> None:
     turn.conclude(vm_id, Outcome.CANCELLED)
     state, name = turn.vm(vm_id).condition.value, turn.plan.name
-    saying = cancelled_saying(
+    narration = explain_cancellation(
         name(vm_id), name(turn.vm(vm_id).node), msg("an administrator requested it before it started")
     )
-    turn.tell(saying, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state)
+    turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state)
 
 
 def reevaluate_procedures(turn: EventContext) -> None:
@@ -200,13 +200,13 @@ def _abort_restart(turn: EventContext, procedure: Procedure) -> None:
     before = turn.vm(vm_id).condition.value
     turn.crash(vm_id)
     node = turn.plan.name(procedure.target)
-    saying = stopped_saying(
+    narration = explain_stop(
         turn.plan.name(vm_id),
         msg("The restart of {vm} on {node} is aborted", vm=turn.plan.name(vm_id), node=node),
         msg("The node or its path to a usable copy has failed."),
         StepKind.RESTART_ABORTED,
     )
-    turn.tell(saying, phase=Phase.RESTART, subject=vm_id, before=before, after=turn.vm(vm_id).condition.value)
+    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before=before, after=turn.vm(vm_id).condition.value)
 
 
 def _reevaluate_migration(turn: EventContext, procedure: Procedure) -> None:
@@ -318,22 +318,22 @@ def _drain(turn: EventContext, node_id: str) -> None:
     )
     name = turn.plan.name(node_id)
     if not queue:
-        saying = nothing_to_drain_saying(name)
+        narration = explain_nothing_to_drain(name)
     else:
-        saying = Narration(
+        narration = Narration(
             msg("{node} is paused and drained: {vms}", node=name, vms=tuple(turn.plan.name(vm) for vm in queue)),
             msg("A paused node accepts no new groups while its own are moved off in turn."),
             msg("A VM that has just been moved off could return at the next failover."),
             "docs/model/migration.md; S11, S60",
             StepKind.NODE_DRAINED,
         )
-    turn.tell(saying, phase=Phase.PRE_CHECK, subject=node_id, before="up", after="paused")
+    turn.record(narration, phase=Phase.PRE_CHECK, subject=node_id, before="up", after="paused")
     cause = turn.cause
     for vm in turn.state.vms:
         if vm.node == node_id and vm.condition is VmCondition.RUNNING and vm.id not in turn.plan.group_index:
             turn.cause = cause
-            saying, state = not_moved_along_saying(turn.plan.name(vm.id), name), vm.condition.value
-            turn.tell(saying, phase=Phase.PRE_CHECK, subject=vm.id, before=state, after=state)
+            narration, state = explain_not_moved_along(turn.plan.name(vm.id), name), vm.condition.value
+            turn.record(narration, phase=Phase.PRE_CHECK, subject=vm.id, before=state, after=state)
     turn.cause = cause
     turn.call(MoveNext(), Priority.WORKLOAD)
 
@@ -342,7 +342,7 @@ def _refuse_drain(turn: EventContext, node_id: str) -> None:
     """Refuse to drain a node that is not a cluster member."""
     turn.conclude(node_id, Outcome.REFUSED)
     name, state = turn.plan.name(node_id), turn.state.node(node_id).condition.value
-    turn.tell(not_drained_saying(name), phase=Phase.PRE_CHECK, subject=node_id, before=state, after=state)
+    turn.record(explain_not_drained(name), phase=Phase.PRE_CHECK, subject=node_id, before=state, after=state)
 
 
 def _running_groups(state: ClusterState) -> tuple[str, ...]:
@@ -362,7 +362,7 @@ def _failback(turn: EventContext) -> None:
         why = msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
     names = tuple(turn.plan.name(vm) for vm in away)
     if away:
-        saying = Narration(
+        narration = Narration(
             msg("Failback: {vms}", vms=names),
             why,
             msg("The VMs would stay on their current nodes; automatic failback would interrupt them a second time."),
@@ -370,8 +370,8 @@ def _failback(turn: EventContext) -> None:
             StepKind.FAILBACK_REQUESTED,
         )
     else:
-        saying = all_home_saying()
-    turn.tell(saying, phase=Phase.PRE_CHECK, subject="cluster", before="–", after="–")
+        narration = explain_all_home()
+    turn.record(narration, phase=Phase.PRE_CHECK, subject="cluster", before="–", after="–")
     fail_volumes_back(turn)
     turn.call(MoveNext(), Priority.WORKLOAD)
 
@@ -386,7 +386,7 @@ def _begin(turn: EventContext, vm_id: str, target: str, kind: ProcedureKind) -> 
     plan.design.vm(vm_id)
     plan.design.node(target)
     if vm_id in plan.roles and kind is not ProcedureKind.MOVE:
-        _refuse_with(turn, vm_id, not_a_vm_saying(plan.vms[vm_id], is_live=kind is ProcedureKind.LIVE))
+        _refuse_with(turn, vm_id, explain_not_a_vm(plan.vms[vm_id], is_live=kind is ProcedureKind.LIVE))
         return
     problem = _refusal_reason(turn, vm_id, target)
     if problem is not None:
@@ -435,13 +435,13 @@ def _refusal_reason(turn: EventContext, vm_id: str, target: str) -> Message | No
 
 
 def _refuse(turn: EventContext, vm_id: str, reason: Message) -> None:
-    _refuse_with(turn, vm_id, refused_saying(turn.plan.name(vm_id), reason))
+    _refuse_with(turn, vm_id, explain_refusal(turn.plan.name(vm_id), reason))
 
 
-def _refuse_with(turn: EventContext, vm_id: str, saying: Narration) -> None:
+def _refuse_with(turn: EventContext, vm_id: str, narration: Narration) -> None:
     turn.conclude(vm_id, Outcome.REFUSED)
     state = turn.vm(vm_id).condition.value
-    turn.tell(saying, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state)
+    turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state)
 
 
 def _stages(turn: EventContext, vm_id: str, target: str, kind: ProcedureKind, *, rate_bps: int) -> tuple[Stage, ...]:

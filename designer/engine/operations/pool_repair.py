@@ -11,13 +11,13 @@ from designer.engine.kernel.compile import rate_kib_s
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.state import Act, ClusterState, NodeState, Phase, Procedure, ProcedureKind, Stage
 from designer.engine.narration.pool import (
-    interrupted_saying,
-    left_behind_saying,
-    no_room_saying,
-    offline_saying,
-    online_saying,
-    repair_saying,
-    repaired_saying,
+    explain_interrupted_repair,
+    explain_left_behind,
+    explain_no_room,
+    explain_offline,
+    explain_online,
+    explain_repair,
+    explain_repair_end,
 )
 from designer.model.design import Design
 from designer.resilience.network.fair_share import BITS_PER_KIB
@@ -46,13 +46,13 @@ def change_drives(turn: EventContext, down: Down, *, lost: bool) -> None:
             turn.put_node(replace(node, lost_drive=lost, unrebuilt=node.unrebuilt or lost))
 
 
-def tell_without_room(turn: EventContext, down: Down) -> None:
+def record_without_room(turn: EventContext, down: Down) -> None:
     """Record which of the drives that have just failed cannot be rebuilt for lack of space."""
     for node_id in sorted(down.drives):
         if not can_rebuild(turn.plan.design, turn.down, turn.plan.nodes[node_id]):
             _tell(
                 turn,
-                no_room_saying(turn.plan.name(node_id)),
+                explain_no_room(turn.plan.name(node_id)),
                 Phase.DETECT,
                 before=pool_health(turn.plan.design, turn.state),
             )
@@ -74,18 +74,18 @@ def evaluate_pool(turn: EventContext) -> None:
 def begin_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of a repair."""
     node, of_drive = turn.plan.name(procedure.target), stage.trigger == _DRIVE
-    saying = repair_saying(node, of_drive=of_drive, volume_kib=stage.volume_kib, time_us=stage.duration_us)
-    turn.tell_stage(saying, stage, subject=procedure.subject, before="Degraded", after="In Service")
+    narration = explain_repair(node, of_drive=of_drive, volume_kib=stage.volume_kib, time_us=stage.duration_us)
+    turn.record_stage(narration, stage, subject=procedure.subject, before="Degraded", after="In Service")
 
 
 def end_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Mark the repaired copies as current."""
     node = turn.state.node(procedure.target)
     if _job_of(turn, node) is None:  # a failure at this very instant
-        _tell(turn, interrupted_saying(turn.plan.name(node.id)), stage.phase, before="In Service")
+        _tell(turn, explain_interrupted_repair(turn.plan.name(node.id)), stage.phase, before="In Service")
         return
     turn.put_node(replace(node, unrebuilt=False) if stage.trigger == _DRIVE else replace(node, missed_us=()))
-    _tell(turn, repaired_saying(turn.plan.name(node.id)), stage.phase, before="In Service")
+    _tell(turn, explain_repair_end(turn.plan.name(node.id)), stage.phase, before="In Service")
 
 
 def _switch_volumes(turn: EventContext) -> None:
@@ -96,7 +96,7 @@ def _switch_volumes(turn: EventContext) -> None:
     before, name = pool_health(turn.plan.design, turn.state), design.pools[0].name
     turn.set(pool_offline=offline)
     why = offline_text(design, down, quorum.living) if quorum.living else msg("The cluster has no quorum.")
-    _tell(turn, offline_saying(name, why) if offline else online_saying(name), Phase.REGROUP, before=before)
+    _tell(turn, explain_offline(name, why) if offline else explain_online(name), Phase.REGROUP, before=before)
 
 
 def _mark_absent(turn: EventContext) -> None:
@@ -108,8 +108,8 @@ def _mark_absent(turn: EventContext) -> None:
     before = pool_health(plan.design, turn.state)
     for node in nodes:
         turn.put_node(replace(node, missed_us=(turn.now_us,)))
-    saying = left_behind_saying(plan.design.pools[0].name, tuple(plan.name(node.id) for node in nodes))
-    _tell(turn, saying, Phase.REGROUP, before=before)
+    narration = explain_left_behind(plan.design.pools[0].name, tuple(plan.name(node.id) for node in nodes))
+    _tell(turn, narration, Phase.REGROUP, before=before)
 
 
 def _interrupt_repair(turn: EventContext) -> None:
@@ -120,7 +120,7 @@ def _interrupt_repair(turn: EventContext) -> None:
     node = turn.state.node(running.target)
     if _job_of(turn, node) is None or _rate_kib_s(turn, node) * BITS_PER_KIB != running.rate_bps:
         turn.drop(running)
-        _tell(turn, interrupted_saying(turn.plan.name(node.id)), Phase.RESYNC, before="In Service")
+        _tell(turn, explain_interrupted_repair(turn.plan.name(node.id)), Phase.RESYNC, before="In Service")
 
 
 def _start_repair(turn: EventContext) -> None:
@@ -159,6 +159,6 @@ def _rate_kib_s(turn: EventContext, node: NodeState) -> int:
     return repair_kib_s(turn.plan.design, turn.down, turn.plan.nodes[node.id], turn.state.quorum.living)
 
 
-def _tell(turn: EventContext, saying: Narration, phase: Phase, *, before: str) -> None:
+def _tell(turn: EventContext, narration: Narration, phase: Phase, *, before: str) -> None:
     after = pool_health(turn.plan.design, turn.state)
-    turn.tell(saying, phase=phase, subject=turn.plan.design.pools[0].id, before=before, after=after)
+    turn.record(narration, phase=phase, subject=turn.plan.design.pools[0].id, before=before, after=after)

@@ -19,10 +19,10 @@ from designer.engine.cluster.acts.guest import (
     shut_down,
     switch_off,
 )
-from designer.engine.cluster.acts.pair import change_if_possible, send_rest, tell_copying
+from designer.engine.cluster.acts.pair import change_if_possible, record_copying, send_rest
 from designer.engine.cluster.isolation import end_quarantine, end_resiliency_period, isolate, quarantine
 from designer.engine.cluster.membership import arbitrate, detect, regroup, regroup_if_needed, settle
-from designer.engine.cluster.pausing import await_storage, end_volume_failover, tell_paused
+from designer.engine.cluster.pausing import await_storage, end_volume_failover, record_paused
 from designer.engine.cluster.restart_policy import retry_resource
 from designer.engine.cluster.waits import hold_for_regroup, hold_for_update
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
@@ -31,8 +31,8 @@ from designer.engine.kernel.events import Advance, EvaluateGroups, EvaluateStora
 from designer.engine.kernel.queries import are_connected
 from designer.engine.kernel.state import MOVEMENTS, Act, Procedure, ProcedureKind, Stage
 from designer.engine.kernel.timeline import Outcome
-from designer.engine.narration.group import failback_window_saying, retry_saying
-from designer.engine.narration.movement import cleanup_saying, done_saying, rolled_back_saying
+from designer.engine.narration.group import explain_failback_window, explain_retry
+from designer.engine.narration.movement import explain_cleanup, explain_completion, explain_rollback_end
 from designer.engine.operations.degradation import await_silence, fall_silent
 from designer.engine.operations.pool_repair import begin_repair, end_repair
 from designer.engine.operations.volume_move import hand_volume_over, hold_volume
@@ -76,7 +76,7 @@ def _is_over(procedure: Procedure, index: int | None, now_us: int) -> bool:
 
 def _wait(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if procedure.kind is ProcedureKind.RESYNC and stage.trigger is None and stage.duration_us:
-        tell_copying(turn, stage)
+        record_copying(turn, stage)
     elif stage.trigger == "stall":
         stall(turn, procedure, stage)
 
@@ -84,8 +84,8 @@ def _wait(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 def _clean_up(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     turn.put_procedure(replace(procedure, reserved_mib=0))
     heard = are_connected(turn.plan, turn.state, procedure.source, procedure.target)
-    saying = cleanup_saying(turn.plan.name(procedure.subject), turn.plan.name(procedure.source), heard=heard)
-    turn.tell_stage(saying, stage, subject=procedure.subject, before="running")
+    narration = explain_cleanup(turn.plan.name(procedure.subject), turn.plan.name(procedure.source), heard=heard)
+    turn.record_stage(narration, stage, subject=procedure.subject, before="running")
 
 
 def _finish(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -93,8 +93,8 @@ def _finish(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if procedure.kind is ProcedureKind.RETRY:
         group = next(group for group in turn.state.groups if group.id == procedure.subject)
         before = turn.vm(group.vm).condition.value
-        turn.tell(
-            retry_saying(turn.plan.name(group.vm)), phase=stage.phase, subject=group.vm, before=before, after=before
+        turn.record(
+            explain_retry(turn.plan.name(group.vm)), phase=stage.phase, subject=group.vm, before=before, after=before
         )
         if stage.resource is not None:
             retry_resource(turn, group, stage.resource)
@@ -102,8 +102,8 @@ def _finish(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if procedure.kind is ProcedureKind.FAILBACK:
         group = next(group for group in turn.state.groups if group.id == procedure.subject)
         before = turn.vm(group.vm).condition.value
-        turn.tell(
-            failback_window_saying(turn.plan.name(group.vm)),
+        turn.record(
+            explain_failback_window(turn.plan.name(group.vm)),
             phase=stage.phase,
             subject=group.vm,
             before=before,
@@ -117,8 +117,8 @@ def _finish(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if procedure.source == procedure.target:
         turn.conclude(vm_id, Outcome.FAILED)
         node = plan.name(procedure.source)
-        turn.tell(
-            rolled_back_saying(plan.name(vm_id), node),
+        turn.record(
+            explain_rollback_end(plan.name(vm_id), node),
             phase=stage.phase,
             subject=vm_id,
             before="running",
@@ -127,7 +127,9 @@ def _finish(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     else:
         turn.conclude(vm_id, Outcome.COMPLETED)
         before, after = plan.name(procedure.source), plan.name(procedure.target)
-        turn.tell(done_saying(plan.name(vm_id), after), phase=stage.phase, subject=vm_id, before=before, after=after)
+        turn.record(
+            explain_completion(plan.name(vm_id), after), phase=stage.phase, subject=vm_id, before=before, after=after
+        )
     turn.call(MoveNext(), Priority.WORKLOAD)
 
 
@@ -174,7 +176,7 @@ _ACTS: dict[Act, Callable[[EventContext, Procedure, Stage], None]] = {
     Act.FALL_SILENT: fall_silent,
     Act.ISOLATE: isolate,
     Act.GIVE_UP_NODE: end_resiliency_period,
-    Act.PAUSE_CRITICAL: tell_paused,
+    Act.PAUSE_CRITICAL: record_paused,
     Act.AWAIT_STORAGE: await_storage,
     Act.CONTINUE: end_volume_failover,
     Act.KEEP_OUT: quarantine,

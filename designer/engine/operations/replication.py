@@ -37,17 +37,17 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.tracking.storage import judged
-from designer.engine.narration.active_active import auto_resume_saying
-from designer.engine.narration.group import service_back_saying
+from designer.engine.narration.active_active import explain_auto_resume
+from designer.engine.narration.group import explain_service_back
 from designer.engine.narration.pair import (
-    autolink_saying,
-    limbo_over_saying,
-    limbo_saying,
-    not_done_saying,
-    resumed_saying,
-    resync_interrupted_saying,
+    explain_autolink,
+    explain_limbo,
+    explain_limbo_end,
+    explain_rejection,
+    explain_resumption,
+    explain_resync_interrupted,
 )
-from designer.engine.narration.storage_replica import former_source_saying
+from designer.engine.narration.storage_replica import explain_former_source
 from designer.engine.operations.movement import reevaluate_procedures
 from designer.engine.operations.volume_move import reevaluate_volume_moves
 from designer.engine.transfer.resync import is_changing, start_copying
@@ -135,18 +135,18 @@ def _abort_resync(turn: EventContext, pair: PairCondition, missing_kib: int) -> 
     older = next(array for array in (pair.source, pair.target or "") if array != newer)
     name, state = turn.plan.name, turn.pair(pair.id).state.value
     only_there = (missing_kib, turn.now_us - since_us)
-    saying = resync_interrupted_saying(name(pair.id), name(newer), name(older), only_there)
-    turn.tell(saying, phase=Phase.DETECT, subject=pair.id, before=state, after=state)
+    narration = explain_resync_interrupted(name(pair.id), name(newer), name(older), only_there)
+    turn.record(narration, phase=Phase.DETECT, subject=pair.id, before=state, after=state)
 
 
 def _drop_unstarted_resync(turn: EventContext, running: Procedure) -> None:
     """Drop a requested resync whose link failed before it began."""
     turn.drop(running)
     name, state = turn.plan.name(running.subject), turn.pair(running.subject).state.value
-    saying = not_done_saying(
+    narration = explain_rejection(
         msg("replication of {name}", name=name), msg("The arrays have no connectivity to each other.")
     )
-    turn.tell(saying, phase=Phase.DETECT, subject=running.subject, before=state, after=state)
+    turn.record(narration, phase=Phase.DETECT, subject=running.subject, before=state, after=state)
 
 
 def _partition(turn: EventContext, pair: PairCondition) -> None:
@@ -167,17 +167,17 @@ def _partition(turn: EventContext, pair: PairCondition) -> None:
         Stage(Phase.DETECT, Act.PAIR, pair=pair.id, trigger=trigger.value),
     )
     turn.start(Procedure(0, ProcedureKind.RESYNC, pair.id, pair.source, pair.target or pair.source, stages))
-    saying = limbo_saying(turn.plan.name(pair.id), limbo_us)
+    narration = explain_limbo(turn.plan.name(pair.id), limbo_us)
     state = pair.state.value
-    turn.tell(saying, phase=Phase.DETECT, subject=pair.id, before=state, after=state, duration_us=limbo_us)
+    turn.record(narration, phase=Phase.DETECT, subject=pair.id, before=state, after=state, duration_us=limbo_us)
 
 
 def _end_limbo(turn: EventContext, running: Procedure) -> None:
     turn.drop(running)
     turn.put_writes(replace(turn.count_writes(running.subject), held=False))
     state = turn.pair(running.subject).state.value
-    saying = limbo_over_saying(turn.plan.name(running.subject))
-    turn.tell(saying, phase=Phase.DETECT, subject=running.subject, before=state, after=state)
+    narration = explain_limbo_end(turn.plan.name(running.subject))
+    turn.record(narration, phase=Phase.DETECT, subject=running.subject, before=state, after=state)
 
 
 def _is_limbo(procedure: Procedure) -> bool:
@@ -224,8 +224,8 @@ def _handle_restored_links(turn: EventContext, down: Down) -> None:
         if pair.target is None or pair.id not in replicating:
             continue
         if pair.state is PairState.SPLIT and pair.writable == pair.target and is_replica(turn.plan.luns[pair.id]):
-            saying = former_source_saying(turn.plan.name(pair.id), turn.plan.name(pair.source))
-            change_pair(turn, pair.id, PairTrigger.PROMOTE_TARGET, Phase.RESYNC, saying=saying)
+            narration = explain_former_source(turn.plan.name(pair.id), turn.plan.name(pair.source))
+            change_pair(turn, pair.id, PairTrigger.PROMOTE_TARGET, Phase.RESYNC, saying=narration)
         if is_replica(turn.plan.luns[pair.id]) and turn.pair(pair.id).state is PairState.FAILED_OVER:
             _reverse_replica(turn, turn.pair(pair.id))
         if pair.state not in _APART:
@@ -236,8 +236,8 @@ def _handle_restored_links(turn: EventContext, down: Down) -> None:
                 change_pair(turn, pair.id, PairTrigger.LINE_BACK, Phase.DETECT)
         elif resumes and turn.procedure_of(pair.id) is None and not is_changing(turn, pair.id):
             state = pair.state.value
-            saying = _resume_saying(turn.plan.design, turn.plan.luns[pair.id])
-            turn.tell(saying, phase=Phase.RESYNC, subject=pair.id, before=state, after=state)
+            narration = _explain_resume(turn.plan.design, turn.plan.luns[pair.id])
+            turn.record(narration, phase=Phase.RESYNC, subject=pair.id, before=state, after=state)
             start_copying(turn, (pair.id,), (PairTrigger.RESUME, PairTrigger.SYNCHRONIZED))
 
 
@@ -248,18 +248,18 @@ def _is_failing_over(turn: EventContext, pair_id: str) -> bool:
     return any(stage.pair == pair_id and stage.trigger in UNILATERAL_TRIGGERS for stage in ahead)
 
 
-def _resume_saying(design: Design, lun: LunPair) -> Narration:
+def _explain_resume(design: Design, lun: LunPair) -> Narration:
     if is_replica(lun):
-        return resumed_saying(lun.name)
-    return autolink_saying(lun.name) if lun.autolink_recovery else auto_resume_saying(design, lun)
+        return explain_resumption(lun.name)
+    return explain_autolink(lun.name) if lun.autolink_recovery else explain_auto_resume(design, lun)
 
 
 def _reverse_replica(turn: EventContext, pair: PairCondition) -> None:
     """Reverse Storage Replica's direction as soon as the other side is back; it has no fixed R1 to return to."""
     if turn.procedure_of(pair.id) is None and not is_changing(turn, pair.id) and pair.id not in turn.state.no_swap:
         state = pair.state.value
-        turn.tell(
-            resumed_saying(turn.plan.name(pair.id)), phase=Phase.RESYNC, subject=pair.id, before=state, after=state
+        turn.record(
+            explain_resumption(turn.plan.name(pair.id)), phase=Phase.RESYNC, subject=pair.id, before=state, after=state
         )
         start_copying(turn, (pair.id,), (PairTrigger.SWAP, PairTrigger.SYNCHRONIZED))
 
@@ -305,14 +305,14 @@ def _unstall(turn: EventContext) -> None:
             continue
         turn.drop(procedure)
         turn.vm_does(procedure.subject, VmTrigger.UNSTALL)
-        saying = Narration(
+        narration = Narration(
             msg("The disk of {vm} responds again", vm=turn.plan.name(procedure.subject)),
             msg("The storage recovered before the I/O timeout."),
             msg("The disk resource would have failed and the VM gone down."),
             "docs/model/timings.md",
             StepKind.DISK_RESPONDS,
         )
-        turn.tell(saying, phase=Phase.DETECT, subject=procedure.subject, before="stalled", after="running")
+        turn.record(narration, phase=Phase.DETECT, subject=procedure.subject, before="stalled", after="running")
 
 
 def _recover_disks(turn: EventContext) -> None:
@@ -342,8 +342,8 @@ def _lose_enabler(turn: EventContext, down: Down) -> None:
         if not lacks_enabler(turn.state, procedure.subject, procedure.source):
             turn.drop(procedure)
             name = turn.plan.name
-            saying = service_back_saying(name(procedure.subject), name(procedure.source))
-            turn.tell(saying, phase=Phase.DETECT, subject=procedure.subject, before="running", after="running")
+            narration = explain_service_back(name(procedure.subject), name(procedure.source))
+            turn.record(narration, phase=Phase.DETECT, subject=procedure.subject, before="running", after="running")
     if not down.enablers:
         return
     for vm in turn.state.vms:

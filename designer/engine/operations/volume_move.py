@@ -20,11 +20,11 @@ from designer.engine.kernel.queries import case_of, is_up, planned_decision
 from designer.engine.kernel.state import Act, ClusterState, Phase, Procedure, ProcedureKind, Stage, VmCondition
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.narration.volume_move import (
-    io_paused_saying,
-    io_resumed_saying,
-    not_moved_saying,
-    owned_saying,
-    requested_saying,
+    explain_io_pause,
+    explain_io_resumption,
+    explain_new_owner,
+    explain_not_moved,
+    explain_request,
 )
 from designer.engine.transfer.resync import drain_us
 from designer.model.array import LunPair, ReplicationMode
@@ -105,8 +105,8 @@ def hold_volume(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     for vm_id in _users(turn.plan, luns):
         if turn.vm(vm_id).condition is VmCondition.RUNNING and turn.state.procedure_of(vm_id) is None:
             turn.vm_does(vm_id, VmTrigger.STALL)
-    saying = io_paused_saying(tuple(map(turn.plan.name, luns)), stage.duration_us)
-    _record(turn, procedure.source, saying, stage.phase, duration_us=stage.duration_us)
+    narration = explain_io_pause(tuple(map(turn.plan.name, luns)), stage.duration_us)
+    _record(turn, procedure.source, narration, stage.phase, duration_us=stage.duration_us)
 
 
 def hand_volume_over(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -124,7 +124,7 @@ def hand_volume_over(turn: EventContext, procedure: Procedure, stage: Stage) -> 
         for trigger in (PairTrigger.FAIL_OVER, PairTrigger.SWAP, in_sync):
             change_pair(turn, lun_id, trigger, Phase.ROLE_CHANGE)
     for lun_id in luns or (procedure.source,):
-        _record(turn, lun_id, owned_saying(plan.name(lun_id), plan.name(procedure.target)), stage.phase)
+        _record(turn, lun_id, explain_new_owner(plan.name(lun_id), plan.name(procedure.target)), stage.phase)
     _resume_io(turn, procedure)
     redirect(turn)
     turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
@@ -148,8 +148,8 @@ def _begin(turn: EventContext, lun_id: str, node_id: str) -> bool:
         stages += [Stage(Phase.PRE_CHECK, Act.WAIT, pair=lun) for lun in luns]
         stages.append(Stage(Phase.ROLE_CHANGE, Act.HOLD_VOLUME, pause_us))
     stages.append(Stage(Phase.ONLINE, Act.OWN_VOLUME, node=node_id))
-    saying = requested_saying(tuple(map(plan.name, luns or (lun_id,))), plan.name(node_id), reverses=bool(luns))
-    _record(turn, lun_id, saying, Phase.PRE_CHECK, duration_us=check_us)
+    narration = explain_request(tuple(map(plan.name, luns or (lun_id,))), plan.name(node_id), reverses=bool(luns))
+    _record(turn, lun_id, narration, Phase.PRE_CHECK, duration_us=check_us)
     turn.start(Procedure(0, ProcedureKind.VOLUME, _SUBJECT.format(lun_id), lun_id, node_id, tuple(stages)))
     return True
 
@@ -239,16 +239,16 @@ def _resume_io(turn: EventContext, procedure: Procedure) -> None:
     for vm_id in held:
         turn.vm_does(vm_id, VmTrigger.UNSTALL)
     if held:
-        _record(turn, procedure.source, io_resumed_saying(tuple(map(turn.plan.name, luns))), Phase.RESUME)
+        _record(turn, procedure.source, explain_io_resumption(tuple(map(turn.plan.name, luns))), Phase.RESUME)
 
 
 def _give_up(turn: EventContext, lun_id: str, luns: tuple[str, ...], reason: Message, *, outcome: Outcome) -> None:
     staying = _users(turn.plan, luns)
     turn.set(queue=tuple(vm_id for vm_id in turn.state.queue if vm_id not in staying))
     turn.conclude(lun_id, outcome)
-    _record(turn, lun_id, not_moved_saying((turn.plan.name(lun_id),), reason), Phase.PRE_CHECK)
+    _record(turn, lun_id, explain_not_moved((turn.plan.name(lun_id),), reason), Phase.PRE_CHECK)
 
 
-def _record(turn: EventContext, lun_id: str, saying: Narration, phase: Phase, *, duration_us: int = 0) -> None:
+def _record(turn: EventContext, lun_id: str, narration: Narration, phase: Phase, *, duration_us: int = 0) -> None:
     state = turn.pair(lun_id).state.value
-    turn.tell(saying, phase=phase, subject=lun_id, before=state, after=state, duration_us=duration_us)
+    turn.record(narration, phase=phase, subject=lun_id, before=state, after=state, duration_us=duration_us)

@@ -37,7 +37,7 @@ from designer.engine.kernel.state import (
     ProcedureKind,
     Stage,
 )
-from designer.engine.narration.movement import share_saying
+from designer.engine.narration.movement import explain_bandwidth_share
 from designer.engine.transfer.resync import drain_kib, ends_of, line_kib_s, saved_kib, written_kib_s
 from designer.model.link import ReplicationLink
 from designer.resilience.failover.resync import copy_us, links_between
@@ -274,8 +274,12 @@ def _reschedule(turn: EventContext, procedure: Procedure, rate_bps: int, *, shar
     turn.call(Advance(changed.serial, changed.index), PRIORITY_OF[changed.kind], now.duration_us)
     left = changed.left_kib if changed.kind is ProcedureKind.RESYNC else now.volume_kib
     state = _state_of(turn, changed)
-    saying = share_saying(turn.plan.name(changed.subject), left, rate_text_of(rate_bps), _share_reason(turn, sharing))
-    turn.tell(saying, phase=now.phase, subject=changed.subject, before=state, after=state, duration_us=now.duration_us)
+    narration = explain_bandwidth_share(
+        turn.plan.name(changed.subject), left, rate_text_of(rate_bps), _share_reason(turn, sharing)
+    )
+    turn.record(
+        narration, phase=now.phase, subject=changed.subject, before=state, after=state, duration_us=now.duration_us
+    )
 
 
 def _reschedule_round(turn: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:

@@ -87,7 +87,9 @@ def test_the_migration_passes_the_phases_in_the_order_of_the_article(ask: Ask, a
     assert set(run["resources"]["vm-01"].values()) == {"Online"}
     assert run["safety"] == {"violations": []}
     told = {"text", "why", "otherwise", "source"}
-    assert {"n", "time_s", "duration_s", "phase", "subject", "from", "to", "cause"} | told == set(run["steps"][0])
+    assert {"n", "time_s", "duration_s", "kind", "phase", "subject", "from", "to", "cause"} | told == set(
+        run["steps"][0]
+    )
     assert {"n", "sent_mib", "time_s"} <= set(run["rounds"][0])
 
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.engine.cluster.pausing import pause_instead, time_out
-from designer.engine.cluster.restart_policy import fail_resource, fault_saying, hold, take_down_with
+from designer.engine.cluster.restart_policy import explain_resource_fault, fail_resource, hold, take_down_with
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
@@ -23,17 +23,17 @@ from designer.engine.kernel.state import (
     Waiting,
 )
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.narration.active_active import no_side_serves_saying
+from designer.engine.narration.active_active import explain_no_side_serves
 from designer.engine.narration.group import (
-    disk_back_saying,
-    given_up_saying,
-    left_failed_saying,
-    no_copy_reached_saying,
-    no_service_saying,
-    restarts_over_saying,
-    service_restart_saying,
+    explain_disk_back,
+    explain_given_up,
+    explain_left_failed,
+    explain_no_copy_reached,
+    explain_no_service,
+    explain_restarts_over,
+    explain_service_restart,
+    explain_stop,
     status_text,
-    stopped_saying,
 )
 from designer.model.workload import RestartAction
 from designer.storage.access import reachable_arrays
@@ -43,7 +43,7 @@ def stall(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Stall a VM on its disk until the I/O timeout."""
     vm_id = procedure.subject
     turn.vm_does(vm_id, VmTrigger.STALL)
-    saying = stopped_saying(
+    narration = explain_stop(
         turn.plan.name(vm_id),
         msg(
             "The disk of {vm} does not respond on {node}",
@@ -53,7 +53,7 @@ def stall(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         msg("The node cannot access a writable copy; its I/O waits until the timeout."),
         StepKind.VM_STALLED,
     )
-    turn.tell_stage(saying, stage, subject=vm_id, before="running", after="stalled")
+    turn.record_stage(narration, stage, subject=vm_id, before="running", after="stalled")
 
 
 def storage_is_back(turn: EventContext, procedure: Procedure) -> bool:
@@ -66,8 +66,8 @@ def recover_disk(turn: EventContext, procedure: Procedure) -> None:
     turn.drop(procedure)
     _fail_pending_attempt(turn, vm_id, ResourceKind.DISK)
     _take_down(turn, vm_id, failed=None)
-    saying = disk_back_saying(name(vm_id), name(turn.vm(vm_id).node))
-    turn.tell(saying, phase=Phase.RESTART, subject=vm_id, before="failed", after="failed")
+    narration = explain_disk_back(name(vm_id), name(turn.vm(vm_id).node))
+    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed", after="failed")
     turn.call(EvaluateGroups(), Priority.AVAILABILITY)
 
 
@@ -77,8 +77,8 @@ def fail_or_pause(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     if stage.trigger == "fault":
         group = turn.group(vm_id)
         if group is not None and stage.resource is not None and stage.resource in group.faults:
-            saying = fault_saying(turn, vm_id, stage.resource)
-            fail_resource(turn, vm_id, stage.resource, saying, phase=Phase.DETECT)
+            narration = explain_resource_fault(turn, vm_id, stage.resource)
+            fail_resource(turn, vm_id, stage.resource, narration, phase=Phase.DETECT)
         turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
         return
     if turn.vm(vm_id).condition is VmCondition.PAUSED_CRITICAL:
@@ -92,14 +92,14 @@ def fail_or_pause(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     why = msg("The I/O timeout has expired, and the resource reports failure.")
     if kind is ResourceKind.ENABLER:
         why = msg("The service does not respond to the cluster's health check, so the resource has failed.")
-    saying = stopped_saying(
+    narration = explain_stop(
         plan.name(vm_id),
         msg("{resource} of {vm} has failed; its dependents go offline", resource=kind.value, vm=plan.name(vm_id)),
         why,
         StepKind.RESOURCE_FAILED,
     )
-    turn.tell(
-        saying,
+    turn.record(
+        narration,
         phase=stage.phase,
         subject=vm_id,
         before=status_text(kind, ResourceStatus.ONLINE),
@@ -141,7 +141,7 @@ def try_again(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if not plan.chain(vm_id).admits(kind, turn.state.groups[plan.group_index[vm_id]].online):
         return  # one of its dependencies has failed too
     turn.resource_does(vm_id, kind, ResourceTrigger.BRING_ONLINE)
-    saying = Narration(
+    narration = Narration(
         msg(
             "{resource} of {vm} is retried on {node}",
             resource=kind.value,
@@ -157,7 +157,7 @@ def try_again(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         StepKind.RESOURCE_RETRIED,
     )
     before, after = status_text(kind, ResourceStatus.FAILED), status_text(kind, ResourceStatus.ONLINE_PENDING)
-    turn.tell_stage(saying, stage, subject=vm_id, before=before, after=after)
+    turn.record_stage(narration, stage, subject=vm_id, before=before, after=after)
 
 
 def restart_service(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -168,8 +168,8 @@ def restart_service(turn: EventContext, procedure: Procedure, stage: Stage) -> N
     assert group is not None
     turn.put_group(with_restart(group, stage.resource, turn.now_us))
     label = status_text(stage.resource, ResourceStatus.ONLINE)
-    saying = service_restart_saying(name(vm_id), name(procedure.source))
-    turn.tell_stage(saying, stage, subject=vm_id, before=label)
+    narration = explain_service_restart(name(vm_id), name(procedure.source))
+    turn.record_stage(narration, stage, subject=vm_id, before=label)
 
 
 def _bring_providers(turn: EventContext, vm_id: str, key: str) -> None:
@@ -201,14 +201,16 @@ def end_tries(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     _take_down(turn, vm_id, failed=None)
     name = turn.plan.name
     only_here = all(attempt.node == procedure.source for attempt in procedure.stages if attempt.act is Act.RETRY)
-    saying = restarts_over_saying(name(vm_id), name(procedure.source)) if only_here else given_up_saying(name(vm_id))
+    narration = (
+        explain_restarts_over(name(vm_id), name(procedure.source)) if only_here else explain_given_up(name(vm_id))
+    )
     if kind is ResourceKind.ENABLER:
-        saying = no_service_saying(name(vm_id), name(turn.vm(vm_id).node))
+        narration = explain_no_service(name(vm_id), name(turn.vm(vm_id).node))
     elif _is_served_to_no_node(turn, vm_id):
-        saying = no_side_serves_saying(name(vm_id), name(procedure.source))
+        narration = explain_no_side_serves(name(vm_id), name(procedure.source))
     elif only_here and _has_unreachable_disk(turn, vm_id):
-        saying = no_copy_reached_saying(name(vm_id), name(procedure.source))
-    turn.tell(saying, phase=stage.phase, subject=vm_id, before="failed", after="failed")
+        narration = explain_no_copy_reached(name(vm_id), name(procedure.source))
+    turn.record(narration, phase=stage.phase, subject=vm_id, before="failed", after="failed")
 
 
 def _is_served_to_no_node(turn: EventContext, vm_id: str) -> bool:
@@ -235,8 +237,8 @@ def _is_left_failed(turn: EventContext, vm_id: str, kind: ResourceKind) -> bool:
         return False
     hold(turn, group, kind)
     turn.put_vm(replace(turn.vm(vm_id), waits_for=Waiting.RESTARTS))
-    saying = left_failed_saying(
+    narration = explain_left_failed(
         turn.plan.name(vm_id), turn.plan.resource_name(vm_id, kind), turn.plan.name(group.owner)
     )
-    turn.tell(saying, phase=Phase.RESTART, subject=vm_id, before="failed", after="failed")
+    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed", after="failed")
     return True

@@ -11,8 +11,8 @@ from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.memory_copy import boot_node, migration_way
 from designer.engine.kernel.queries import is_up, movement_obstacle, vms_on
 from designer.engine.kernel.state import Procedure, ProcedureKind, Stage, VmCondition
-from designer.engine.narration.movement import check_saying
-from designer.engine.narration.pool import storage_check_saying
+from designer.engine.narration.movement import explain_check
+from designer.engine.narration.pool import explain_storage_check
 from designer.resilience.cluster.admission import can_receive
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.storage.pool_repair import uses_pool
@@ -34,7 +34,7 @@ def check_state(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         turn,
         procedure,
         stage,
-        check_saying("state", name(vm), name(procedure.source), name(target)),
+        explain_check("state", name(vm), name(procedure.source), name(target)),
         problem=problem,
     )
 
@@ -54,8 +54,8 @@ def check_hosts(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     way = migration_way(plan, turn.down, procedure.subject, source=source, target=target)
     if problem is None and way is None:
         problem = msg("no live migration network connects {source} and {target}", source=first.name, target=second.name)
-    saying = check_saying("hosts", vm, first.name, second.name, network="" if way is None else way.network.name)
-    _record_or_cancel(turn, procedure, stage, saying, problem=problem)
+    narration = explain_check("hosts", vm, first.name, second.name, network="" if way is None else way.network.name)
+    _record_or_cancel(turn, procedure, stage, narration, problem=problem)
 
 
 def check_memory(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -68,24 +68,24 @@ def check_memory(turn: EventContext, procedure: Procedure, stage: Stage) -> None
         problem = msg(
             "{node} does not have {memory} available for it", node=plan.name(target), memory=memory_text(held)
         )
-    saying = check_saying(
+    narration = explain_check(
         "memory", plan.name(vm_id), plan.name(procedure.source), plan.name(target), memory=memory_text(held)
     )
-    _record_or_cancel(turn, procedure, stage, saying, problem=problem)
+    _record_or_cancel(turn, procedure, stage, narration, problem=problem)
 
 
 def check_storage(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Check that the storage can move to the target."""
     plan, vm_id, target = turn.plan, procedure.subject, procedure.target
     problem = movement_obstacle(plan, turn.state, vm_id, source=procedure.source, target=target)
-    saying = check_saying("storage", plan.name(vm_id), plan.name(procedure.source), plan.name(target))
+    narration = explain_check("storage", plan.name(vm_id), plan.name(procedure.source), plan.name(target))
     if uses_pool(plan.design, plan.vms[vm_id]):
-        saying = storage_check_saying(plan.name(vm_id), plan.name(target))
-    _record_or_cancel(turn, procedure, stage, saying, problem=problem)
+        narration = explain_storage_check(plan.name(vm_id), plan.name(target))
+    _record_or_cancel(turn, procedure, stage, narration, problem=problem)
 
 
 def _record_or_cancel(
-    turn: EventContext, procedure: Procedure, stage: Stage, saying: Narration, *, problem: Message | None
+    turn: EventContext, procedure: Procedure, stage: Stage, narration: Narration, *, problem: Message | None
 ) -> None:
     if problem is not None:
         cancel(turn, procedure, problem, phase=stage.phase)
@@ -94,4 +94,4 @@ def _record_or_cancel(
         turn.call(EvaluateGroups(), Priority.AVAILABILITY)
         return
     state = turn.vm(procedure.subject).condition.value
-    turn.tell_stage(saying, stage, subject=procedure.subject, before=state)
+    turn.record_stage(narration, stage, subject=procedure.subject, before=state)

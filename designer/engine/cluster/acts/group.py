@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.engine.cluster.movement_endings import roll_back_or_fail, start_roll_back
-from designer.engine.cluster.restart_policy import fail_resource, fault_saying
+from designer.engine.cluster.restart_policy import explain_resource_fault, fail_resource
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, MoveNext
@@ -28,11 +28,11 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.narration.group import (
-    group_offline_saying,
-    owner_saying,
-    resource_saying,
+    explain_group_offline,
+    explain_owner_change,
+    explain_resource_change,
+    explain_termination,
     status_text,
-    terminated_saying,
 )
 
 
@@ -48,15 +48,15 @@ def move_resource(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     if _is_skipped(turn, group, stage.resource, trigger):
         return
     if trigger is ResourceTrigger.REPORT_ONLINE and stage.resource in group.faults:
-        _fail_while_pending(turn, procedure, stage.resource, fault_saying(turn, vm_id, stage.resource))
+        _fail_while_pending(turn, procedure, stage.resource, explain_resource_fault(turn, vm_id, stage.resource))
         return
     status = turn.resource_does(vm_id, stage.resource, trigger)
     name = plan.resource_name(vm_id, stage.resource)
-    saying = resource_saying(
+    narration = explain_resource_change(
         plan.name(vm_id), plan.name(group.owner), stage.resource, stage.trigger, phase=stage.phase, name=name
     )
-    turn.tell(
-        saying,
+    turn.record(
+        narration,
         phase=stage.phase,
         subject=vm_id,
         before=status_text(name, before),
@@ -76,7 +76,7 @@ def _is_skipped(turn: EventContext, group: GroupState, key: str, trigger: Resour
 
 
 def _fail_while_pending(
-    turn: EventContext, procedure: Procedure, key: str, saying: Narration, *, is_late: bool = False
+    turn: EventContext, procedure: Procedure, key: str, narration: Narration, *, is_late: bool = False
 ) -> None:
     """Fail a resource that is coming online; the procedure continues if the VM does not depend on it."""
     vm_id = procedure.subject
@@ -90,9 +90,9 @@ def _fail_while_pending(
         turn.resource_does(vm_id, key, ResourceTrigger.FAIL)
         name = turn.plan.resource_name(vm_id, key)
         before, after = status_text(name, ResourceStatus.ONLINE_PENDING), status_text(name, ResourceStatus.FAILED)
-        turn.tell(saying, phase=procedure.phase or Phase.RESTART, subject=vm_id, before=before, after=after)
+        turn.record(narration, phase=procedure.phase or Phase.RESTART, subject=vm_id, before=before, after=after)
         return
-    end_in_failure(turn, procedure, key, saying, is_late=is_late)
+    end_in_failure(turn, procedure, key, narration, is_late=is_late)
 
 
 def end_in_failure(
@@ -110,7 +110,7 @@ def end_in_failure(
             phase, name = procedure.phase or Phase.ONLINE, plan.resource_name(vm_id, key)
             turn.resource_does(vm_id, key, ResourceTrigger.FAIL)
             before, after = status_text(name, ResourceStatus.ONLINE_PENDING), status_text(name, ResourceStatus.FAILED)
-            turn.tell(saying, phase=phase, subject=vm_id, before=before, after=after)
+            turn.record(saying, phase=phase, subject=vm_id, before=before, after=after)
             reason = msg("{resource} did not come online on {node}", resource=name, node=plan.name(procedure.target))
             start_roll_back(turn, procedure, reason)
             return
@@ -138,7 +138,7 @@ def terminate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         return  # it was skipped because its dependencies are not online
     name = plan.resource_name(vm_id, key)
     settings = plan.chain(vm_id).settings[key]
-    saying = terminated_saying(
+    narration = explain_termination(
         plan.name(vm_id),
         plan.name(group.owner),
         name,
@@ -147,12 +147,12 @@ def terminate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         online=stage.trigger == ResourceTrigger.BRING_ONLINE.value,
     )
     if stage.trigger == ResourceTrigger.BRING_ONLINE.value:
-        _fail_while_pending(turn, procedure, key, saying, is_late=True)
+        _fail_while_pending(turn, procedure, key, narration, is_late=True)
         return
     turn.resource_does(vm_id, key, ResourceTrigger.FAIL)
     status = turn.resource_does(vm_id, key, ResourceTrigger.TAKE_OFFLINE)
-    turn.tell(
-        saying,
+    turn.record(
+        narration,
         phase=stage.phase,
         subject=vm_id,
         before=status_text(name, ResourceStatus.OFFLINE_PENDING),
@@ -165,8 +165,8 @@ def take_down_rest(turn: EventContext, procedure: Procedure, stage: Stage) -> No
     vm_id, plan = procedure.subject, turn.plan
     turn.resources_do(vm_id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
     before = turn.vm(vm_id).condition.value
-    saying = group_offline_saying(plan.name(vm_id), plan.name(procedure.source))
-    turn.tell(saying, phase=stage.phase, subject=vm_id, before=before, after=before)
+    narration = explain_group_offline(plan.name(vm_id), plan.name(procedure.source))
+    turn.record(narration, phase=stage.phase, subject=vm_id, before=before, after=before)
 
 
 def hand_over(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -191,4 +191,6 @@ def hand_over(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     else:
         turn.put_group(replace(moved, is_away=False))
     before, after = plan.name(group.owner), plan.name(stage.node)
-    turn.tell_stage(owner_saying(plan.name(vm_id), before, after), stage, subject=vm_id, before=before, after=after)
+    turn.record_stage(
+        explain_owner_change(plan.name(vm_id), before, after), stage, subject=vm_id, before=before, after=after
+    )

@@ -6,21 +6,21 @@ from designer.base.texts import msg
 from designer.base.units import US_PER_MS
 from designer.engine.cluster.acts.group import end_in_failure
 from designer.engine.cluster.movement_endings import cancel
-from designer.engine.cluster.restart_policy import fault_saying
+from designer.engine.cluster.restart_policy import explain_resource_fault
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.memory_copy import migration_way
 from designer.engine.kernel.state import MOVEMENTS, Procedure, ResourceKind, Stage, VmCondition
-from designer.engine.narration.group import boot_saying, resource_saying, running_saying
+from designer.engine.narration.group import explain_boot, explain_resource_change, explain_running
 from designer.engine.narration.movement import (
-    connect_saying,
-    pause_saying,
-    restore_saying,
-    resume_saying,
-    round_saying,
-    save_saying,
-    shut_down_saying,
+    explain_pause,
+    explain_restore,
+    explain_resume,
+    explain_round,
+    explain_save,
+    explain_setup,
+    explain_shutdown,
 )
 from designer.resilience.cluster.admission import share_out
 from designer.resilience.cluster.cpu_compatibility import shows_same_cpu
@@ -38,16 +38,16 @@ def connect(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         )
         return
     turn.put_procedure(replace(procedure, reserved_mib=held, network=way.network.id))
-    saying = connect_saying(
+    narration = explain_setup(
         plan.name(procedure.subject), plan.name(procedure.source), plan.name(procedure.target), held, way=way
     )
-    turn.tell_stage(saying, stage, subject=procedure.subject, before="running")
+    turn.record_stage(narration, stage, subject=procedure.subject, before="running")
 
 
 def send(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record one pre-copy round."""
     plan = turn.plan
-    saying = round_saying(
+    narration = explain_round(
         plan.name(procedure.subject),
         plan.name(procedure.source),
         plan.name(procedure.target),
@@ -56,14 +56,14 @@ def send(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         transport=transport_of(plan.design),
         saving_percent=saving_percent(plan.design),
     )
-    turn.tell_stage(saying, stage, subject=procedure.subject, before="running")
+    turn.record_stage(narration, stage, subject=procedure.subject, before="running")
 
 
 def pause(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Begin the blackout of a live migration."""
     turn.vm_does(procedure.subject, VmTrigger.PAUSE)
-    saying = pause_saying(turn.plan.name(procedure.subject), turn.plan.name(procedure.target), stage.volume_kib)
-    turn.tell_stage(saying, stage, subject=procedure.subject, before="running", after="paused")
+    narration = explain_pause(turn.plan.name(procedure.subject), turn.plan.name(procedure.target), stage.volume_kib)
+    turn.record_stage(narration, stage, subject=procedure.subject, before="running", after="paused")
 
 
 def save(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -71,8 +71,8 @@ def save(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     vm_id = procedure.subject
     turn.vm_does(vm_id, VmTrigger.SAVE)
     turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.TAKE_OFFLINE)
-    saying = save_saying(turn.plan.name(vm_id), turn.vm(vm_id).assigned_mib)
-    turn.tell_stage(saying, stage, subject=vm_id, before="running", after="saving")
+    narration = explain_save(turn.plan.name(vm_id), turn.vm(vm_id).assigned_mib)
+    turn.record_stage(narration, stage, subject=vm_id, before="running", after="saving")
 
 
 def shut_down(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -80,7 +80,7 @@ def shut_down(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     vm_id = procedure.subject
     turn.vm_does(vm_id, VmTrigger.SHUT_DOWN)
     turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.TAKE_OFFLINE)
-    turn.tell_stage(shut_down_saying(turn.plan.name(vm_id)), stage, subject=vm_id, before="running", after="stopping")
+    turn.record_stage(explain_shutdown(turn.plan.name(vm_id)), stage, subject=vm_id, before="running", after="stopping")
 
 
 def switch_off(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -89,7 +89,7 @@ def switch_off(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     before = turn.vm(vm_id).condition.value
     turn.vm_does(vm_id, VmTrigger.SAVED if turn.vm(vm_id).condition is VmCondition.SAVING else VmTrigger.SWITCHED_OFF)
     turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.REPORT_OFFLINE)
-    saying = resource_saying(
+    narration = explain_resource_change(
         turn.plan.name(vm_id),
         turn.plan.name(procedure.source),
         ResourceKind.VM,
@@ -97,8 +97,8 @@ def switch_off(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         phase=stage.phase,
         name=turn.plan.resource_name(vm_id, ResourceKind.VM),
     )
-    turn.tell(
-        saying,
+    turn.record(
+        narration,
         phase=stage.phase,
         subject=vm_id,
         before=before,
@@ -110,9 +110,9 @@ def switch_off(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 def resume(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record that a paused VM is about to resume on the target."""
     vm_id = procedure.subject
-    saying = resume_saying(turn.plan.name(vm_id), turn.plan.name(procedure.target))
+    narration = explain_resume(turn.plan.name(vm_id), turn.plan.name(procedure.target))
     state = turn.vm(vm_id).condition.value
-    turn.tell_stage(saying, stage, subject=vm_id, before=state)
+    turn.record_stage(narration, stage, subject=vm_id, before=state)
 
 
 def restore(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -121,8 +121,8 @@ def restore(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     turn.vm_does(vm_id, VmTrigger.RESTORE)
     turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
     vm = turn.vm(vm_id)
-    saying = restore_saying(turn.plan.name(vm_id), turn.plan.name(vm.node), vm.assigned_mib)
-    turn.tell_stage(saying, stage, subject=vm_id, before="saved", after="starting")
+    narration = explain_restore(turn.plan.name(vm_id), turn.plan.name(vm.node), vm.assigned_mib)
+    turn.record_stage(narration, stage, subject=vm_id, before="saved", after="starting")
 
 
 def boot(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -133,8 +133,8 @@ def boot(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
     memory = turn.plan.vms[vm_id].memory.startup_mib
     turn.put_vm(replace(turn.vm(vm_id), restarted=True, assigned_mib=memory))
-    saying = boot_saying(turn.plan.name(vm_id), turn.plan.name(turn.vm(vm_id).node))
-    turn.tell_stage(saying, stage, subject=vm_id, before=before, after="starting")
+    narration = explain_boot(turn.plan.name(vm_id), turn.plan.name(turn.vm(vm_id).node))
+    turn.record_stage(narration, stage, subject=vm_id, before=before, after="starting")
 
 
 def run_on(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -142,7 +142,7 @@ def run_on(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     vm_id = procedure.subject
     vm, group = turn.vm(vm_id), turn.group(vm_id)
     if vm.condition is VmCondition.STARTING and group is not None and ResourceKind.VM in group.faults:
-        end_in_failure(turn, procedure, ResourceKind.VM, fault_saying(turn, vm_id, ResourceKind.VM))
+        end_in_failure(turn, procedure, ResourceKind.VM, explain_resource_fault(turn, vm_id, ResourceKind.VM))
         return
     if group is not None and group.wandered and not group.faults:
         turn.put_group(replace(group, wandered=0))
@@ -155,8 +155,8 @@ def run_on(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         _balance(turn, node)
     since = turn.now_us if vm.down_since_us is None else vm.down_since_us
     kept_us = None if vm.restarted else _tolerance_us(turn)
-    saying = running_saying(turn.plan.name(vm_id), turn.plan.name(vm.node), turn.now_us - since, kept_us=kept_us)
-    turn.tell_stage(saying, stage, subject=vm_id, before=vm.condition.value, after="running")
+    narration = explain_running(turn.plan.name(vm_id), turn.plan.name(vm.node), turn.now_us - since, kept_us=kept_us)
+    turn.record_stage(narration, stage, subject=vm_id, before=vm.condition.value, after="running")
 
 
 def restart_guest(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -164,8 +164,8 @@ def restart_guest(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     turn.resource_does(procedure.subject, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
     _power_on(turn, procedure.subject)
     turn.put_vm(replace(turn.vm(procedure.subject), restarted=True))
-    saying = boot_saying(turn.plan.name(procedure.subject), turn.plan.name(procedure.source))
-    turn.tell_stage(saying, stage, subject=procedure.subject, before="failed", after="starting")
+    narration = explain_boot(turn.plan.name(procedure.subject), turn.plan.name(procedure.source))
+    turn.record_stage(narration, stage, subject=procedure.subject, before="failed", after="starting")
 
 
 def _power_on(turn: EventContext, vm_id: str) -> None:

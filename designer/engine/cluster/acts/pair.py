@@ -7,16 +7,16 @@ from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.machines.volume import PAIR, PairTrigger
 from designer.engine.kernel.queries import replicates
 from designer.engine.kernel.state import MOVEMENTS, Act, Phase, Procedure, ProcedureKind, Stage
-from designer.engine.narration.active_active import active_saying
+from designer.engine.narration.active_active import explain_active_transition
 from designer.engine.narration.pair import (
-    copy_back_saying,
-    copying_saying,
-    drain_saying,
+    explain_copy_back,
+    explain_pending_writes,
+    explain_r1_updated,
+    explain_replica_transition,
+    explain_running_resync,
+    explain_swap_failed,
+    explain_transition,
     loss_text,
-    pair_saying,
-    r1_updated_saying,
-    replica_saying,
-    swap_failed_saying,
 )
 from designer.model.array import PairState, ReplicationMode
 from designer.model.products import product_of
@@ -50,8 +50,8 @@ def change_if_possible(turn: EventContext, procedure: Procedure, stage: Stage) -
         if procedure.kind is ProcedureKind.RESYNC:
             turn.drop(procedure)  # nothing left to do: R1 is up to date and keeps its role
         name, state = turn.plan.name, pair.state.value
-        saying = swap_failed_saying(name(pair.id), name(pair.target or pair.source), name(pair.source))
-        turn.tell_stage(saying, stage, subject=pair.id, before=state)
+        narration = explain_swap_failed(name(pair.id), name(pair.target or pair.source), name(pair.source))
+        turn.record_stage(narration, stage, subject=pair.id, before=state)
         return
     change_pair(turn, stage.pair, trigger, stage.phase, duration_us=stage.duration_us)
 
@@ -94,21 +94,21 @@ def send_rest(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if (returns or procedure.kind not in MOVEMENTS) and not stage.duration_us:
         return
     if returns:
-        saying = copy_back_saying(name(pair.id), name(pair.source), name(pair.target or pair.source))
+        narration = explain_copy_back(name(pair.id), name(pair.source), name(pair.target or pair.source))
     else:
-        saying = drain_saying(name(pair.id), name(pair.target or pair.source))
-    turn.tell_stage(saying, stage, subject=pair.id, before=pair.state.value)
+        narration = explain_pending_writes(name(pair.id), name(pair.target or pair.source))
+    turn.record_stage(narration, stage, subject=pair.id, before=pair.state.value)
 
 
-def tell_copying(turn: EventContext, stage: Stage) -> None:
+def record_copying(turn: EventContext, stage: Stage) -> None:
     """Record that a resync started earlier is still running."""
     assert stage.pair is not None
     pair, name = turn.pair(stage.pair), turn.plan.name
     ends = (pair.source, pair.target or pair.source)
     first, second = reversed(ends) if pair.state in R2_WRITABLE else ends
     state = pair.state.value
-    saying = copying_saying(name(pair.id), name(first), name(second))
-    turn.tell_stage(saying, stage, subject=pair.id, before=state)
+    narration = explain_running_resync(name(pair.id), name(first), name(second))
+    turn.record_stage(narration, stage, subject=pair.id, before=state)
 
 
 def change_pair(
@@ -125,10 +125,10 @@ def change_pair(
     turn.pair_does(pair_id, trigger)
     ends = (name(pair.source), name(pair.target or pair.source))
     if saying is None and pair.state is PairState.R1_UPDATING and trigger is PairTrigger.SYNCHRONIZED:
-        saying = r1_updated_saying(name(pair_id), *ends)
+        saying = explain_r1_updated(name(pair_id), *ends)
     if saying is None and is_active_active(turn.plan.luns[pair_id]):
-        saying = active_saying(turn.plan.design, turn.down, pair, trigger)
-    explain = replica_saying if is_replica(turn.plan.luns[pair_id]) else pair_saying
+        saying = explain_active_transition(turn.plan.design, turn.down, pair, trigger)
+    explain = explain_replica_transition if is_replica(turn.plan.luns[pair_id]) else explain_transition
     explanation = saying or explain(name(pair_id), trigger, *ends)
     if is_replica(lun := turn.plan.luns[pair_id]):
         sources = ", ".join(product_of(turn.plan.design, lun).sources)
@@ -138,7 +138,7 @@ def change_pair(
         old, within_us = name(pair.writable or pair.source), account.lost_us - before.lost_us
         loss = loss_text(old, account.lost - before.lost, within_us)
         explanation = replace(explanation, text=msg("{what}. {loss}", what=explanation.text, loss=loss))
-    turn.tell(
+    turn.record(
         explanation,
         phase=phase,
         subject=pair_id,
