@@ -56,6 +56,7 @@ from designer.resilience.cluster.isolation import STRETCHED_PERIOD_S
 from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.resilience.network.ports import needed_ports
 from designer.storage.arbitration import is_remote, witness_mirror
+from designer.storage.lookup import spans_racks
 from designer.topology.down import Down
 from designer.topology.links import connected_sites
 
@@ -364,7 +365,11 @@ def _default_thresholds(steps: FixBuilder, subjects: tuple[str, ...]) -> Message
 
 def _prefer_primary(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:  # noqa: ARG001 - fix signature
     primary = steps.design.site_with_role(SiteRole.PRIMARY)
-    if primary is None or steps.design.pools or not any(node.votes for node in steps.design.nodes_in(primary.id)):
+    if (
+        primary is None
+        or spans_racks(steps.design)
+        or not any(node.votes for node in steps.design.nodes_in(primary.id))
+    ):
         return None
     steps.set_cluster("quorum.preferred_site", primary.id)
     return msg("Prefer {site}", site=primary.name)

@@ -21,9 +21,10 @@ from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project import Project
-from designer.model.storage.product import Switching
 from designer.model.witness import WitnessKind
-from designer.planning.platforms import main_sites, platform_of
+from designer.planning.platforms import platform_of
+from designer.planning.storage_change import main_sites
+from designer.storage.lookup import kind_for
 
 
 @record
@@ -74,8 +75,8 @@ def _sites(design: Design, words: DefaultNames) -> NextStep:
 
 
 def _nodes(design: Design, words: DefaultNames) -> NextStep:
-    is_pooled = platform_of(design).product.switching is Switching.POOL
-    title = msg("Equal nodes in both racks") if is_pooled else msg("Nodes at both sites")
+    has_racks = kind_for(platform_of(design).product).spans_racks
+    title = msg("Equal nodes in both racks") if has_racks else msg("Nodes at both sites")
     nodes = missing_parts.nodes(design, words)
     button = msg("Add a node") if len(nodes) == 1 else msg("Add nodes")
     return _adding(design, NextStep("nodes", title, len(main_sites(design)) == 2 and not nodes, button), nodes)
@@ -90,7 +91,7 @@ def _vms(design: Design, words: DefaultNames) -> NextStep:
 def _storage(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
     is_done = is_replicated(design) and all(vm.luns for vm in design.vms)
     wiring, wire = None if is_done else WireStorage(design.id, words), msg("Set up the volumes and their replication")
-    if platform_of(design).product.switching is Switching.POOL:
+    if not kind_for(platform_of(design).product).has_arrays:
         is_due = len({node.site for node in design.nodes}) == 2
         return (NextStep("storage", msg("Storage pool"), is_done, wire, wiring if is_due else None),)
     has_both, arrays = has_storage_at_both_sites(design), missing_parts.arrays(design, words)

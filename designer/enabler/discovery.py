@@ -6,7 +6,7 @@ from designer.enabler.services import EnablerChoices
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import SanLink
-from designer.resilience.storage.active_active import is_active_active
+from designer.storage.lookup import kind_of
 
 
 @record
@@ -56,7 +56,9 @@ class Discovery:
 
 def discover(design: Design, choices: EnablerChoices | None = None) -> Discovery:
     """Discover the storage on every node. The obstacles are those to ``choices``, or to the defaults."""
-    luns = {array.id: tuple(_seen(lun, array.id) for lun in design.luns_on(array.id)) for array in design.arrays}
+    luns = {
+        array.id: tuple(_seen(design, lun, array.id) for lun in design.luns_on(array.id)) for array in design.arrays
+    }
 
     def over(link: SanLink) -> SeenArray:
         return SeenArray(link.array, link.id, link.paths, link.rate_mbit, luns[link.array])
@@ -68,7 +70,7 @@ def discover(design: Design, choices: EnablerChoices | None = None) -> Discovery
     return Discovery(nodes, find_obstacles(design, choices))
 
 
-def _seen(lun: LunPair, array_id: str) -> SeenLun:
+def _seen(design: Design, lun: LunPair, array_id: str) -> SeenLun:
     partner = next((copy.array for copy in lun.copies if copy.array != array_id), None)
     side = "" if partner is None else "R1" if lun.r1.array == array_id else "R2"
-    return SeenLun(lun.id, side, lun.writable_array == array_id or is_active_active(lun), partner)
+    return SeenLun(lun.id, side, lun.writable_array == array_id or kind_of(design, lun).has_mediator, partner)

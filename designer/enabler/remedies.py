@@ -19,6 +19,7 @@ from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.model.reference import limits
+from designer.storage.lookup import pool_of
 
 _NAME_LENGTH = 120
 
@@ -100,7 +101,7 @@ def _renames(design: Design, array_ids: list[str], family: ArrayFamily) -> Itera
 def replicate(design: Design, lun_ids: tuple[str, ...]) -> Iterator[Command]:
     """Offer to mirror the unreplicated LUNs that have an array at another site, a linked one if possible."""
     changes = []
-    for lun in (lun for lun in map(design.lun, lun_ids) if not design.is_pooled(lun)):
+    for lun in (lun for lun in map(design.lun, lun_ids) if pool_of(design, lun) is None):
         home = design.array(lun.r1.array)
         linked = {end for link in design.replication_links if home.id in {link.a, link.b} for end in (link.a, link.b)}
         remote = sorted((array for array in design.arrays if array.site != home.site), key=lambda a: a.id not in linked)

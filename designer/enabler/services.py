@@ -8,11 +8,11 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.model.products import (
-    switching_of,
+    product_for,
 )
-from designer.model.storage.product import Switching
 from designer.model.workload import VirtualMachine
 from designer.resilience.failover.options import is_configured
+from designer.storage.lookup import kind_for
 
 
 @record
@@ -80,7 +80,7 @@ def default_choices(design: Design, policy: FailoverPolicy | None = None) -> Ena
 
 def is_managed(lun: LunPair) -> bool:
     """Whether the LUN is a pair whose R1/R2 roles only a Cluster Enabler swaps automatically."""
-    return lun.r2 is not None and switching_of(lun) is Switching.ENABLER
+    return lun.r2 is not None and kind_for(product_for(lun.technology)).needs_enabler
 
 
 def _service(design: Design, vm: VirtualMachine) -> Service:

@@ -23,11 +23,10 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import MOST_NODE_MIB, Nic, Node
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import Switching
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_change import StorageChoice, with_storage
+from designer.planning.storage_plans import CAMPUS_PRODUCT
 
 _MAX_NAME, _MAX_DETAIL = 120, 80
 _MIN_NODE_MIB = 512
@@ -69,8 +68,7 @@ def _as_it_is(estate: Inventory, wishes: ImportOptions) -> Draft:
 
 def _on_pool(design: Design, copies: Literal[2, 4], wishes: ImportOptions) -> Design:
     """Replace the default arrays with a campus cluster's pool."""
-    product = next(product for product in OFFERED if product.switching is Switching.POOL)
-    pooled = with_storage(design, StorageChoice(product, copies=copies), wishes.wording)
+    pooled = with_storage(design, StorageChoice(CAMPUS_PRODUCT, copies=copies), wishes.wording)
     return pooled.evolve(layout=arrange(pooled))
 
 

@@ -8,13 +8,14 @@ from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import Era, facts
 from designer.model.reference import limits
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.sizing.hardware import hardware_of
 from designer.planning.sizing.packing import replication_mbit
 from designer.planning.sizing.vm_mix import GENERAL
 from designer.planning.storage_change import port_mbit
-from designer.planning.storage_choice import MOST_RACK_NODES, StorageChoice, misfit, runs_on, usual_choice
+from designer.planning.storage_choice import StorageChoice, misfit, runs_on, usual_choice
+from designer.planning.storage_plans import plan_for
 
 __all__ = [
     "advised",
@@ -55,7 +56,7 @@ def products_for(era: Era) -> tuple[StorageProduct, ...]:
 def witnesses_for(era: Era, product: StorageProduct | None) -> tuple[WitnessPlace, ...]:
     """Return the witnesses that this Windows version and this product support."""
     lacking = set() if facts(era).cloud_witness else {WitnessPlace.CLOUD}
-    if product is not None and product.switching is Switching.POOL:
+    if not plan_for(product).has_disk_witness:
         lacking.add(WitnessPlace.DISK)
     return tuple(place for place in WitnessPlace if place not in lacking)
 
@@ -76,23 +77,17 @@ def check_fit(blueprint: Blueprint) -> None:
 
 
 def _misfit(blueprint: Blueprint, choice: StorageChoice) -> Message | None:
-    product = choice.product
-    if product.switching is Switching.POOL:
-        if blueprint.primary != blueprint.secondary or blueprint.primary > MOST_RACK_NODES:
-            return msg(
-                "{product} needs two equal racks, from 1+1 to {most}+{most} nodes, not {label}.",
-                product=product.label,
-                most=MOST_RACK_NODES,
-                label=blueprint.label,
-            )
-        if blueprint.witness is WitnessPlace.DISK:
-            return msg("{product} has no disk witness; use a file share or a cloud witness.", product=product.label)
-    if product.switching is Switching.CLUSTER and blueprint.spread and choice.volumes == 1:
+    product, plan = choice.product, plan_for(choice.product)
+    if not plan.allows(blueprint.primary, blueprint.secondary):
         return msg(
-            "With {product} a volume is writable at one site, so VMs at both sites need at least two volumes.",
+            "{product} needs two equal racks, from 1+1 to {most}+{most} nodes, not {label}.",
             product=product.label,
+            most=plan.most_site_nodes(blueprint.era),
+            label=blueprint.label,
         )
-    return None
+    if blueprint.witness is WitnessPlace.DISK and not plan.has_disk_witness:
+        return msg("{product} has no disk witness; use a file share or a cloud witness.", product=product.label)
+    return plan.volumes_misfit(product, choice.volumes) if blueprint.spread else None
 
 
 def _rtt_us(distance_km: int, product: StorageProduct | None) -> int:

@@ -46,7 +46,7 @@ def arrange(design: Design) -> Layout:
     heights += [SITE_HEAD + WITNESS_HEIGHT + SITE_PADDING] if _has_external_witness(design) else []
     top = MARGIN + (max(heights) + MARGIN if heights else 0)
     arbiters = max((len(_arbiters(design, site.id)) for site in lanes), default=0)
-    height = _lane_height(rows, has_arrays=has_arrays, has_pool=design.pool is not None, arbiters=arbiters)
+    height = _lane_height(rows, has_arrays=has_arrays, has_pool=bool(design.pools), arbiters=arbiters)
     columns = min(LONGEST_ROW, max((_columns(design, site) for site in lanes), default=0))
     spare = _ROOM_PER_COLUMN * max(columns - 2, 0)
     gap, height = SITE_GAP + 2 * spare, height + spare * (3 if has_arrays else 1)

@@ -23,7 +23,6 @@ from designer.model.policy import (
     Targets,
 )
 from designer.model.site import Site, SiteRole
-from designer.model.storage.product import Switching
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, VmMemory
 from designer.planning.auto_layout import arrange
@@ -33,11 +32,11 @@ from designer.planning.sizing.packing import (
     apportion,
     local_owners,
     node_size_for,
-    rack_link_mbit,
     volume_size_gib,
 )
 from designer.planning.sizing.vm_mix import VmMix
 from designer.planning.storage_change import StorageChoice, with_storage
+from designer.planning.storage_plans import plan_for
 from designer.planning.unconfigured import unconfigured
 
 PRIMARY, SECONDARY, THIRD = "site-p", "site-s", "site-w"
@@ -204,10 +203,8 @@ def _with_advised_settings(design: Design, storage: StorageChoice) -> Design:
 
 
 def _lan_mbit(blueprint: Blueprint) -> int:
-    """Return the inter-site bandwidth; between the racks of a pool, that of all storage ports of one rack (S88)."""
-    if blueprint.storage is None or blueprint.storage.product.switching is not Switching.POOL:
-        return blueprint.migration_mbit
-    return rack_link_mbit(max(blueprint.primary, blueprint.secondary), blueprint.migration_mbit)
+    plan = plan_for(None if blueprint.storage is None else blueprint.storage.product)
+    return plan.lan_mbit(max(blueprint.primary, blueprint.secondary), blueprint.migration_mbit)
 
 
 QUORUM_MODES = {

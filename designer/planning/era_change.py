@@ -9,6 +9,7 @@ from designer.model.policy import EnablerProduct, HeartbeatSettings, QuorumSetti
 from designer.model.reference.limits import ENABLER_RELEASES, enabler_release
 from designer.model.site import SiteRole
 from designer.planning.storage_change import oldest_era
+from designer.storage.lookup import spans_racks
 
 
 def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
@@ -82,7 +83,9 @@ def _quorum_in(design: Design, quorum: QuorumSettings, old: Era, era: Era) -> Qu
     usual = None if primary is None else primary.id
     if before.preferred_site and not after.dynamic_witness and quorum.preferred_site == usual:
         changes["preferred_site"] = None
-    elif after.preferred_site and not before.preferred_site and quorum.preferred_site is None and not design.pools:
+    elif (
+        after.preferred_site and not before.preferred_site and quorum.preferred_site is None and not spans_racks(design)
+    ):
         changes["preferred_site"] = usual
     return quorum.evolve(**changes)
 

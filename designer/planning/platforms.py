@@ -8,7 +8,6 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era, facts
 from designer.model.products import native_product, product_of, products_of
-from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.advice import advised, todays_blueprint
@@ -41,9 +40,3 @@ def template(platform: Platform) -> Design:
     """Return the wizard's default cluster on this platform, whose parts a drawn design copies."""
     storage = usual_choice(platform.product, 2, 2) if platform.product in OFFERED else None
     return build(advised(replace(todays_blueprint(), era=platform.era, storage=storage)))
-
-
-def main_sites(design: Design) -> tuple[Site, ...]:
-    """Return the primary and the secondary site, as far as they exist."""
-    sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
-    return tuple(site for site in sites if site is not None)

@@ -17,21 +17,26 @@ from designer.model.link import SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.products import product_named, products_of
 from designer.model.site import Site, SiteRole
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import MAX_NODES_PER_SITE, QUORUM_MODES, WitnessPlace, design_id_of
-from designer.planning.sizing.packing import local_owners, rack_link_mbit
-from designer.planning.storage_change import oldest_era, with_enough_drives, with_storage
+from designer.planning.sizing.packing import local_owners
+from designer.planning.storage_change import (
+    node_counts,
+    oldest_era,
+    with_fitting_pools,
+    with_storage,
+)
 from designer.planning.storage_choice import (
-    MOST_RACK_NODES,
-    MediatorPlace,
+    host_paths,
     misfit,
     storage_choice_of,
     usual_choice,
-    usual_copies,
 )
+from designer.planning.storage_plans import plan_for, plan_of
+from designer.storage.lookup import kinds_of
 
 
 @record
@@ -64,15 +69,15 @@ def shapes(design: Design, most_primary: int, most_secondary: int, storage: Sequ
     """
     _check_counts(most_primary, most_secondary)
     _main_sites(design)
-    pooled = {key: _product_for(design, key).switching is Switching.POOL for key in storage}
+    plans = {key: plan_for(_product_for(design, key)) for key in storage} or {"": plan_of(design)}
     return tuple(
         replace(shape, storage=product_id)
-        for product_id, is_pool in (pooled or {"": design.pool is not None}).items()
+        for product_id, plan in plans.items()
         for primary in range(1, most_primary + 1)
         for secondary in range(1, most_secondary + 1)
-        if not is_pool or primary == secondary <= MOST_RACK_NODES
+        if plan.allows(primary, secondary)
         for witness in _witnesses(design)
-        if not is_pool or witness is not WitnessPlace.DISK
+        if plan.has_disk_witness or witness is not WitnessPlace.DISK
         for shape in _votes(primary, secondary, witness)
     )
 
@@ -137,8 +142,7 @@ def reshape(design: Design, shape: Shape) -> Design:
         **witness_parts,
     )
     notes = tuple(note if note.about in reshaped.by_id else note.evolve(about=None) for note in design.notes)
-    if design.pool is not None:
-        reshaped = _with_fitting_pool(reshaped, shape_of(design), shape)
+    reshaped = with_fitting_pools(design, _with_fitting_lan(design, reshaped))
     return reshaped.evolve(notes=notes, layout=arrange(reshaped))
 
 
@@ -154,25 +158,20 @@ def _on_product(design: Design, product: StorageProduct) -> Design:
     """Return the design on this product, with its present options where the product has them."""
     if products_of(design) == (product,):
         return design
-    now, before = shape_of(design), storage_choice_of(design)
-    choice = usual_choice(product, now.primary, now.secondary)
+    _main_sites(design)
+    choice, before = usual_choice(product, *node_counts(design)), storage_choice_of(design)
     if before is not None:
-        choice = replace(choice, volumes=before.volumes)
-        if product.arbitration is not None and before.product.arbitration is not None:
-            paths = before.paths if before.paths in product.arbitration.host_paths else choice.paths
-            lacks_place = before.mediator is MediatorPlace.CLOUD and not product.arbitration.in_cloud
-            choice = replace(choice, paths=paths, mediator=choice.mediator if lacks_place else before.mediator)
+        paths = before.paths if host_paths(before.product) else None
+        choice = replace(choice, volumes=before.volumes).keeping(paths, before.mediator)
     return with_storage(design, choice)
 
 
-def _with_fitting_pool(design: Design, before: Shape, after: Shape) -> Design:
-    """Let the copies and the inter-rack link follow the rack size where they had the usual values, and add drives."""
-    old, new = (usual_copies(min(shape.primary, shape.secondary)) for shape in (before, after))
-    pools = tuple(pool.evolve(copies=new if pool.copies == old else pool.copies) for pool in design.pools)
-    port = max((nic.rate_mbit for nic in design.nodes[0].nics), default=0)
-    usual, wanted = (rack_link_mbit(max(shape.primary, shape.secondary), port) for shape in (before, after))
-    links = tuple(link.evolve(rate_mbit=wanted) if link.rate_mbit == usual else link for link in design.network_links)
-    return with_enough_drives(design.evolve(pools=pools, network_links=links))
+def _with_fitting_lan(before: Design, design: Design) -> Design:
+    """Let the bandwidth between the sites follow the node count, where it had the usual value."""
+    plan, port = plan_of(design), max((nic.rate_mbit for nic in design.nodes[0].nics), default=0)
+    usual, wanted = (plan.lan_mbit(max(node_counts(state)), port) for state in (before, design))
+    links = (link.evolve(rate_mbit=wanted) if link.rate_mbit == usual else link for link in design.network_links)
+    return design if usual == wanted else design.evolve(network_links=tuple(links))
 
 
 def _check_counts(*counts: int) -> None:
@@ -312,7 +311,7 @@ def _witness_parts(design: Design, place: WitnessPlace, ends: _MainSites) -> dic
                 kind=WitnessKind.DISK,
                 array=arrays[0].id if arrays else None,
                 size_mib=1024,
-                mirrored=bool(arrays) and any(product.arbitration for product in products_of(design)),
+                mirrored=bool(arrays) and any(kind.has_mediator for kind in kinds_of(design)),
             )
         case WitnessPlace.CLOUD:
             witness, paths = Witness(name="Cloud witness", kind=WitnessKind.CLOUD), _paths(design, ends)

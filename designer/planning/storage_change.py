@@ -3,7 +3,7 @@
 Whatever still applies stays: ids, names, prices, positions, and settings that do not belong to the old product.
 """
 
-from collections.abc import Container, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
 
 from designer.base.errors import DesignerError
 from designer.base.ids import next_id
@@ -18,18 +18,19 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import Waiver
 from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
-from designer.model.pool import StoragePool
 from designer.model.products import products_of
 from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
-from designer.model.storage.product import HostPaths, StorageProduct, Switching
+from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.layout_update import updated_layout
 from designer.planning.sizing.hardware import hardware_of
 from designer.planning.sizing.packing import drives_for, drives_needed, replication_mbit
 from designer.planning.sizing.volumes import Stores, Volumes, volumes_on
-from designer.planning.storage_choice import MAX_VOLUMES, MediatorPlace, StorageChoice, storage_choice_of
+from designer.planning.storage_choice import MAX_VOLUMES, MediatorPlace, StorageChoice, host_paths, storage_choice_of
+from designer.planning.storage_plans import plan_for, plan_of
+from designer.storage.lookup import kind_for, spans_racks
 
 __all__ = [
     "MAX_VOLUMES",
@@ -38,8 +39,10 @@ __all__ = [
     "oldest_era",
     "port_mbit",
     "remaining_waivers",
+    "remote_paths",
     "storage_choice_of",
     "with_enough_drives",
+    "with_fitting_pools",
     "with_storage",
 ]
 
@@ -54,15 +57,47 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
 
 
 def with_enough_drives(design: Design) -> Design:
-    """Return the design with enough equal drives for its pool's volumes; sufficient drives stay as they are."""
-    if design.pool is None or not design.nodes:
+    """Return the design with enough equal drives for its pools' volumes; sufficient drives stay as they are."""
+    for pool in design.pools if design.nodes else ():
+        volumes_gib = sum(lun.r1.size_gib for lun in design.luns_on(pool.id))
+        need = volumes_gib, pool.copies, min(len(design.nodes_in(node.site)) for node in design.nodes)
+        if any(node.drives < drives_needed(*need, node.drive_gib) for node in design.nodes):
+            drives, drive_gib = drives_for(*need)
+            design = design.evolve(
+                nodes=tuple(node.evolve(drives=drives, drive_gib=drive_gib) for node in design.nodes)
+            )
+    return design
+
+
+def with_fitting_pools(before: Design, design: Design) -> Design:
+    """Let the pools follow the node count since ``before``: in their copies, if those were the usual, and in drives."""
+    if not design.pools:
         return design
-    volumes_gib, copies = sum(lun.r1.size_gib for lun in design.luns_on(design.pool.id)), design.pool.copies
-    rack_nodes = min(len(design.nodes_in(node.site)) for node in design.nodes)
-    if all(node.drives >= drives_needed(volumes_gib, copies, rack_nodes, node.drive_gib) for node in design.nodes):
-        return design
-    drives, drive_gib = drives_for(volumes_gib, copies, rack_nodes)
-    return design.evolve(nodes=tuple(node.evolve(drives=drives, drive_gib=drive_gib) for node in design.nodes))
+    old, new = (plan_of(design).usual_copies(min(node_counts(state), default=0)) for state in (before, design))
+    pools = tuple(pool.evolve(copies=new) if pool.copies == old else pool for pool in design.pools)
+    return with_enough_drives(design.evolve(pools=pools))
+
+
+def remote_paths(
+    local: Iterable[SanLink], links: Iterable[ReplicationLink], new_id: Callable[[str], str]
+) -> list[SanLink]:
+    """Return for each local host path one to the array's partner, carried by their replication link."""
+    partners = {end: (other, link.id) for link in links for end, other in ((link.a, link.b), (link.b, link.a))}
+    return [
+        path.evolve(id=new_id(f"{path.id[:56]}-remote"), array=partner[0], carried_by=partner[1])
+        for path in local
+        if (partner := partners.get(path.array)) is not None
+    ]
+
+
+def main_sites(design: Design) -> tuple[Site, ...]:
+    """Return the primary and the secondary site, as far as they exist."""
+    sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
+    return tuple(site for site in sites if site is not None)
+
+
+def node_counts(design: Design) -> tuple[int, ...]:
+    return tuple(len(design.nodes_in(site.id)) for site in main_sites(design))
 
 
 def port_mbit(product: StorageProduct | None, era: Era) -> int:
@@ -99,15 +134,15 @@ class _Change:
             raise DesignerError("storage-sites", message, subjects=(design.id,))
         self._design, self._choice, self._product, self._words = design, choice, choice.product, words
         self._ends = {"P": primary.id, "S": secondary.id}
-        self._pooled = choice.product.switching is Switching.POOL
+        self._kind, self._plan = kind_for(choice.product), plan_for(choice.product)
         self._same_product = products_of(design) == (choice.product,)
         self._before = storage_choice_of(design) if self._same_product else None
         self._taken = set(design.by_id)
 
     def result(self) -> Design:
-        design, pools, arrays = self._design, self._pools(), self._arrays()
-        first = {array.site: array.id for array in reversed(arrays)}
-        stores = Stores(self._product, {site: pools[0].id if pools else first[site] for site in self._ends.values()})
+        design = self._design
+        pools, arrays = self._plan.pools(design, self._choice.copies, self._new_id), self._arrays()
+        stores = Stores.of(self._product, self._ends.values(), arrays, pools)
         volumes = volumes_on(design, self._choice, stores)
         links, witness = self._replication_links(stores), self._witness()
         sites, mediators = self._sites_and_mediators()
@@ -139,12 +174,6 @@ class _Change:
         self._taken.add(found)
         return found
 
-    def _pools(self) -> tuple[StoragePool, ...]:
-        if not self._pooled:
-            return ()
-        pool = self._design.pool or StoragePool(id=self._new_id("pool"), name="S2D pool")
-        return (pool.evolve(copies=self._choice.copies),)
-
     def _arrays(self) -> tuple[Array, ...]:
         """Keep the arrays that offer the product, replace the others' hardware, and add those that are missing."""
         product = self._product
@@ -153,7 +182,7 @@ class _Change:
         family, model = product.array
         arrays = []
         for array in self._design.arrays:
-            if self._same_product or array.family in product.families or product.switching is Switching.CLUSTER:
+            if self._same_product or self._plan.suits(array, product):
                 arrays.append(array)
                 continue
             fresh = Array(id=array.id, name=self._array_name(array), site=array.site, family=family, model=model)
@@ -182,17 +211,12 @@ class _Change:
     def _node(self, node: Node) -> Node:
         if self._same_product:
             return node
-        hbas = node.hbas or (limits.MIN_HOST_PATHS.value if self._design.pools else 0)
-        return node.evolve(
-            hbas=0 if self._pooled else hbas,
-            drives=node.drives if self._pooled else 0,
-            cluster_enabler_installed=self._product.enabler is not EnablerProduct.NONE,
-        )
+        return self._plan.fitted_node(self._design, node).evolve(cluster_enabler_installed=self._kind.needs_enabler)
 
     def _group(self, group: ResourceGroup) -> ResourceGroup:
         if self._same_product:
             return group
-        has_enabler = self._product.enabler is not EnablerProduct.NONE
+        has_enabler = self._kind.needs_enabler
         policy = group.policy if has_enabler else None
         return group.evolve(cluster_enabler_resource=has_enabler, disk_depends_on_enabler=has_enabler, policy=policy)
 
@@ -218,10 +242,9 @@ class _Change:
     def _host_paths(self, stores: Stores, links: tuple[ReplicationLink, ...]) -> tuple[SanLink, ...]:
         """Give each node paths to its site's arrays and, if uniform, to their partners over the replication link."""
         design = self._design
-        if self._pooled:
+        if not self._kind.has_arrays:
             return ()
-        uniform = self._product.arbitration is not None and self._choice.paths is HostPaths.UNIFORM
-        partners = {end: (other, link.id) for link in links for end, other in ((link.a, link.b), (link.b, link.a))}
+        uniform = self._choice.paths is HostPaths.UNIFORM and HostPaths.UNIFORM in host_paths(self._product)
         paths: list[SanLink] = []
         for node in design.nodes:
             own = design.san_links_of(node.id)
@@ -230,14 +253,8 @@ class _Change:
                 path_id, array = self._new_id(f"san-{node.id}"), stores.by_site[node.site]
                 local = [SanLink(id=path_id, node=node.id, array=array, rate_mbit=node.hba_rate_mbit)]
             paths += local
-            remote = [path for path in own if path not in local]
-            if uniform and not remote:
-                remote = [
-                    path.evolve(id=self._new_id(f"{path.id}-remote"), array=partner[0], carried_by=partner[1])
-                    for path in local
-                    if (partner := partners.get(path.array)) is not None
-                ]
-            paths += remote if uniform else []
+            if uniform:
+                paths += [path for path in own if path not in local] or remote_paths(local, links, self._new_id)
         return design.san_links if set(paths) == set(design.san_links) else tuple(paths)
 
     def _witness(self) -> Witness | None:
@@ -245,9 +262,9 @@ class _Change:
         witness = self._design.witness
         if witness is None or witness.kind is not WitnessKind.DISK or self._same_product:
             return witness
-        if self._pooled:
+        if not self._plan.has_disk_witness:
             return Witness(id=witness.id, name="Cloud witness", kind=WitnessKind.CLOUD)
-        return witness.evolve(mirrored=self._product.arbitration is not None and witness.array is not None)
+        return witness.evolve(mirrored=self._kind.has_mediator and witness.array is not None)
 
     def _sites_and_mediators(self) -> tuple[tuple[Site, ...], tuple[Mediator, ...]]:
         design, arbitration, place = self._design, self._product.arbitration, self._choice.mediator
@@ -279,13 +296,13 @@ class _Change:
         return site.role is not SiteRole.THIRD or site.id in named | {path.site for path in design.witness_paths}
 
     def _site(self, site: Site) -> Site:
-        """Call sites with default names racks while they hold a pool."""
+        """Call sites with default names racks while they share a pool."""
         if site.role is SiteRole.THIRD or self._same_product:
             return site
         defaults = {name(site.role) for words in (self._words, ENGLISH_NAMES) for name in (words.site, words.rack)}
-        if site.name not in defaults or self._pooled == bool(self._design.pools):
+        if site.name not in defaults or self._kind.spans_racks == spans_racks(self._design):
             return site
-        return site.evolve(name=self._words.rack(site.role) if self._pooled else self._words.site(site.role))
+        return site.evolve(name=(self._words.rack if self._kind.spans_racks else self._words.site)(site.role))
 
     def _witness_paths(self, witness: Witness | None, mediators: tuple[Mediator, ...]) -> tuple[WitnessPath, ...]:
         """Give both sites a path while the witness or the mediator is outside them."""
@@ -304,9 +321,9 @@ class _Change:
     def _preferred_site(self) -> str | None:
         """Drop the preference for racks, which share one site, and prefer the primary when they become sites again."""
         design, preferred = self._design, self._design.cluster.quorum.preferred_site
-        if self._pooled:
+        if self._kind.spans_racks:
             return None
-        if preferred is None and design.pools and facts(oldest_era(design)).preferred_site:
+        if preferred is None and spans_racks(design) and facts(oldest_era(design)).preferred_site:
             return self._ends["P"]
         return preferred
 

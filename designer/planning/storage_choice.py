@@ -1,5 +1,6 @@
 """A storage product with its options: the usual ones, whether they fit, and those of an existing design."""
 
+from dataclasses import replace
 from enum import StrEnum
 from typing import Literal
 
@@ -10,12 +11,12 @@ from designer.model.era import Era, facts
 from designer.model.products import mediator_of, products_of
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import HostPaths, StorageProduct, Switching
+from designer.model.storage.product import HostPaths, StorageProduct
+from designer.planning.storage_plans import plan_for
+from designer.storage.lookup import kind_of
 
 MAX_VOLUMES = 1024
 USUAL_VOLUMES = 4
-MOST_RACK_NODES = 5
-"""The largest rack of a campus cluster (S87)."""
 
 
 class MediatorPlace(StrEnum):
@@ -41,17 +42,31 @@ class StorageChoice:
     mediator: MediatorPlace = MediatorPlace.THIRD
     copies: Literal[2, 4] = 2
 
+    def keeping(self, paths: HostPaths | None, mediator: MediatorPlace | None) -> "StorageChoice":
+        """Return the choice with those of another product's options that this one offers too."""
+        return replace(
+            self,
+            paths=paths if paths in host_paths(self.product) else self.paths,
+            mediator=mediator if mediator in mediator_places(self.product) else self.mediator,
+        )
 
-def usual_copies(rack_nodes: int) -> Literal[2, 4]:
-    """Return two copies in each rack where it has two nodes to hold them, otherwise one."""
-    return 4 if rack_nodes > 1 else 2
+
+def host_paths(product: StorageProduct) -> tuple[HostPaths, ...]:
+    """Return the host paths to choose from, the usual ones first; empty if there is no choice."""
+    return () if product.arbitration is None else product.arbitration.host_paths
+
+
+def mediator_places(product: StorageProduct) -> tuple[MediatorPlace, ...]:
+    """Return the places to choose from; empty if the product has no mediator."""
+    if product.arbitration is None:
+        return ()
+    return tuple(place for place in MediatorPlace if product.arbitration.in_cloud or place is not MediatorPlace.CLOUD)
 
 
 def usual_choice(product: StorageProduct, primary: int, secondary: int) -> StorageChoice:
     """Return the product with its default options for these node counts."""
-    paths = HostPaths.UNIFORM if product.arbitration is None else product.arbitration.host_paths[0]
-    pooled = product.switching is Switching.POOL
-    return StorageChoice(product, paths=paths, copies=usual_copies(min(primary, secondary)) if pooled else 2)
+    paths = next(iter(host_paths(product)), HostPaths.UNIFORM)
+    return StorageChoice(product, paths=paths, copies=plan_for(product).usual_copies(min(primary, secondary)))
 
 
 def runs_on(product: StorageProduct, era: Era) -> bool:
@@ -61,7 +76,7 @@ def runs_on(product: StorageProduct, era: Era) -> bool:
 
 def misfit(choice: StorageChoice, era: Era) -> Message | None:
     """Say why the choice cannot be built on this Windows version."""
-    product, arbitration = choice.product, choice.product.arbitration
+    product, paths, places = choice.product, host_paths(choice.product), mediator_places(choice.product)
     if not runs_on(product, era):
         return msg(
             "{product} needs {first} or later, not {os}; choose a later Windows version or another product.",
@@ -69,9 +84,9 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
             first=facts(product.first_era).label,
             os=facts(era).label,
         )
-    if arbitration is not None and choice.paths not in arbitration.host_paths:
+    if paths and choice.paths not in paths:
         return msg("{product} needs paths from every node to both arrays; use uniform paths.", product=product.label)
-    if arbitration is not None and choice.mediator is MediatorPlace.CLOUD and not arbitration.in_cloud:
+    if places and choice.mediator not in places:
         return msg("{product} has no mediator in the cloud; place it at a third site.", product=product.label)
     return None
 
@@ -81,9 +96,9 @@ def storage_choice_of(design: Design) -> StorageChoice | None:
     product = next((product for product in products_of(design) if product in OFFERED), None)
     if product is None:
         return None
-    volumes = sum(lun.csv and (lun.r2 is not None or design.is_pooled(lun)) for lun in design.luns) or USUAL_VOLUMES
-    if product.arbitration is None:
-        return StorageChoice(product, volumes, copies=2 if design.pool is None else design.pool.copies)
+    volumes = sum(lun.csv and kind_of(design, lun).is_protected for lun in design.luns) or USUAL_VOLUMES
+    if not host_paths(product):
+        return StorageChoice(product, volumes, copies=next((pool.copies for pool in design.pools), 2))
     uniform = any(design.node(link.node).site != design.array(link.array).site for link in design.san_links)
     return StorageChoice(product, volumes, HostPaths.UNIFORM if uniform else HostPaths.LOCAL, mediator_place(design))
 

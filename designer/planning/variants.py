@@ -7,8 +7,7 @@ from designer.base.ids import next_id
 from designer.model.array import LunPair
 from designer.model.design import Design, Element
 from designer.model.node import Node
-from designer.model.products import products_of, switching_of
-from designer.model.storage.product import Switching
+from designer.model.products import product_for
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.reshape import Shape, groups_for, reshape
 from designer.planning.sizing.hardware import NodeSize
@@ -21,11 +20,11 @@ from designer.planning.sizing.packing import (
     node_size_for,
     volume_size_gib,
 )
-from designer.planning.sizing.volumes import missing_logs, resized
+from designer.planning.sizing.volumes import resized
 from designer.planning.storage_change import oldest_era, remaining_waivers
+from designer.planning.storage_plans import plan_for
 from designer.storage.capacity.usage import volume_usage
-
-_AT_BOTH_SITES = frozenset({Switching.BOTH_ACTIVE, Switching.POOL})
+from designer.storage.lookup import kind_for, kind_of, kinds_of
 
 
 def variant_of(design: Design, shape: Shape, *, resize_nodes: bool = True) -> Design:
@@ -46,8 +45,8 @@ def rebalanced(design: Design) -> Design:
     If they run at both sites on storage that both can write, each site's share follows its node count.
     """
     sites = {vm.id: design.node(vm.node).site for vm in design.vms}
-    switchings = {product.switching for product in products_of(design)}
-    if len(set(sites.values())) > 1 and switchings and switchings <= _AT_BOTH_SITES:
+    kinds = kinds_of(design)
+    if len(set(sites.values())) > 1 and kinds and not any(kind.has_one_source for kind in kinds):
         free = sorted((vm for vm in design.vms if _may_run_anywhere(design, vm)), key=memory_need_mib)
         shares = Counter(node.site for node in design.nodes)
         sites |= zip((vm.id for vm in free), apportion(shares, len(free)), strict=True)
@@ -111,7 +110,7 @@ def _resized(node: Node, automatic: NodeSize, wanted: NodeSize) -> Node:
 
 def _may_run_anywhere(design: Design, vm: VirtualMachine) -> bool:
     group = design.group_of(vm.id)
-    mirrored = all(lun.r2 is not None or design.is_pooled(lun) for lun in map(design.lun, vm.luns))
+    mirrored = all(kind_of(design, lun).is_protected for lun in map(design.lun, vm.luns))
     return mirrored and group is not None and (group.hosts is None or group.hosts >= design.node_ids)
 
 
@@ -165,7 +164,7 @@ class _Disks:
 
     def __init__(self, design: Design, source: Design, staying: Sequence[VirtualMachine]) -> None:
         self._design, self._source = design, source
-        protected = [lun for lun in design.luns if lun.r2 is not None or design.is_pooled(lun)]
+        protected = [lun for lun in design.luns if kind_of(design, lun).is_protected]
         self._csvs = [lun for lun in design.luns if lun.csv]
         self._models = protected or list(design.luns)
         self._users = Counter(lun_id for vm in staying for lun_id in vm.luns)
@@ -186,12 +185,14 @@ class _Disks:
         """Return all LUNs, without those that only removed VMs used; CSVs stay."""
         unused = {key for vm in self._design.vms for key in vm.luns} - {key for vm in vms for key in vm.luns}
         luns = (*(lun for lun in self._design.luns if lun.csv or lun.id not in unused), *self._added)
-        needs_logs = any(switching_of(lun) is Switching.CLUSTER for lun in self._added)
-        return luns + missing_logs(luns, vms, self._taken) if needs_logs else luns
+        for plan in {plan_for(product_for(lun.technology)) for lun in self._added}:
+            luns += plan.missing_logs(luns, vms, self._taken)
+        return luns
 
     def _writable_near(self, vm: VirtualMachine, luns: Sequence[LunPair]) -> Sequence[LunPair]:
         local = {array.id for array in self._design.arrays_in(self._design.node(vm.node).site)}
-        return [lun for lun in luns if switching_of(lun) in _AT_BOTH_SITES or lun.writable_array in local] or luns
+        kinds = {lun.id: kind_for(product_for(lun.technology)) for lun in luns}
+        return [lun for lun in luns if not kinds[lun.id].has_one_source or lun.writable_array in local] or luns
 
     def _own_lun(self, vm: VirtualMachine, original: LunPair) -> LunPair | None:
         """Copy a LUN of the source onto this design's storage; None if it has no such storage."""

@@ -2,6 +2,7 @@
 
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
+from designer.model.pool import StoragePool
 from designer.model.products import products_of, switching_of
 from designer.model.storage.product import StorageProduct, Switching
 from designer.storage.kind import StorageKind
@@ -36,3 +37,13 @@ def kind_of(design: Design, lun: LunPair) -> StorageKind:
 def kinds_of(design: Design) -> tuple[StorageKind, ...]:
     """Return the kinds of the design's products, in the order of their first use."""
     return tuple(dict.fromkeys(map(kind_for, products_of(design))))
+
+
+def pool_of(design: Design, lun: LunPair) -> StoragePool | None:
+    """Return the pool that holds the volume's first copy; None if an array does."""
+    return next((pool for pool in design.pools if pool.id == lun.r1.array), None)
+
+
+def spans_racks(design: Design) -> bool:
+    """Whether the design's two sites are racks that share a pool, even an empty one."""
+    return design.pool is not None

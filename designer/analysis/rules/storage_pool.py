@@ -18,7 +18,7 @@ from designer.model.products import products_of
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import StorageProduct, Switching
 from designer.model.witness import WitnessKind
-from designer.planning.storage_choice import usual_copies
+from designer.planning.storage_plans import plan_of
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.capacity.pool_capacity import pool_capacity, racks_of
@@ -162,7 +162,11 @@ def unequal_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
 def unsupported_copies(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD07: Azure Local fixes the copies by rack size; Windows Server also nests four on 1+1."""
     smallest = min(_rack_sizes(design), default=0)
-    if pool.platform is not PoolPlatform.AZURE_LOCAL or not smallest or pool.copies == usual_copies(smallest):
+    if (
+        pool.platform is not PoolPlatform.AZURE_LOCAL
+        or not smallest
+        or pool.copies == plan_of(design).usual_copies(smallest)
+    ):
         return
     if smallest == 1:
         yield Observation(

@@ -16,12 +16,12 @@ from designer.base.units import MIB_PER_GIB, US_PER_MS, milliseconds_text, rate_
 from designer.model.era import ERA_FACTS, Era
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project, new_project
-from designer.model.storage.product import Switching
 from designer.planning.advice import advised, todays_blueprint, witnesses_for
 from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, WitnessPlace, build
 from designer.planning.sizing.hardware import node_sizes
 from designer.planning.sizing.vm_mix import VM_MIXES
 from designer.report.terms import WITNESS_PLACE
+from designer.storage.lookup import kind_for
 
 _MAX_GIB = 24 * 1024.0
 _MAX_KM = 20_000
@@ -145,7 +145,7 @@ class NewClusterDialog(PreviewDialog):
         form.fill(self.node_size, (("", msg("Sized for the VMs")), *sizes))
         form.offer(self.vm_memory, applies=not self.mix.currentData())
         for field in (self.policy, self.unconfigured):
-            form.offer(field, applies=product is None or product.switching is Switching.ENABLER)
+            form.offer(field, applies=product is None or kind_for(product).needs_enabler)
         self._links.offer(self.link, applies=product is None or product.protocol is not None)
 
     # Result

@@ -16,11 +16,11 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.pool import StoragePool
-from designer.model.products import switching_of
+from designer.model.products import product_of
 from designer.model.site import Site, SiteRole
-from designer.model.storage.product import Switching
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind
+from designer.storage.lookup import kind_for
 
 ROLE_ICONS = {
     WorkloadKind.VIRTUAL_MACHINE: "box",
@@ -118,7 +118,9 @@ def place_of(design: Design, element: Element) -> Message | str:
             return msg("Cloud") if at is None else design.name_of(at)
         case VirtualMachine(node=host) | Witness(array=str() as host) | LunPair(r1=LunCopy(array=host), r2=None):
             return msg("on {host}", host=design.name_of(host))
-        case LunPair(r1=LunCopy(array=a), r2=LunCopy(array=b)) if switching_of(element) is Switching.BOTH_ACTIVE:
+        case LunPair(r1=LunCopy(array=a), r2=LunCopy(array=b)) if not kind_for(
+            product_of(design, element)
+        ).has_one_source:
             return msg("{a} – {b}", a=design.name_of(a), b=design.name_of(b))
         case LunPair(r1=LunCopy(array=a), r2=LunCopy(array=b)):
             return msg("{a} → {b}", a=design.name_of(a), b=design.name_of(b))

@@ -14,6 +14,7 @@ from designer.model.site import Site
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.storage.capacity.usage import volume_usage
+from designer.storage.lookup import pool_of
 
 _Facts = tuple[Message | str, ...]
 
@@ -50,8 +51,8 @@ def _of_lun(design: Design, lun: LunPair) -> _Facts:
     size = memory_text(lun.r1.size_gib * MIB_PER_GIB)
     if lun.csv and (usage := volume_usage(design).get(lun.id)) is not None:
         size = msg("{size}, {percent}\u00a0% used", size=size, percent=round(usage.percent))
-    if design.pool is not None and design.is_pooled(lun):
-        return size, _copies(design.pool)
+    if lun.r2 is None and (pool := pool_of(design, lun)) is not None:
+        return size, _copies(pool)
     if lun.r2 is None:
         return size, msg("not replicated")
     state = dict(words_of(design, lun).states).get(lun.state) or name_of_choice(lun.state)

@@ -14,13 +14,16 @@ from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named
 from designer.model.project import new_project
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import HostPaths, Switching
+from designer.model.storage.product import HostPaths
 from designer.persistence.codec import encode
 from designer.planning.advice import advised, check_fit, usual_choice, usual_witness
 from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_NODES_PER_SITE, MAX_VMS, Blueprint, WitnessPlace, build
 from designer.planning.sizing.vm_mix import VM_MIXES
 from designer.planning.storage_change import MAX_VOLUMES, MediatorPlace, StorageChoice
+from designer.planning.storage_choice import host_paths, mediator_places
+from designer.planning.storage_plans import plan_for
 from designer.planning.unconfigured import unconfigured
+from designer.storage.lookup import kind_for
 
 FORMAT = "geocluster/new/1"
 _MAX_VM_MIB = 1 << 40
@@ -213,13 +216,13 @@ def _storage(arguments: Namespace) -> StorageChoice | None:
             raise UsageError("usage-storage", msg("{option} needs --storage.", option=f"--{next(iter(given))}"))
         return None
     product = product_named(arguments.storage)
-    has_enabler = product.switching is Switching.ENABLER
+    has_enabler = kind_for(product).needs_enabler
     no_arbitration, no_enabler = msg("it has no active-active arrays"), msg("it has no Cluster Enabler")
     for option, is_misplaced, reason in (
         ("--volumes", "volumes" in given and not product.uses_csv, msg("each VM has its own LUN")),
-        ("--paths", "paths" in given and product.arbitration is None, no_arbitration),
-        ("--mediator", "mediator" in given and product.arbitration is None, no_arbitration),
-        ("--copies", "copies" in given and product.switching is not Switching.POOL, msg("it has no storage pool")),
+        ("--paths", "paths" in given and not host_paths(product), no_arbitration),
+        ("--mediator", "mediator" in given and not mediator_places(product), no_arbitration),
+        ("--copies", "copies" in given and not plan_for(product).copy_counts, msg("it has no storage pool")),
         ("--link-mbit", arguments.link_mbit and product.protocol is None, msg("it has no replication link")),
         ("--policy", arguments.policy == FailoverPolicy.RESTRICT and not has_enabler, no_enabler),
         ("--unconfigured", arguments.unconfigured and not has_enabler, no_enabler),

@@ -271,9 +271,9 @@ class _PasteContext:
 
     def _pool_or_mediator(self, element: StoragePool | Mediator) -> Element | None:
         """Return the pool or mediator to add, or None if the design already has one."""
-        there = self.design.pool if isinstance(element, StoragePool) else self.design.mediator
-        if there is not None:
-            self.met[element.id] = there.id
+        there = self.design.pools if isinstance(element, StoragePool) else self.design.mediators
+        if there:
+            self.met[element.id] = there[0].id
             return None
         if isinstance(element, StoragePool):
             return element

@@ -361,4 +361,4 @@ def _layout_inputs(design: Design) -> tuple[object, ...]:
     sites = [(site.id, site.role) for site in design.sites]
     nodes = [(node.id, node.site) for node in design.nodes]
     arrays = [(array.id, array.site) for array in design.arrays]
-    return sites, nodes, arrays, design.witness, design.mediators, design.pool is None
+    return sites, nodes, arrays, design.witness, design.mediators, len(design.pools)

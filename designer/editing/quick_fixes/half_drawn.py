@@ -16,7 +16,8 @@ from designer.model.node import Node
 from designer.model.pool import PoolPlatform
 from designer.model.workload import VirtualMachine
 from designer.planning.platforms import platform_of
-from designer.planning.storage_choice import MOST_RACK_NODES
+from designer.planning.storage_plans import MOST_RACK_NODES
+from designer.storage.lookup import spans_racks
 
 
 def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
@@ -45,7 +46,7 @@ def add_missing_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message: 
 def equalise_racks(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
     """Fill up the smaller rack, unless the larger one may be too large. Azure Local has a lower limit of its own."""
     design = steps.design
-    is_campus = design.pool is not None and design.pool.platform is PoolPlatform.WINDOWS_SERVER
+    is_campus = spans_racks(design) and design.pools[0].platform is PoolPlatform.WINDOWS_SERVER
     if not is_campus or any(len(design.nodes_in(site.id)) > MOST_RACK_NODES for site in design.sites):
         return None
     return add_missing_nodes(steps, subjects)

@@ -5,8 +5,10 @@ from designer.editing.support.new_elements import ElementKind
 from designer.model.default_names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.model.storage.product import Switching
-from designer.planning.platforms import main_sites, platform_of
+from designer.planning.platforms import platform_of
+from designer.planning.storage_change import main_sites
+from designer.planning.storage_plans import plan_for
+from designer.storage.lookup import kind_for
 
 
 def sites(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
@@ -17,7 +19,7 @@ def sites(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddEleme
 def nodes(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
     """Add a node to each site that has none; the racks of a pool get equal numbers."""
     counts = {site.id: len(design.nodes_in(site.id)) for site in main_sites(design)}
-    wanted = max(1, *counts.values()) if counts and _is_pooled(design) else 1
+    wanted = plan_for(platform_of(design).product).wanted_nodes(counts.values())
     return tuple(
         AddElement(design.id, ElementKind.NODE, inside=site_id, wording=words, wired=True)
         for site_id, count in counts.items()
@@ -27,9 +29,6 @@ def nodes(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddEleme
 
 def arrays(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
     """Add an array to each site that has none."""
-    bare = [] if _is_pooled(design) else [site for site in main_sites(design) if not design.arrays_in(site.id)]
+    needed = main_sites(design) if kind_for(platform_of(design).product).has_arrays else ()
+    bare = [site for site in needed if not design.arrays_in(site.id)]
     return tuple(AddElement(design.id, ElementKind.ARRAY, inside=site.id, wording=words, wired=True) for site in bare)
-
-
-def _is_pooled(design: Design) -> bool:
-    return platform_of(design).product.switching is Switching.POOL

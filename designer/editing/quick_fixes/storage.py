@@ -23,12 +23,11 @@ from designer.model.mediator import Mediator
 from designer.model.policy import EnablerProduct
 from designer.model.products import (
     needed_licences,
-    switching_of,
 )
 from designer.model.reference import limits
 from designer.model.site import Site
-from designer.model.storage.product import Switching
 from designer.storage.capacity.usage import log_volumes, volume_usage
+from designer.storage.lookup import kinds_of
 
 
 def _use_mirrorview(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:  # noqa: ARG001 - fix signature
@@ -123,7 +122,7 @@ def _add_mediator_paths(steps: FixBuilder) -> None:
 
 
 def _replicate_over_smb(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
-    if any(lun.r2 is not None and switching_of(lun) is not Switching.CLUSTER for lun in steps.design.luns):
+    if any(kind.has_replica and not kind.replicates_by_nodes for kind in kinds_of(steps.design)):
         return None  # the other pairs need the link as it is
     for link in subjects_of_type(steps, subjects, ReplicationLink):
         steps.set(link.id, "protocol", LinkProtocol.SMB)

@@ -16,6 +16,7 @@ from designer.model.products import products_of
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
+from designer.planning.storage_choice import host_paths
 
 
 class LinkKind(StrEnum):
@@ -124,7 +125,7 @@ def move_refusal(design: Design, element_id: str, site_id: str) -> Message | Non
 
 def carrier_to(design: Design, array: Array) -> str | None:
     """Return the replication link that can carry host paths to this array from the other site, if there is one."""
-    if all(product.arbitration is None for product in products_of(design)):
+    if not any(map(host_paths, products_of(design))):
         return None
     return next((link.id for link in design.replication_links if array.id in {link.a, link.b}), None)
 

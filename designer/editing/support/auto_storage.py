@@ -8,49 +8,56 @@ from designer.editing.support.lookups import with_element, with_new
 from designer.editing.support.naming import free_id, free_name, names_in
 from designer.editing.support.new_elements import new_lun
 from designer.editing.support.volumes import shared_volume, volume_loads
-from designer.model.array import LunPair
+from designer.model.array import Array, LunPair
 from designer.model.default_names import DefaultNames
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.pool import StoragePool
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
-from designer.planning.platforms import main_sites, platform_of
+from designer.planning.platforms import platform_of
 from designer.planning.sizing.packing import USUAL_DISK_GIB, volume_size_gib
-from designer.planning.sizing.volumes import missing_logs, resized
-from designer.planning.storage_change import with_enough_drives, with_storage
-from designer.planning.storage_choice import USUAL_VOLUMES, MediatorPlace, mediator_place, usual_choice, usual_copies
+from designer.planning.sizing.volumes import resized
+from designer.planning.storage_change import (
+    main_sites,
+    node_counts,
+    remote_paths,
+    with_enough_drives,
+    with_fitting_pools,
+    with_storage,
+)
+from designer.planning.storage_choice import USUAL_VOLUMES, MediatorPlace, host_paths, mediator_place, usual_choice
+from designer.planning.storage_plans import plan_for
 from designer.storage.capacity.usage import volume_usage
+from designer.storage.lookup import kind_for, spans_racks
 
 
 def has_storage_at_both_sites(design: Design) -> bool:
     sites = main_sites(design)
-    return len(sites) == 2 and (design.pool is not None or all(design.arrays_in(site.id) for site in sites))
+    return len(sites) == 2 and (bool(design.pools) or all(design.arrays_in(site.id) for site in sites))
 
 
 def is_replicated(design: Design) -> bool:
     """Whether there is a pool, or arrays at different sites are linked and mirror the volumes, if there are any."""
     linked = any(design.array(link.a).site != design.array(link.b).site for link in design.replication_links)
-    return design.pool is not None or (linked and (not design.luns or any(lun.r2 for lun in design.luns)))
+    return spans_racks(design) or (linked and (not design.luns or any(lun.r2 for lun in design.luns)))
 
 
 def with_wired_storage(design: Design, words: DefaultNames) -> Design:
     """Give the VMs volumes, and replicate them or build the pool as soon as both sites can hold a copy."""
     product, sites = platform_of(design).product, main_sites(design)
-    holders = design.nodes_in if product.switching is Switching.POOL else design.arrays_in
     design = with_volumes(design)
-    if product in OFFERED and len(sites) == 2 and all(holders(site.id) for site in sites) and not is_replicated(design):
+    is_ready = len(sites) == 2 and all(plan_for(product).can_hold_copy(design, site.id) for site in sites)
+    if product in OFFERED and is_ready and not is_replicated(design):
         return with_volumes(on_product(design, product, words))
     return design
 
 
 def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> Design:
     """Put a design with two sites on the product with its usual options. Every symbol stays where it is."""
-    choice = usual_choice(product, *(len(design.nodes_in(site.id)) for site in main_sites(design)))
     csvs, place = sum(lun.csv for lun in design.luns), mediator_place(design)
-    in_cloud = product.arbitration is not None and product.arbitration.in_cloud
-    if place is not MediatorPlace.NONE and (in_cloud or place is not MediatorPlace.CLOUD):
-        choice = replace(choice, mediator=place)
+    choice = usual_choice(product, *node_counts(design)).keeping(None, None if place is MediatorPlace.NONE else place)
     after = with_storage(design, replace(choice, volumes=csvs if csvs > 1 else USUAL_VOLUMES), words)
     after = after.evolve(layout=design.layout.without(frozenset(design.by_id.keys() - after.by_id.keys())))
     return with_free_positions(after, [key for key in after.by_id if key not in design.by_id])
@@ -58,7 +65,7 @@ def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> 
 
 def with_volumes(design: Design) -> Design:
     """Give each VM and role without a disk a volume, if there is storage."""
-    if not design.arrays and design.pool is None:
+    if not design.arrays and not design.pools:
         return design
     for vm in [vm for vm in design.vms if not vm.luns]:
         design = with_volume_for(design, vm)
@@ -83,41 +90,32 @@ def with_volume_for(design: Design, vm: VirtualMachine) -> Design:
     if usage is not None and usage.is_overfull:
         size_gib = volume_size_gib(usage.used_gib, shared=volume.csv)
         design = with_element(design, resized(design.lun(volume.id), size_gib))
-    if product.switching is Switching.CLUSTER:
-        design = with_new(design, missing_logs(design.luns, design.vms, design.by_id))
-    return with_enough_drives(design)
+    logs = plan_for(product).missing_logs(design.luns, design.vms, design.by_id)
+    return with_enough_drives(with_new(design, logs) if logs else design)
 
 
 def with_node_storage(before: Design, design: Design, node: Node) -> Design:
     """Give a new node the paths to the other site's array that its peers have, or its share of the pool."""
-    if design.pool is not None and before.pool is not None:
-        if design.pool.copies == _usual_copies(before):
-            design = with_element(design, design.pool.evolve(copies=_usual_copies(design)))
-        return with_enough_drives(design)
     own = design.san_links_of(node.id)
     is_uniform = not before.san_links or any(path.carried_by for path in before.san_links)
-    if platform_of(design).product.arbitration is None or not is_uniform or any(path.carried_by for path in own):
-        return design
-    for path in own:
-        for link in design.replication_links:
-            if path.array in {link.a, link.b}:
-                path_id, partner = free_id(f"{path.id[:56]}-remote", design.by_id), {link.a, link.b} - {path.array}
-                design = with_new(design, [path.evolve(id=path_id, array=partner.pop(), carried_by=link.id)])
-    return design
-
-
-def _usual_copies(design: Design) -> int:
-    return usual_copies(min((len(design.nodes_in(site.id)) for site in main_sites(design)), default=0))
+    if is_uniform and host_paths(platform_of(design).product) and not any(path.carried_by for path in own):
+        taken = design.by_id
+        design = with_new(design, remote_paths(own, design.replication_links, lambda key: free_id(key, taken)))
+    return with_fitting_pools(before, design)
 
 
 def _is_written_elsewhere(design: Design, volume: LunPair, site_id: str) -> bool:
-    is_one_sided = volume.r2 is not None and platform_of(design).product.arbitration is None
+    is_one_sided = volume.r2 is not None and kind_for(platform_of(design).product).has_one_source
     return is_one_sided and design.array(volume.writable_array).site != site_id
 
 
 def _new_volume(design: Design, vm: VirtualMachine, product: StorageProduct, *, shared: bool) -> LunPair:
-    store = design.pool or (*design.arrays_in(design.node(vm.node).site), *design.arrays)[0]
-    lun = new_lun(design, store).evolve(id=next_id("lun-", design.by_id, digits=2))
+    stores: tuple[Array | StoragePool, ...] = (
+        *design.pools,
+        *design.arrays_in(design.node(vm.node).site),
+        *design.arrays,
+    )
+    lun = new_lun(design, stores[0]).evolve(id=next_id("lun-", design.by_id, digits=2))
     name = free_name("CSV-01" if shared else "LUN-01", names_in(design))
     size_gib = volume_size_gib(vm.disk_gib or USUAL_DISK_GIB, shared=shared)
     second = lun.r2 if is_replicated(design) else None

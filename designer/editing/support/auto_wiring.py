@@ -24,11 +24,13 @@ from designer.model.link import WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Nic, Node
 from designer.model.site import Site, SiteRole
-from designer.model.storage.product import Switching
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
-from designer.planning.platforms import main_sites, platform_of, template
+from designer.planning.platforms import platform_of, template
 from designer.planning.sizing.packing import USUAL_DISK_GIB
+from designer.planning.storage_change import main_sites
+from designer.planning.storage_choice import MediatorPlace, mediator_places
+from designer.storage.lookup import kind_for
 
 
 def prepared(design: Design) -> Design:
@@ -111,7 +113,7 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
         quorum = design.cluster.quorum.evolve(preferred_site=preferred, core_group_site=node.site)
         design = design.evolve(cluster=design.cluster.evolve(quorum=quorum))
     design = auto_storage.with_node_storage(before, design, node)
-    is_pool_due = platform.product.switching is Switching.POOL and design.pool is None
+    is_pool_due = not kind_for(platform.product).has_arrays and not design.pools
     return auto_storage.with_wired_storage(design, words) if is_pool_due else design
 
 
@@ -143,8 +145,7 @@ def _with_vm(before: Design, design: Design, vm: VirtualMachine) -> Design:
 
 
 def _has_cloud_mediator(design: Design) -> bool:
-    arbitration = platform_of(design).product.arbitration
-    return arbitration is not None and arbitration.in_cloud
+    return MediatorPlace.CLOUD in mediator_places(platform_of(design).product)
 
 
 def _at_third_site(design: Design, element: Witness | Mediator, words: DefaultNames) -> Design:

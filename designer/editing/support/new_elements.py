@@ -37,6 +37,7 @@ from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind, change_by_class
 from designer.planning.blueprint import default_networks
 from designer.planning.sizing.packing import owners_by_turn
+from designer.storage.lookup import kinds_of
 
 
 class ElementKind(StrEnum):
@@ -219,9 +220,8 @@ def new_lun(design: Design, array: Array | StoragePool, name: str = "") -> LunPa
 
 def host_storage(design: Design, inside: str | None) -> Array | StoragePool:
     """Choose the pool or the array for a new LUN."""
-    if design.pool is not None and (not design.arrays or inside == design.pool.id):
-        return design.pool
-    return host_array(design, inside)
+    pools = [pool for pool in design.pools if pool.id == inside] or (() if design.arrays else design.pools)
+    return pools[0] if pools else host_array(design, inside)
 
 
 def new_mediator(design: Design, site_id: str | None, name: str) -> Mediator:
@@ -261,7 +261,7 @@ def new_witness(design: Design, kind: WitnessKind, inside: str | None, name: str
     if kind is WitnessKind.CLOUD:
         return witness
     if kind is WitnessKind.DISK:
-        mirrored = any(product.arbitration is not None for product in products_of(design))
+        mirrored = any(kind.has_mediator for kind in kinds_of(design))
         return witness.evolve(array=host_array(design, inside).id, size_mib=1024, mirrored=mirrored)
     return witness.evolve(site=inside)
 

@@ -12,6 +12,7 @@ from designer.model.node import Node
 from designer.model.policy import ClusterSettings
 from designer.planning.era_change import in_era
 from designer.planning.platforms import platform_of, template
+from designer.planning.storage_choice import mediator_places
 
 _Value = TypeVar("_Value", bound=Frozen)
 
@@ -42,7 +43,7 @@ def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNa
         return design.evolve(platform=new, networks=_with_defaults(design, old, new).networks)
     usual = template(new).arrays
     gone = [lun.id for lun in design.luns] + ([] if usual else [array.id for array in design.arrays])
-    gone += [mediator.id for mediator in design.mediators if new.product.arbitration is None]
+    gone += [mediator.id for mediator in design.mediators if not mediator_places(new.product)]
     design = _with_defaults(without(design, tuple(gone)), old, new)
     arrays = tuple(usual[0].evolve(id=array.id, name=array.name, site=array.site) for array in design.arrays)
     return with_wired_storage(design.evolve(arrays=arrays, platform=new), words)

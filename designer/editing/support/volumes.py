@@ -5,11 +5,9 @@ from collections import Counter
 from designer.model.array import LunCopy, LunPair
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.products import product_of
-from designer.model.storage.catalogue import PRODUCTS
-from designer.model.storage.product import Switching
-
-_POOL = next(product for product in PRODUCTS if product.switching is Switching.POOL)
+from designer.model.products import product_for, product_of
+from designer.planning.storage_plans import CAMPUS_PRODUCT
+from designer.storage.lookup import kind_for, pool_of, spans_racks
 
 
 def is_shared(design: Design, lun: LunPair) -> bool:
@@ -31,22 +29,19 @@ def shared_volume(design: Design, site_id: str, loads: Counter[str]) -> LunPair 
 
 def fitted_lun(design: Design, lun: LunPair) -> LunPair:
     """Give a new LUN the product of the design's other LUNs; in a design with only a pool, it goes into the pool."""
-    if design.pool is not None and (not design.arrays or design.is_pooled(lun)):
-        copy = LunCopy(array=design.pool.id, size_gib=lun.r1.size_gib)
-        return lun.evolve(r1=copy, r2=None, writable=None, technology=_POOL.technology)
+    if spans_racks(design) and (not design.arrays or pool_of(design, lun)):
+        copy = LunCopy(array=design.pools[0].id, size_gib=lun.r1.size_gib)
+        return lun.evolve(r1=copy, r2=None, writable=None, technology=CAMPUS_PRODUCT.technology)
     used = {other.technology for other in design.luns if other.r2 is not None}
     if len(used) == 1:
         return lun.evolve(technology=used.pop())
-    return lun.evolve(technology=LunPair.model_fields["technology"].default) if _is_of_pool(lun) else lun
+    fits_arrays = kind_for(product_for(lun.technology)).has_arrays
+    return lun if fits_arrays else lun.evolve(technology=LunPair.model_fields["technology"].default)
 
 
 def fitted_node(design: Design, node: Node) -> Node:
     """Give a node without drives those of the pool's other nodes."""
     like = next((other for other in design.nodes if other.drives), None)
-    if design.pool is None or like is None or node.drives:
+    if not design.pools or like is None or node.drives:
         return node
     return node.evolve(drives=like.drives, drive_gib=like.drive_gib)
-
-
-def _is_of_pool(lun: LunPair) -> bool:
-    return lun.technology is _POOL.technology

@@ -19,7 +19,7 @@ from designer.model.link import NetworkRole
 from designer.model.node import Node
 from designer.model.policy import Isolation, MigrationTransport, QuorumMode
 from designer.resilience.network import migration_options
-from designer.resilience.storage.storage_replica import is_replica
+from designer.storage.lookup import kind_of, pool_of, spans_racks
 
 _WITNESSES = {"cloud": QuorumMode.NODE_AND_CLOUD, "share": QuorumMode.NODE_AND_FILE_SHARE}
 _ISOLATION = {
@@ -81,7 +81,7 @@ def _cluster(design: Design, found: CollectedCluster) -> Iterator[Check]:
 
 def _since_2016(design: Design, of: Subject, seen: Facts) -> Iterator[Check]:
     preferred, resiliency = design.cluster.quorum.preferred_site, design.cluster.resiliency
-    if design.pool is None:
+    if not spans_racks(design):
         site = (seen.text("PreferredSite") or "") if "PreferredSite" in seen.properties else None
         yield of.word(field_label("preferred_site"), design.name_of(preferred) if preferred else "", site)
     isolation = _ISOLATION.get(seen.text("ResiliencyLevel") or "")
@@ -191,7 +191,9 @@ def _storage(design: Design, found: CollectedCluster) -> Iterator[Check]:
             continue
         if lun.csv or lun.id in used:
             yield of.word(msg("State"), "Online", disk.text("State"))
-        yield of.flag(field_label("csv"), designed=lun.csv or design.is_pooled(lun), found=shared is not None)
+        yield of.flag(
+            field_label("csv"), designed=lun.csv or pool_of(design, lun) is not None, found=shared is not None
+        )
         if shared is not None:
             left.remove(shared)
             yield of.capacity(msg("Size"), lun.r1.size_gib * 1024, shared.size_mib("Size"))
@@ -202,10 +204,10 @@ def _storage(design: Design, found: CollectedCluster) -> Iterator[Check]:
 
 
 def _protection(design: Design, lun: LunPair, of: Subject, found: CollectedCluster) -> Iterator[Check]:
-    if design.pool is not None and design.is_pooled(lun):
+    if (pool := pool_of(design, lun)) is not None:
         disk = _volume_named(lun.name, found.virtual_disks) or Facts()
-        yield of.value(field_label("copies"), design.pool.copies, disk.number("NumberOfDataCopies"))
-    elif is_replica(lun):
+        yield of.value(field_label("copies"), pool.copies, disk.number("NumberOfDataCopies"))
+    if kind_of(design, lun).replicates_by_nodes:
         name = lun.name if lun.consistency_group is None else design.name_of(lun.consistency_group)
         group = _volume_named(name, found.replication)
         if group is None:

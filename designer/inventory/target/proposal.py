@@ -13,11 +13,12 @@ from designer.inventory.target.demand import Demand, demand_of
 from designer.inventory.target.node_sizing import NodeSizing
 from designer.inventory.target_options import Sized, Target
 from designer.model.era import Era, facts
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct
+from designer.planning import storage_plans
 from designer.planning.advice import advised, check_fit, products_for, usual_witness, witnesses_for
 from designer.planning.blueprint import Blueprint
 from designer.planning.sizing.volumes import Stores
-from designer.planning.storage_choice import MOST_RACK_NODES, usual_choice
+from designer.planning.storage_choice import usual_choice
 
 
 @record
@@ -59,7 +60,7 @@ def plan_for(estate: Inventory, wishes: ImportOptions) -> Plan:
     product = target.storage or products_for(target.era or list(Era)[-1])[0]
     era = target.era or product.usual_era
     demand = demand_of(estate, wishes, era)
-    most_nodes = MOST_RACK_NODES if product.switching is Switching.POOL else facts(era).max_nodes // 2
+    most_nodes = storage_plans.plan_for(product).most_site_nodes(era)
     plan = Plan(target, product, era, demand, NodeSizing(demand.vms, target, era, most_nodes).variants())
     if mostly_unknown(estate, wishes):
         plan = replace(plan, sizes=tuple(replace(sized, rests_on_defaults=True) for sized in plan.sizes))

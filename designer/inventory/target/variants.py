@@ -12,10 +12,10 @@ from designer.inventory.target.proposal import Plan, plan_for
 from designer.inventory.target_options import Sized
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.storage.product import Switching
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning import storage_plans
 from designer.planning.auto_layout import arrange
-from designer.planning.blueprint import ARRAY_P, ARRAY_S, PRIMARY, SECONDARY, build
+from designer.planning.blueprint import PRIMARY, SECONDARY, build
 from designer.planning.sizing.hardware import cpu_family_of
 from designer.planning.sizing.packing import (
     USUAL_CSV_GIB,
@@ -28,7 +28,7 @@ from designer.planning.sizing.packing import (
     starting_at,
     volume_size_gib,
 )
-from designer.planning.sizing.volumes import Stores, missing_logs
+from designer.planning.sizing.volumes import Stores
 from designer.planning.storage_change import port_mbit, with_enough_drives
 from designer.planning.storage_choice import USUAL_VOLUMES
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
@@ -52,9 +52,7 @@ class _Variant:
         self._plan, self._sized, self._target, self._vms = plan, sized, plan.target, plan.demand.vms
         self._empty = build(replace(plan.blueprint(sized), wording=wishes.wording))
         self._names = {} if wishes.pseudonyms else plan.demand.sites.names
-        pool = self._empty.pool
-        by_site = dict.fromkeys((PRIMARY, SECONDARY), pool.id) if pool else {PRIMARY: ARRAY_P, SECONDARY: ARRAY_S}
-        self._stores = Stores(plan.product, by_site)
+        self._stores = Stores.of(plan.product, (PRIMARY, SECONDARY), self._empty.arrays, self._empty.pools)
         self._needs = {vm.id: memory_need_mib(vm) for vm in self._vms}
         self._writes = dict(zip(self._needs, plan.demand.writes, strict=True))
         self._peaks = dict(zip(self._needs, plan.demand.peaks, strict=True))
@@ -67,8 +65,7 @@ class _Variant:
         lun_of = {vm.id: lun.id for lun, members in volumes for vm in members}
         vms = tuple(vm.evolve(node=self._hosts[vm.id], luns=(lun_of[vm.id],)) for vm in self._vms)
         luns = tuple(lun for lun, _ in volumes)
-        if plan.product.switching is Switching.CLUSTER:
-            luns += missing_logs(luns, vms, ())
+        luns += storage_plans.plan_for(plan.product).missing_logs(luns, vms, ())
         targets = empty.cluster.targets.evolve(headroom_percent=self._target.headroom_percent)
         design = empty.evolve(
             sites=tuple(site.evolve(name=self._names.get(site.id) or site.name) for site in empty.sites),
@@ -119,7 +116,7 @@ class _Variant:
             moving = {vm_id: need for vm_id, need in self._needs.items() if self._sites[vm_id] == site}
             refuges |= balance(moving, dict.fromkeys(at[other[site]], 1), held)
         local = local_owners(vms, at.values())
-        has_enabler = self._plan.product.switching is Switching.ENABLER
+        has_enabler = self._stores.kind.needs_enabler
         return tuple(
             group.evolve(
                 preferred_owners=(
@@ -164,16 +161,12 @@ class _Variant:
         size_gib = min(volume_size_gib(self._grown_gib(vms), shared=product.uses_csv), _MAX_GIB)
         has_peak = any(self._peaks[vm.id] is not None for vm in vms)
         has_average = any(self._writes[vm.id] is not None for vm in vms)
-        return LunPair.model_validate(
-            {
-                "id": lun_id,
-                "name": lun_id.replace("lun", "CSV" if product.uses_csv else "LUN"),
-                "csv": product.uses_csv,
-                "technology": product.technology,
-                "write_mib_s": _total_mib_s(vms, self._writes, self._peaks) if has_average else None,
-                "peak_write_mib_s": _total_mib_s(vms, self._peaks, self._writes) if has_peak else None,
-                **self._stores.copies(site, size_gib),
-            }
+        return self._stores.volume(
+            lun_id,
+            site,
+            size_gib,
+            write_mib_s=_total_mib_s(vms, self._writes, self._peaks) if has_average else None,
+            peak_write_mib_s=_total_mib_s(vms, self._peaks, self._writes) if has_peak else None,
         )
 
     def _grown_gib(self, vms: Sequence[VirtualMachine]) -> float:

@@ -1,19 +1,21 @@
 """The volumes of a design on another storage product: kept, packed onto CSVs, or split into a LUN for each VM."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import count
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import cycle
 
 from designer.base.record import record
-from designer.model.array import LunCopy, LunPair, PairState, ReplicationMode
+from designer.model.array import Array, LunCopy, LunPair, PairState, ReplicationMode
 from designer.model.design import Design
+from designer.model.pool import StoragePool
 from designer.model.products import product_of, products_of
-from designer.model.reference import limits
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
 from designer.planning.sizing.packing import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, apportion, deal, volume_size_gib
 from designer.planning.storage_choice import StorageChoice
-from designer.storage.capacity.logs import log_volumes, possible_logs
+from designer.planning.storage_plans import free_ids, plan_for
+from designer.storage.kind import StorageKind
+from designer.storage.lookup import kind_for, kind_of
 
 
 @record
@@ -23,18 +25,23 @@ class Stores:
     product: StorageProduct
     by_site: Mapping[str, str]
 
-    @property
-    def is_pool(self) -> bool:
-        return self.product.switching is Switching.POOL
+    @classmethod
+    def of(
+        cls, product: StorageProduct, sites: Iterable[str], arrays: Sequence[Array], pools: Sequence[StoragePool]
+    ) -> "Stores":
+        """Take the pools in order, or else each site's first array."""
+        if pools:
+            return cls(product, {site: pool.id for site, pool in zip(sites, cycle(pools))})
+        first = {array.site: array.id for array in reversed(arrays)}
+        return cls(product, {site: first[site] for site in sites})
 
     @property
-    def is_one_sided(self) -> bool:
-        """Whether a volume is writable at one site only, which should then be that of its VMs."""
-        return self.product.switching not in {Switching.POOL, Switching.BOTH_ACTIVE}
+    def kind(self) -> StorageKind:
+        return kind_for(self.product)
 
     def home(self, site_id: str) -> str:
         """Return the site that is the source or the preferred side for a VM at this site."""
-        return site_id if self.is_one_sided and site_id in self.by_site else next(iter(self.by_site))
+        return site_id if self.kind.has_one_source and site_id in self.by_site else next(iter(self.by_site))
 
     def copies(self, site_id: str, size_gib: int) -> dict[str, LunCopy | None]:
         """Return ``r1`` and ``r2`` of a volume for VMs at this site."""
@@ -44,6 +51,14 @@ class Stores:
             "r1": LunCopy(array=source, size_gib=size_gib),
             "r2": None if other is None else LunCopy(array=other, size_gib=size_gib),
         }
+
+    def volume(self, lun_id: str, site_id: str, size_gib: int, **fields: object) -> LunPair:
+        """Return a new CSV or LUN, as the product uses them, for VMs at this site."""
+        shared = self.product.uses_csv
+        named = {"id": lun_id, "name": lun_id.replace("lun", "CSV" if shared else "LUN"), "csv": shared}
+        return LunPair.model_validate(
+            named | {"technology": self.product.technology} | self.copies(site_id, size_gib) | fields
+        )
 
 
 @record
@@ -61,13 +76,16 @@ def volumes_on(design: Design, choice: StorageChoice, stores: Stores) -> Volumes
     Roles other than VMs keep their own disks. Unreplicated LUNs stay so, unless nothing was replicated before.
     """
     used = {lun_id for vm in design.vms for lun_id in vm.luns}
-    protected = [lun for lun in design.luns if lun.r2 is not None or design.is_pooled(lun)]
+    protected = [lun for lun in design.luns if kind_of(design, lun).is_protected]
     protected = protected or [lun for lun in design.luns if lun.csv or lun.id in used]
     replaced = _replaced(design, choice, protected)
-    logs = _old_logs(design, stores.product)
+    plan = plan_for(stores.product)
+    logs = plan.needless_logs(design)
     protected_ids, sites = {lun.id for lun in protected}, _majority_sites(design)
     kept = [
-        _converted(design, lun, stores, sites.get(lun.id, "")) if stores.is_pool or lun.id in protected_ids else lun
+        lun
+        if stores.kind.has_arrays and lun.id not in protected_ids
+        else _converted(design, lun, stores, sites.get(lun.id, ""))
         for lun in design.luns
         if lun.id not in replaced and lun.id not in logs
     ]
@@ -88,32 +106,11 @@ def volumes_on(design: Design, choice: StorageChoice, stores: Stores) -> Volumes
         vm.evolve(luns=(homes[vm.id], *(key for key in vm.luns if key not in replaced))) if vm.id in homes else vm
         for vm in design.vms
     )
-    if stores.product.switching is Switching.CLUSTER:
-        luns += missing_logs(luns, vms, taken | changed.keys())
-    return Volumes(luns, vms, replaced | logs)
-
-
-def missing_logs(luns: Sequence[LunPair], vms: Sequence[VirtualMachine], taken: Iterable[str]) -> tuple[LunPair, ...]:
-    """Return the log volumes that host-based replication lacks: one for each replication group on each array."""
-    groups = dict.fromkeys(
-        (copy.array, lun.consistency_group or lun.id) for lun in luns if lun.r2 is not None for copy in lun.copies
-    )
-    lacking = Counter(array for array, _ in groups) - Counter(lun.r1.array for lun in possible_logs(luns, vms))
-    ids, logs = set(taken), []
-    for array, number in lacking.items():
-        free = _free_ids(f"log-{array.removeprefix('array-')[:40]}-", ids)
-        copy = LunCopy(array=array, size_gib=limits.REPLICA_LOG_GIB.value)
-        logs += [LunPair(id=(key := next(free)), name=key.upper(), r1=copy) for _ in range(number)]
-    return tuple(logs)
+    return Volumes(luns + plan.missing_logs(luns, vms, taken | changed.keys()), vms, replaced | logs)
 
 
 def resized(lun: LunPair, size_gib: int) -> LunPair:
     return lun.evolve(r1=lun.r1.evolve(size_gib=size_gib), r2=lun.r2 and lun.r2.evolve(size_gib=size_gib))
-
-
-def _old_logs(design: Design, product: StorageProduct) -> frozenset[str]:
-    """Return the ids of the log volumes that the new product does not need."""
-    return frozenset() if product.switching is Switching.CLUSTER else log_volumes(design)
 
 
 def _replaced(design: Design, choice: StorageChoice, protected: Sequence[LunPair]) -> frozenset[str]:
@@ -142,16 +139,16 @@ def _majority_sites(design: Design) -> dict[str, str]:
 def _converted(design: Design, lun: LunPair, stores: Stores, site_id: str) -> LunPair:
     """Return a kept LUN on the new product, synchronized and without the old product's settings."""
     product = stores.product
-    if (lun.r2 is not None or design.is_pooled(lun)) and product_of(design, lun) == product:
+    if kind_of(design, lun).is_protected and product_of(design, lun) == product:
         return lun
     copies = stores.copies(site_id, lun.r1.size_gib)
-    if lun.r2 is not None and not stores.is_pool:
+    if lun.r2 is not None and stores.kind.has_arrays:
         at_home = design.array(lun.r2.array).site == stores.home(site_id)
         copies = {"r1": lun.r2, "r2": lun.r1} if at_home else {"r1": lun.r1, "r2": lun.r2}
     return lun.evolve(
         **copies,
         technology=product.technology,
-        mode=lun.mode if stores.is_one_sided else ReplicationMode.SYNC,
+        mode=lun.mode if stores.kind.has_one_source else ReplicationMode.SYNC,
         state=PairState.SYNCHRONIZED,
         writable=None,
         domino=False,
@@ -159,12 +156,8 @@ def _converted(design: Design, lun: LunPair, stores: Stores, site_id: str) -> Lu
         link_limbo_ms=0,
         autolink_recovery=False,
         no_preference=False,
-        consistency_group=None if stores.is_pool else lun.consistency_group,
+        consistency_group=lun.consistency_group if stores.kind.has_replica else None,
     )
-
-
-def _free_ids(prefix: str, taken: set[str]) -> Iterator[str]:
-    return (key for key in (f"{prefix}{number:02d}" for number in count(1)) if key not in taken)
 
 
 _Packed = tuple[list[LunPair], dict[str, str]]
@@ -177,10 +170,10 @@ class _Packer:
     def __init__(self, design: Design, stores: Stores, replaced: frozenset[str], taken: set[str]) -> None:
         self._design, self._stores, self._replaced = design, stores, replaced
         self._users = Counter(lun_id for vm in design.vms for lun_id in vm.luns)
-        self._ids = _free_ids("lun-", taken)
+        self._ids = free_ids("lun-", taken)
 
     def own_luns(self, vms: Sequence[VirtualMachine]) -> _Packed:
-        luns = [self._volume([vm], self._home(vm), shared=False) for vm in vms]
+        luns = [self._volume([vm], self._home(vm)) for vm in vms]
         return luns, {vm.id: lun.id for vm, lun in zip(vms, luns, strict=True)}
 
     def new_csvs(self, vms: Sequence[VirtualMachine], number: int) -> _Packed:
@@ -188,7 +181,7 @@ class _Packer:
         sites = apportion({site: homes[site] for site in self._stores.by_site}, number)
         sites = sites or (self._stores.home(""),) * number
         members = self._members(vms, sites)
-        luns = [self._volume(group, site, shared=True) for group, site in zip(members, sites, strict=True)]
+        luns = [self._volume(group, site) for group, site in zip(members, sites, strict=True)]
         names = {lun.id: lun.name for lun in self._design.luns if lun.csv}
         luns = [lun.evolve(name=names[lun.id]) if lun.id in names else lun for lun in luns]
         return luns, {vm.id: lun.id for lun, group in zip(luns, members, strict=True) for vm in group}
@@ -215,21 +208,12 @@ class _Packer:
             members[int(key)].append(vm)
         return members
 
-    def _volume(self, vms: Sequence[VirtualMachine], site_id: str, *, shared: bool) -> LunPair:
-        lun_id = next(self._ids)
+    def _volume(self, vms: Sequence[VirtualMachine], site_id: str) -> LunPair:
         modes = {lun.mode for vm in vms for lun in self._left_by(vm)}
-        stays_async = self._stores.is_one_sided and modes == {ReplicationMode.ASYNC}
-        return LunPair.model_validate(
-            {
-                "id": lun_id,
-                "name": lun_id.replace("lun", "CSV" if shared else "LUN"),
-                "csv": shared,
-                "mode": ReplicationMode.ASYNC if stays_async else ReplicationMode.SYNC,
-                "technology": self._stores.product.technology,
-                **self._stores.copies(site_id, volume_size_gib(self._used_gib(vms), shared=shared)),
-                **self._writes(vms, None),
-            }
-        )
+        stays_async = self._stores.kind.has_one_source and modes == {ReplicationMode.ASYNC}
+        mode = ReplicationMode.ASYNC if stays_async else ReplicationMode.SYNC
+        size_gib = volume_size_gib(self._used_gib(vms), shared=self._stores.product.uses_csv)
+        return self._stores.volume(next(self._ids), site_id, size_gib, mode=mode, **self._writes(vms, None))
 
     def _home(self, vm: VirtualMachine) -> str:
         return self._stores.home(self._design.node(vm.node).site)

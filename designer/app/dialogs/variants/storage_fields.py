@@ -12,11 +12,12 @@ from designer.help.choice_labels import name_of_choice
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import HostPaths, StorageProduct, Switching
+from designer.model.storage.product import HostPaths, StorageProduct
 from designer.planning.advice import products_for, usual_choice
 from designer.planning.platforms import product_label
 from designer.planning.storage_change import MediatorPlace, StorageChoice
-from designer.planning.storage_choice import runs_on
+from designer.planning.storage_choice import host_paths, mediator_places, runs_on
+from designer.planning.storage_plans import plan_for
 
 MEDIATOR_PLACES = {
     MediatorPlace.THIRD: msg_in("mediator", "At a third site"),
@@ -59,15 +60,15 @@ class StorageFields:
             with QSignalBlocker(self.product):
                 choose(self.product, _UNSET if self._unset else products_for(era)[0].id)
         product = self.chosen
-        arbitration = None if product is None else product.arbitration
-        if arbitration is not None:
-            form.fill(self.paths, ((paths.value, name_of_choice(paths)) for paths in arbitration.host_paths))
-            places = (place for place in MediatorPlace if arbitration.in_cloud or place is not MediatorPlace.CLOUD)
+        paths, places = ((), ()) if product is None else (host_paths(product), mediator_places(product))
+        if paths:
+            form.fill(self.paths, ((path.value, name_of_choice(path)) for path in paths))
+        if places:
             form.fill(self.mediator, ((place.value, MEDIATOR_PLACES[place]) for place in places))
         form.offer(self.volumes, applies=product is not None and product.uses_csv)
-        form.offer(self.paths, applies=arbitration is not None)
-        form.offer(self.mediator, applies=arbitration is not None)
-        form.offer(self.copies, applies=product is not None and product.switching is Switching.POOL)
+        form.offer(self.paths, applies=bool(paths))
+        form.offer(self.mediator, applies=bool(places))
+        form.offer(self.copies, applies=bool(plan_for(product).copy_counts))
 
     def show_choice(self, era: Era, choice: StorageChoice | None) -> None:
         self.follow(era)
@@ -79,7 +80,7 @@ class StorageFields:
                 self.volumes.setValue(choice.volumes)
             choose(self.paths, choice.paths.value)
             choose(self.mediator, choice.mediator.value)
-            choose(self.copies, str(choice.copies) if choice.product.switching is Switching.POOL else _UNSET)
+            choose(self.copies, str(choice.copies) if plan_for(choice.product).copy_counts else _UNSET)
 
     def choice(self, primary: int, secondary: int) -> StorageChoice | None:
         """Return the entered storage for a cluster of this size."""
@@ -87,9 +88,7 @@ class StorageFields:
         if product is None:
             return None
         choice = replace(usual_choice(product, primary, secondary), volumes=self.volumes.value())
-        if product.arbitration is not None:
-            paths, place = HostPaths(self.paths.currentData()), MediatorPlace(self.mediator.currentData())
-            return replace(choice, paths=paths, mediator=place)
-        if product.switching is Switching.POOL and self.copies.currentData():
-            return replace(choice, copies=4 if self.copies.currentData() == "4" else 2)
-        return choice
+        if host_paths(product):
+            choice = choice.keeping(HostPaths(self.paths.currentData()), MediatorPlace(self.mediator.currentData()))
+        entered = (copies for copies in plan_for(product).copy_counts if str(copies) == self.copies.currentData())
+        return replace(choice, copies=next(entered, choice.copies))

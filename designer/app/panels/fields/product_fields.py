@@ -8,10 +8,11 @@ from designer.model.link import ReplicationLink, SanLink
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct
 from designer.model.products import product_for, product_of, products_of
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
 from designer.storage.arbitration import lacks_preference
+from designer.storage.lookup import kind_for, kinds_of, pool_of
 
 _LINK_FAILURE = frozenset({"domino", "link_limbo_ms", "autolink_recovery"})
 _REPLICATION = _LINK_FAILURE | {"mode", "state", "writable", "stale_s", "cycle_s", "consistency_group", "technology"}
@@ -26,11 +27,10 @@ _ROLE_CHANGE = {
     "timings.role_change_ms": msg("Direction change"),
     "timings.role_change_per_device_ms": msg("Change per volume"),
 }
-_ARRAY_SWITCHED = frozenset({Switching.ENABLER, Switching.EXTERNAL})
 PAIR_TECHNOLOGIES = tuple(
     (technology.value, short_name_of_choice(technology))
     for technology in ReplicationTechnology
-    if product_for(technology).switching is not Switching.POOL
+    if kind_for(product_for(technology)).has_replica
 )
 
 
@@ -52,11 +52,11 @@ def unused_fields(design: Design, element: Element) -> frozenset[str]:
 def unused_settings(design: Design) -> frozenset[str]:
     """Return the paths of the cluster settings that mean nothing for the design's products."""
     unused = set() if uses_enabler(design) else set(_CLUSTER_ENABLER)
-    if not has_r1_and_r2(design) and all(product.switching is not Switching.CLUSTER for product in products_of(design)):
+    if not has_r1_and_r2(design) and not any(kind.replicates_by_nodes for kind in kinds_of(design)):
         unused |= set(_ROLE_CHANGE)
-    if not is_active_active(design):
+    if not _has_mediator(design):
         unused.add("timings.io_pause_ms")
-    if not design.cluster.metro_witness and (design.mediator is not None or not is_active_active(design)):
+    if not design.cluster.metro_witness and (design.mediator is not None or not _has_mediator(design)):
         unused.add("metro_witness")
     return frozenset(unused)
 
@@ -72,19 +72,21 @@ def uses_enabler(design: Design) -> bool:
 
 
 def has_r1_and_r2(design: Design) -> bool:
-    return _is_array_switched(products_of(design), design)
+    """Whether the arrays swap roles. Arrays that replicate nothing yet may still do so."""
+    kinds = kinds_of(design)
+    return any(kind.has_r1_and_r2 for kind in kinds) if kinds else not design.pools
 
 
-def is_active_active(design: Design) -> bool:
-    return any(product.arbitration is not None for product in products_of(design))
+def _has_mediator(design: Design) -> bool:
+    return any(kind.has_mediator for kind in kinds_of(design))
 
 
 def copy_titles(design: Design, lun: LunPair) -> tuple[Message, Message]:
     """Return the headings of the LUN's two copies in the product's words."""
     product = product_of(design, lun)
-    if lun.r2 is None and (design.is_pooled(lun) or not has_r1_and_r2(design)):
+    if lun.r2 is None and (pool_of(design, lun) or not has_r1_and_r2(design)):
         return msg("Storage"), msg("Storage")
-    if product.switching in _ARRAY_SWITCHED:
+    if kind_for(product).has_r1_and_r2:
         return msg("R1 copy"), msg("R2 copy")
     if lacks_preference(lun):
         return msg("First copy"), msg("Second copy")
@@ -96,9 +98,10 @@ def copy_titles(design: Design, lun: LunPair) -> tuple[Message, Message]:
 
 def writable_label(product: StorageProduct) -> Message | None:
     """Return the product's name for the array that hosts write to; None for the usual one."""
-    if product.switching is Switching.BOTH_ACTIVE:
+    kind = kind_for(product)
+    if kind.has_mediator:
         return msg("Preferred side")
-    return msg("Source side") if product.switching is Switching.CLUSTER else None
+    return msg("Source side") if kind.replicates_by_nodes else None
 
 
 def state_entries(product: StorageProduct, present: PairState) -> tuple[tuple[object, str], ...]:
@@ -110,20 +113,15 @@ def state_entries(product: StorageProduct, present: PairState) -> tuple[tuple[ob
     return tuple((state.value, product.words.state(state)) for state in PairState if state in named.values())
 
 
-def _is_array_switched(products: tuple[StorageProduct, ...], design: Design) -> bool:
-    """Whether the arrays swap roles. Storage that replicates nothing yet may still do so."""
-    return any(product.switching in _ARRAY_SWITCHED for product in products) if products else design.pool is None
-
-
 def _of_lun(design: Design, lun: LunPair) -> frozenset[str]:
-    if design.is_pooled(lun):
+    if lun.r2 is None and pool_of(design, lun):
         return _REPLICATION | {"r1.array", "r1.device"}
     if lun.r2 is None and not has_r1_and_r2(design):
         return _REPLICATION
-    switching = product_of(design, lun).switching
-    if switching in _ARRAY_SWITCHED:
+    kind = kind_for(product_of(design, lun))
+    if kind.has_r1_and_r2:
         return frozenset()
-    if switching is Switching.BOTH_ACTIVE and lun.mode is ReplicationMode.SYNC:
+    if not kind.has_one_source and lun.mode is ReplicationMode.SYNC:
         return _LINK_FAILURE | {"cycle_s", "mode"}
     return _LINK_FAILURE | {"cycle_s"}
 
@@ -138,25 +136,25 @@ def _of_preference(design: Design, lun: LunPair) -> frozenset[str]:
 
 def _of_node(design: Design, node: Node) -> frozenset[str]:
     unused = set() if uses_enabler(design) else {"cluster_enabler_installed"}
-    if design.pool is None and not node.drives:
+    if not design.pools and not node.drives:
         unused |= {"drives", "drive_gib"}
-    if design.pool is not None and not design.arrays:
+    if design.pools and not design.arrays:
         unused |= {"hbas", "hba_rate_mbit"}
     return frozenset(unused)
 
 
 def _of_storage(design: Design, element: Array | ReplicationLink | SanLink | Witness) -> frozenset[str]:
     products = products_of(design)
-    is_classic = _is_array_switched(products, design)
+    is_classic = has_r1_and_r2(design)
     match element:
         case Array():
             is_licensed = is_classic or element.licences or any(product.licences for product in products)
             applies = {"licences": bool(is_licensed), "write_intent_log": is_classic}
         case ReplicationLink():
-            on_arrays = is_classic or any(product.switching is not Switching.CLUSTER for product in products)
+            on_arrays = is_classic or not all(kind.replicates_by_nodes for kind in kinds_of(design))
             applies = {"shares_host_fabric": on_arrays}
         case SanLink():
             applies = {"carried_by": design.node(element.node).site != design.array(element.array).site}
         case Witness():
-            applies = {"mirrored": element.mirrored or is_active_active(design)}
+            applies = {"mirrored": element.mirrored or _has_mediator(design)}
     return frozenset(path for path, is_used in applies.items() if not is_used)

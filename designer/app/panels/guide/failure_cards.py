@@ -16,6 +16,7 @@ from designer.app.widgets.theme import mixed
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
+from designer.storage.lookup import spans_racks
 
 if TYPE_CHECKING:
     from designer.comparison.summary.key_rows import Answer
@@ -67,7 +68,7 @@ class FailureCards(QWidget):
             self.evaluate(self._latest)
         elif design is not None and outcome.value is not None:
             self._design_id = design.id
-            titles = _TITLES if design.pool is None else _CAMPUS_TITLES
+            titles = _CAMPUS_TITLES if spans_racks(design) else _TITLES
             for card, title, answer in zip(self.cards, titles, outcome.value, strict=True):
                 card.show_answer(title, answer)
 

@@ -7,9 +7,8 @@ from designer.base.errors import UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Design
-from designer.model.products import mediator_of, switching_of
+from designer.model.products import mediator_of, product_of
 from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind
-from designer.model.storage.product import Switching
 from designer.resilience.cluster.fault_syntax import (
     ONLY_FAULTS,
     ONLY_REPAIRS,
@@ -20,14 +19,12 @@ from designer.resilience.cluster.fault_syntax import (
     parse_target,
 )
 from designer.resilience.evaluation.matrix import events_of
+from designer.storage.lookup import kind_for
 
 DEGRADED = "~"
 """The suffix of a degraded link's target before packet loss and latency are appended."""
 _MAX_COMBINED = 400
 _ENABLER = "enabler"
-_EVERY_PAIR_EVENT = (LossKind.PAIR, LossKind.SPLIT, LossKind.UPDATE, LossKind.SWAP)
-_PAIR_EVENTS = {Switching.CLUSTER: (LossKind.PAIR, LossKind.SWAP), Switching.BOTH_ACTIVE: (LossKind.PAIR,)}
-"""The events of pairs that cannot be split or updated; active-active ones have no direction to reverse either."""
 
 
 class EventCategory(StrEnum):
@@ -182,8 +179,14 @@ def losses_of(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
 def _of_pairs(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
     for lun in design.luns:
         if lun.r2 is not None:
-            for kind in _PAIR_EVENTS.get(switching_of(lun), _EVERY_PAIR_EVENT):
-                yield EventCategory.REPLICATION, Loss(kind, lun.id)
+            kind = kind_for(product_of(design, lun))
+            applies = {
+                LossKind.PAIR: True,
+                LossKind.SPLIT: kind.has_r1_and_r2,
+                LossKind.UPDATE: kind.has_r1_and_r2,
+                LossKind.SWAP: kind.has_one_source,
+            }
+            yield from ((EventCategory.REPLICATION, Loss(event, lun.id)) for event in applies if applies[event])
             for copy in lun.copies:
                 yield EventCategory.REPLICATION, Loss(LossKind.PROMOTE, f"{lun.id}/{copy.array}")
 
@@ -192,7 +195,7 @@ def _of_nodes(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
     has_enabler = any(group.cluster_enabler_resource for group in design.groups)
     for node in design.nodes:
         yield EventCategory.NODES, Loss(LossKind.NODE, node.id)
-        if design.pool is not None and node.drives:
+        if design.pools and node.drives:
             yield EventCategory.STORAGE, Loss(LossKind.DRIVE, node.id)
         for nic in node.nics:
             yield EventCategory.LINES, Loss(LossKind.NIC, f"{node.id}/{nic.network}")

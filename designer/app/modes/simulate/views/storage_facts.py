@@ -18,8 +18,10 @@ from designer.engine.kernel.state import (
 )
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
+from designer.model.pool import StoragePool
 from designer.model.products import product_of, words_of
 from designer.storage.arbitration import lacks_preference
+from designer.storage.lookup import kind_for, pool_of, spans_racks
 
 _PAIR_STATES = frozenset(state.value for state in PairState)
 _HEALTHY_PAIRS = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
@@ -61,8 +63,10 @@ class StorageFacts:
 
     def figure(self, state: ClusterState) -> Figure:
         pairs = [pair for pair in state.pairs if pair.target is not None]
-        if self.design.pool is not None:
-            return Figure(msg("pool"), *self._pool_state(state), msg("Whether the pool has all its copies."))
+        if spans_racks(self.design):
+            return Figure(
+                msg("pool"), *self._pool_state(state, self.design.pools[0]), msg("Whether the pool has all its copies.")
+            )
         if not pairs:
             return Figure(msg("replication"), _NONE)
         worst = max(pairs, key=lambda pair: _pair_rank(pair.state))
@@ -75,8 +79,7 @@ class StorageFacts:
             shown = msg("{n} of {total} {state}", n=count, total=len(pairs), state=self.pair_state(worst))
         return Figure(msg("replication"), shown, pair_role(worst.state), msg("The worst state of any pair."))
 
-    def _pool_state(self, state: ClusterState) -> tuple[Message, Role]:
-        pool = self.design.pools[0]
+    def _pool_state(self, state: ClusterState, pool: StoragePool) -> tuple[Message, Role]:
         health = dict(storage_healths(self.design, state)).get(pool.id)
         if health is None:
             return msg_in("state of a pool", "healthy"), Role.ONLINE
@@ -106,17 +109,17 @@ class StorageFacts:
         for pool in self.design.pools:
             failed = tuple(self.design.name_of(node.id) for node in state.nodes if node.lost_drive)
             detail = msg("failed drive in {nodes}", nodes=failed) if failed else ""
-            yield ObjectState(pool.id, pool.name, msg("Storage pool"), *self._pool_state(state), detail)
+            yield ObjectState(pool.id, pool.name, msg("Storage pool"), *self._pool_state(state, pool), detail)
         paused = paused_volumes(state)
         yield from (self._volume_state(state, pair, is_paused=pair.id in paused) for pair in state.pairs)
 
     def _volume_state(self, state: ClusterState, pair: PairCondition, *, is_paused: bool) -> ObjectState:
         lun = self.design.lun(pair.id)
-        if self.design.is_pooled(lun):
-            return ObjectState(lun.id, lun.name, msg("Volume"), *self._pool_state(state))
+        if lun.r2 is None and (pool := pool_of(self.design, lun)) is not None:
+            return ObjectState(lun.id, lun.name, msg("Volume"), *self._pool_state(state, pool))
         product = product_of(self.design, lun)
         writable: str | tuple[str, ...] = self.design.name_of(pair.writable) if pair.writable else _NONE
-        if len(pair.arrays_writable) > 1 or product.arbitration is not None:
+        if len(pair.arrays_writable) > 1 or not kind_for(product).has_one_source:
             writable = tuple(map(self.design.name_of, pair.arrays_writable)) or _NONE
         source = self.design.name_of(
             leading_array(lun, display_state.Condition(pairs={lun.id: pair_look(self.design, pair)}))

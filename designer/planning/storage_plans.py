@@ -1,0 +1,181 @@
+"""How each kind of storage is generated: its stores, the nodes' hardware, its log volumes and the cluster's size.
+
+The wizard, the change of product, drawing by hand and the import all ask ``plan_for``.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import count
+from typing import ClassVar, Literal
+
+from designer.base.texts import Message, msg
+from designer.model.array import Array, LunCopy, LunPair
+from designer.model.design import Design
+from designer.model.era import Era, facts
+from designer.model.node import Node
+from designer.model.pool import StoragePool
+from designer.model.products import products_of
+from designer.model.reference import limits
+from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import StorageProduct
+from designer.model.workload import VirtualMachine
+from designer.planning.sizing.packing import rack_link_mbit
+from designer.storage.capacity.logs import log_volumes, possible_logs
+from designer.storage.kind import StorageKind
+from designer.storage.kinds.pool import CampusPool
+from designer.storage.kinds.storage_replica import StorageReplica
+from designer.storage.lookup import kind_for
+
+MOST_RACK_NODES = 5
+"""The largest rack of a campus cluster (S87)."""
+CAMPUS_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), CampusPool))
+
+
+class StoragePlan:
+    """An array at each site; the two replicate by themselves.
+
+    A subclass changes either the stores or the replication, so that one of each can be combined.
+    """
+
+    # Stores
+
+    has_disk_witness: ClassVar[bool] = True
+    copy_counts: ClassVar[tuple[Literal[2, 4], ...]] = ()
+    """The numbers of data copies to choose from."""
+
+    def pools(self, design: Design, copies: Literal[2, 4], new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
+        """Return one pool for both sites, or the primary's and the secondary's; existing ones are kept."""
+        return ()
+
+    def can_hold_copy(self, design: Design, site_id: str) -> bool:
+        return bool(design.arrays_in(site_id))
+
+    def fitted_node(self, design: Design, node: Node) -> Node:
+        """Return a node of ``design``, which is on another product, with the hardware to reach these stores."""
+        return node.evolve(hbas=node.hbas or (limits.MIN_HOST_PATHS.value if design.pools else 0), drives=0)
+
+    def usual_copies(self, site_nodes: int) -> Literal[2, 4]:
+        return 2
+
+    # Size of the cluster
+
+    def most_site_nodes(self, era: Era) -> int:
+        return facts(era).max_nodes // 2
+
+    def allows(self, primary: int, secondary: int) -> bool:
+        return True
+
+    def wanted_nodes(self, counts: Iterable[int]) -> int:
+        """Return the number of nodes that each site needs, given those that the sites have."""
+        return 1
+
+    def lan_mbit(self, site_nodes: int, port_mbit: int) -> int:
+        """Return the bandwidth between the sites."""
+        return port_mbit
+
+    # Replication
+
+    def suits(self, array: Array, product: StorageProduct) -> bool:
+        return array.family in product.families
+
+    def missing_logs(
+        self, luns: Sequence[LunPair], vms: Sequence[VirtualMachine], taken: Iterable[str]
+    ) -> tuple[LunPair, ...]:
+        """Return the log volumes that these LUNs lack, with ids that are not ``taken``."""
+        return ()
+
+    def needless_logs(self, design: Design) -> frozenset[str]:
+        """Return the ids of the log volumes that the design loses on this product."""
+        return log_volumes(design)
+
+    def volumes_misfit(self, product: StorageProduct, volumes: int) -> Message | None:
+        """Say why this many CSVs cannot serve VMs at both sites."""
+        return None
+
+
+class _ReplicatedByNodes(StoragePlan):
+    """Any stores, with a log volume for each replication group on each."""
+
+    def suits(self, array: Array, product: StorageProduct) -> bool:
+        return True
+
+    def missing_logs(
+        self, luns: Sequence[LunPair], vms: Sequence[VirtualMachine], taken: Iterable[str]
+    ) -> tuple[LunPair, ...]:
+        groups = dict.fromkeys(
+            (copy.array, lun.consistency_group or lun.id) for lun in luns if lun.r2 is not None for copy in lun.copies
+        )
+        lacking = Counter(store for store, _ in groups) - Counter(lun.r1.array for lun in possible_logs(luns, vms))
+        ids, logs = set(taken), []
+        for store, number in lacking.items():
+            free = free_ids(f"log-{store.removeprefix('array-')[:40]}-", ids)
+            copy = LunCopy(array=store, size_gib=limits.REPLICA_LOG_GIB.value)
+            logs += [LunPair(id=(key := next(free)), name=key.upper(), r1=copy) for _ in range(number)]
+        return tuple(logs)
+
+    def needless_logs(self, design: Design) -> frozenset[str]:
+        return frozenset()
+
+    def volumes_misfit(self, product: StorageProduct, volumes: int) -> Message | None:
+        if volumes > 1:
+            return None
+        return msg(
+            "With {product} a volume is writable at one site, so VMs at both sites need at least two volumes.",
+            product=product.label,
+        )
+
+
+class _OnDrives(StoragePlan):
+    """Pools of the nodes' own drives."""
+
+    has_disk_witness = False
+
+    def can_hold_copy(self, design: Design, site_id: str) -> bool:
+        return bool(design.nodes_in(site_id))
+
+    def fitted_node(self, design: Design, node: Node) -> Node:
+        return node.evolve(hbas=0)
+
+
+class _Campus(_OnDrives):
+    """One pool over two equal racks."""
+
+    copy_counts = (2, 4)
+
+    def pools(self, design: Design, copies: Literal[2, 4], new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
+        pool = design.pool or StoragePool(id=new_id("pool"), name="S2D pool")
+        return (pool.evolve(copies=copies),)
+
+    def usual_copies(self, site_nodes: int) -> Literal[2, 4]:
+        """Return two copies in each rack where it has two nodes to hold them, otherwise one."""
+        return 4 if site_nodes > 1 else 2
+
+    def most_site_nodes(self, era: Era) -> int:
+        return MOST_RACK_NODES
+
+    def allows(self, primary: int, secondary: int) -> bool:
+        return primary == secondary <= MOST_RACK_NODES
+
+    def wanted_nodes(self, counts: Iterable[int]) -> int:
+        return max((1, *counts))
+
+    def lan_mbit(self, site_nodes: int, port_mbit: int) -> int:
+        """Return the bandwidth of all storage ports of one rack (S88)."""
+        return rack_link_mbit(site_nodes, port_mbit)
+
+
+_ON_ARRAYS = StoragePlan()
+_PLANS: dict[type[StorageKind], StoragePlan] = {StorageReplica: _ReplicatedByNodes(), CampusPool: _Campus()}
+
+
+def plan_for(product: StorageProduct | None) -> StoragePlan:
+    return _ON_ARRAYS if product is None else _PLANS.get(type(kind_for(product)), _ON_ARRAYS)
+
+
+def plan_of(design: Design) -> StoragePlan:
+    """Return the plan of the design's pool, even an empty one, or else of its first product."""
+    return plan_for(CAMPUS_PRODUCT if design.pool is not None else next(iter(products_of(design)), None))
+
+
+def free_ids(prefix: str, taken: set[str]) -> Iterator[str]:
+    return (key for key in (f"{prefix}{number:02d}" for number in count(1)) if key not in taken)
