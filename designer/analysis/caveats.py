@@ -13,10 +13,9 @@ from designer.model.design import Design
 from designer.model.products import mediator_of
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
-from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.storage_replica import is_replica
 from designer.storage.arbitration import lacks_preference
 from designer.storage.pool_quorum import copies_per_node, has_four_copies
+from designer.storage.selection import arbitrated_volumes, array_volumes, is_campus, replica_volumes
 
 
 class Result(Enum):
@@ -30,7 +29,7 @@ class Result(Enum):
 
 
 def has_synchronous_replica(design: Design) -> bool:
-    return any(is_replica(lun) and lun.mode is ReplicationMode.SYNC for lun in design.luns)
+    return any(lun.mode is ReplicationMode.SYNC for lun in replica_volumes(design))
 
 
 @record
@@ -61,7 +60,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "storage-replica",
         _FAILOVER,
-        lambda design: any(is_replica(lun) for lun in design.luns),
+        lambda design: bool(replica_volumes(design)),
         msg(
             "Storage Replica is assumed to fail over as fast as replicated arrays. The I/O pause of a volume move is "
             "an assumption too."
@@ -81,7 +80,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "metro-arbitration",
         _FAILOVER,
-        lambda design: any(is_active_active(lun) for lun in design.luns),
+        lambda design: bool(arbitrated_volumes(design)),
         msg(
             "A race between the arrays is assumed to go to the preferred one, and their I/O pause not to delay the "
             "restart of VMs."
@@ -90,7 +89,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "metro-isolated-array",
         _FAILOVER,
-        lambda design: mediator_of(design) is not None and any(is_active_active(lun) for lun in design.luns),
+        lambda design: mediator_of(design) is not None and bool(arbitrated_volumes(design)),
         msg(
             "An array that loses its peer and the mediator at once is assumed to stop, even the preferred one. This is "
             "the cautious result; not every vendor confirms it."
@@ -109,7 +108,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "campus-loss",
         (Result.AVAILABILITY,),
-        lambda design: design.pool is not None,
+        is_campus,
         msg(
             "The availability counts the two racks as independent sites. It does not cover a power failure or a "
             "disaster that strikes the whole campus."
@@ -118,7 +117,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "pool-repair",
         (Result.AVAILABILITY,),
-        lambda design: design.pool is not None,
+        lambda design: bool(design.pools),
         msg(
             "Failures of single drives are not counted, and a node that returns is assumed to have current copies at "
             "once. In reality the pool has fewer copies until its repair ends."
@@ -137,7 +136,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "rack-tie-break",
         (*_FAILOVER, Result.SURVIVAL),
-        lambda design: design.pool is not None,
+        is_campus,
         msg(
             "Neither rack can be preferred. Where votes are tied, the rack with the core group is assumed to continue; "
             "in reality it may be the other."
@@ -155,7 +154,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "redirected-access",
         _FAILOVER,
-        lambda design: any(lun.csv and not design.is_pooled(lun) for lun in design.luns),
+        lambda design: any(lun.csv for lun in array_volumes(design)),
         msg("Redirected CSV access counts as no impact, although it slows I/O and loads the cluster network."),
     ),
     Caveat(

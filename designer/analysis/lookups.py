@@ -9,12 +9,9 @@ from designer.model.design import Design, Element
 from designer.model.era import Era
 from designer.model.link import NetworkLink, NetworkRole, ReplicationLink
 from designer.model.node import Node
-from designer.model.products import (
-    products_of,
-)
 from designer.model.site import Site, SiteRole
-from designer.model.storage.product import Switching
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.storage.lookup import kind_of, kinds_of
 
 
 def cluster_sites(design: Design) -> tuple[Site, ...]:
@@ -71,13 +68,13 @@ def pairs(design: Design) -> tuple[LunPair, ...]:
 
 def copy_arrays(design: Design, lun: LunPair) -> tuple[Array, ...]:
     """The arrays that hold a copy of the LUN, R1 first; none for a volume of the pool."""
-    return () if design.is_pooled(lun) else tuple(design.array(copy.array) for copy in lun.copies)
+    return tuple(design.array(copy.array) for copy in lun.copies) if kind_of(design, lun).has_arrays else ()
 
 
 def swaps_roles(design: Design) -> bool:
     """Whether the design's storage has R1/R2 roles to swap. One without replication yet is taken to have them."""
-    products = products_of(design)
-    return not products or any(one.switching in {Switching.ENABLER, Switching.EXTERNAL} for one in products)
+    kinds = kinds_of(design)
+    return not kinds or any(kind.has_r1_and_r2 for kind in kinds)
 
 
 @cached_per_design

@@ -5,8 +5,9 @@ from designer.analysis.figures.replication_link import LinkLoad, link_loads, rac
 from designer.base.record import record
 from designer.model.design import Design
 from designer.storage.capacity.logs import log_volumes
-from designer.storage.capacity.pool_capacity import pool_capacity
+from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.writes import WriteRate, write_rates_by_lun
+from designer.storage.selection import protected_volumes
 
 
 @record
@@ -41,7 +42,7 @@ def demand_of(design: Design) -> Demand:
 
 def _mirrored_writes(design: Design) -> WriteRate:
     by_lun = write_rates_by_lun(design)
-    rates = [by_lun[lun.id] for lun in design.luns if lun.r2 is not None or design.is_pooled(lun)]
+    rates = [by_lun[lun.id] for lun in protected_volumes(design)]
     return WriteRate(
         sum(rate.average_mib_s for rate in rates),
         sum(rate.peak_mib_s for rate in rates),
@@ -60,7 +61,5 @@ def _storage(design: Design) -> tuple[StorageDemand, ...]:
         )
         for array in design.arrays
     )
-    capacity = pool_capacity(design)
-    if design.pool is None or capacity is None:
-        return arrays
-    return (*arrays, StorageDemand(design.pool.id, capacity.volumes_gib, 0, capacity.usable_gib))
+    pools = ((pool.id, capacity_of(design, pool)) for pool in design.pools)
+    return (*arrays, *(StorageDemand(pool_id, size.volumes_gib, 0, size.usable_gib) for pool_id, size in pools))

@@ -18,6 +18,7 @@ from designer.model.design import Design
 from designer.model.policy import Targets
 from designer.model.products import product_of, products_of
 from designer.model.reference.limits import Standing
+from designer.storage.selection import is_campus, protected_volumes
 
 _ANY_FAILURE = msg("any single failure")
 
@@ -163,7 +164,7 @@ def _availability(design: Design, downtime: Minutes | None) -> Iterator[TargetCh
             None if target is None else msg("{value}\u00a0%", value=Decimal(target, 6, keep_zeros=False)),
             nines_text(downtime.unavailability),
             None if target is None else 100 * (1 - downtime.unavailability) >= target,
-            msg("the average VM") if design.pool is None else msg("the average VM, without a loss of the whole campus"),
+            msg("the average VM, without a loss of the whole campus") if is_campus(design) else msg("the average VM"),
             is_estimate=True,
         )
 
@@ -186,7 +187,7 @@ def _write_latency(design: Design) -> Iterator[TargetCheck]:
 
 def _latency_limits(design: Design) -> Iterator[TargetCheck]:
     """Compare the slowest link that carries synchronous copies with each product's limit."""
-    mirrored = [lun for lun in design.luns if lun.mode is ReplicationMode.SYNC and (lun.r2 or design.is_pooled(lun))]
+    mirrored = [lun for lun in protected_volumes(design) if lun.mode is ReplicationMode.SYNC]
     for product in products_of(design):
         links = design.network_links if product.protocol is None else design.replication_links
         limit = product.max_rtt_us

@@ -29,6 +29,7 @@ from designer.runbook.timing.rehearsal import (
     simulate_failure,
     with_serial_migrations,
 )
+from designer.storage.selection import mirrored_volumes
 
 _BLANKS = (
     ScriptParameter(cmdlets.ADDRESS, msg("IP address of the cluster, one for each subnet"), is_list=True),
@@ -141,7 +142,7 @@ def _facts(design: Design, dialect: Dialect, ends: SitePair | None) -> Iterator[
     products = products_of(design)
     if labels := tuple(product.label for product in products if product.sources):
         yield msg("Replication") if design.arrays else msg("Storage"), msg("{products}", products=labels)
-    if (mediator := mediator_of(design)) and any(product.arbitration for product in products):
+    if (mediator := mediator_of(design)) and mirrored_volumes(design):
         yield msg("Mediator"), mediator.name
     if cluster.enabler.product in PRODUCT_NAMES:
         yield msg("Cluster Enabler"), f"{PRODUCT_NAMES[cluster.enabler.product]} {cluster.enabler.version}"

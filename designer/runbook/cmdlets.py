@@ -7,15 +7,14 @@ from designer.model.addresses import addresses_in
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.policy import Isolation, QuorumMode
-from designer.model.products import switching_of
 from designer.model.site import Site
-from designer.model.storage.product import Switching
 from designer.model.workload import ResourceGroup
 from designer.resilience.cluster.votes import lower_priority_node
 from designer.runbook import loops
 from designer.runbook.dialect import Dialect
 from designer.runbook.quoting import is_pattern, listed, quoted
 from designer.runbook.steps import EVERY_NODE, Command
+from designer.storage.lookup import kinds_of
 
 ADDRESS, SHARE, DISK, ACCOUNT, KEY = "ClusterAddress", "WitnessShare", "WitnessDisk", "StorageAccount", "StorageKey"
 """Script variables for values that the design does not hold."""
@@ -62,7 +61,7 @@ def add_features(dialect: Dialect, *, replica: bool = False) -> Command:
 
 def shares_disks(design: Design) -> bool:
     """Whether all nodes see every LUN as one disk."""
-    return all(lun.r2 is None or switching_of(lun) is Switching.BOTH_ACTIVE for lun in design.luns)
+    return not any(kind.has_one_source for kind in kinds_of(design))
 
 
 def validate(nodes: Iterable[Node], *, storage: bool = False) -> Command:

@@ -17,7 +17,8 @@ from designer.model.products import (
 )
 from designer.model.reference import limits
 from designer.model.storage.catalogue import PRODUCTS
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct
+from designer.storage.lookup import kind_for
 
 LICENCE_LABELS: dict[ReplicationLicence, str] = {
     ReplicationLicence.MIRRORVIEW_S: "MirrorView/S",
@@ -32,7 +33,7 @@ ENABLER_LABELS: dict[EnablerProduct, str] = {
 
 def replication_label(product: StorageProduct, mode: ReplicationMode) -> str:
     """Return the name of what replicates: the array feature under a Cluster Enabler, otherwise the product."""
-    licence = product.licence(mode) if product.switching is Switching.ENABLER else None
+    licence = product.licence(mode) if kind_for(product).needs_enabler else None
     return product.label if licence is None else LICENCE_LABELS[licence]
 
 

@@ -87,7 +87,7 @@ class DriveLot:
 
 def drives(design: Design) -> tuple[DriveLot, ...]:
     """Group the drives of the storage pool by size."""
-    holders = [node for node in design.nodes if node.drives] if design.pool is not None else []
+    holders = [node for node in design.nodes if node.drives and design.pools]
     return tuple(
         DriveLot(lot.example.drive_gib, sum(node.drives for node in lot.parts), tuple(node.id for node in lot.parts))
         for lot in _lots(holders, lambda node: node.drive_gib)

@@ -103,7 +103,7 @@ def _servers(design: Design) -> Iterator[Part]:
         hbas = f"{node.hbas}x{node.hba_rate_mbit}" if node.hbas else None
         nics = "+".join(map(str, sorted(nic.rate_mbit for nic in node.nics)))
         title, drives = server_text(node), None
-        if node.drives and design.pool is not None:
+        if node.drives and design.pools:
             drives = f"{node.drives}x{node.drive_gib}"
             title = _listed(title, msg("{n} × drive {size}\u00a0GiB", n=node.drives, size=node.drive_gib))
         kind = _kind("server", *processors, node.memory_mib, hbas, nics, drives)

@@ -16,6 +16,7 @@ from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.reference import limits
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S, WriteRate, write_rates_by_lun
+from designer.storage.selection import is_campus
 
 _MIB_PER_GIB = 1024
 _BITS_PER_MEGABIT = 1_000_000
@@ -135,7 +136,7 @@ class LinkLoad:
     assumed_mbit: float = 0.0
 
     @property
-    def is_pooled(self) -> bool:
+    def is_between_racks(self) -> bool:
         """Whether this is the load between the racks of a pool, whose id is then both of ``arrays``."""
         return self.arrays[0] == self.arrays[1]
 
@@ -147,7 +148,7 @@ class LinkLoad:
     @property
     def is_saturated_when_a_path_is_lost(self) -> bool:
         """Whether the peak, with growth and safety margin, exceeds the bandwidth after a path failure."""
-        if self.is_pooled and not self.surviving_mbit:
+        if self.is_between_racks and not self.surviving_mbit:
             return False
         return self.surviving_mbit < self.required_mbit
 
@@ -190,7 +191,7 @@ def link_loads(design: Design) -> tuple[LinkLoad, ...]:
 
 def rack_links(design: Design) -> tuple[ReplicationLink, ...]:
     """Return the IP links between the racks of a pool as the replication links that they are to its mirrors."""
-    racks = {node.site for node in design.nodes if node.drives} if design.pool is not None else set()
+    racks = {node.site for node in design.nodes if node.drives} if is_campus(design) else set()
     return tuple(
         ReplicationLink(
             **link.model_dump(include={"id", "name", "a", "b", "rate_mbit", "rtt_us", "distance_km", "route"}),
@@ -204,10 +205,12 @@ def rack_links(design: Design) -> tuple[ReplicationLink, ...]:
 
 def rack_loads(design: Design) -> tuple[LinkLoad, ...]:
     """Return the load between the racks of a pool, if any. Each write is sent once for each copy in the other rack."""
-    pool, links = design.pool, rack_links(design)
-    if pool is None or not links or not design.luns_on(pool.id):
-        return ()
-    return (_load(design, (pool.id, pool.id), links, design.luns_on(pool.id), copies=pool.copies // 2),)
+    links = rack_links(design)
+    return tuple(
+        _load(design, (pool.id, pool.id), links, luns, copies=pool.copies // 2)
+        for pool in design.pools
+        if links and (luns := design.luns_on(pool.id))
+    )
 
 
 def _load(

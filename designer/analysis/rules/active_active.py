@@ -3,12 +3,11 @@
 from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import ids, links_between, pairs, pairs_by_arrays
+from designer.analysis.lookups import ids, links_between, pairs_by_arrays
 from designer.analysis.rule import VOTES, Observation, Rule
 from designer.base.texts import msg
 from designer.base.units import milliseconds_text
 from designer.help.choice_labels import name_of_choice
-from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import PLAIN_IP_PROTOCOLS, LinkProtocol, NetworkLink, WitnessPath
 from designer.model.products import product_of
@@ -16,15 +15,15 @@ from designer.model.reference.limits import Limit, Standing
 from designer.model.storage.product import Arbitration, HostPaths, StorageProduct
 from designer.resilience.cluster.array_race import site_with_quorum_after_split
 from designer.resilience.evaluation.name_lists import named
-from designer.resilience.storage.active_active import is_active_active
 from designer.storage.arbitration import lacks_preference, witness_mirror
+from designer.storage.selection import arbitrated_volumes
 from designer.topology.down import Down
 from designer.topology.reach import connected_sites
 
 
 def preferences_differ(design: Design) -> Iterator[Observation]:
     """ST39: cluster and arrays arbitrate independently; when the sites lose contact, both must choose the same one."""
-    luns = _volumes(design)
+    luns = arbitrated_volumes(design)
     site = site_with_quorum_after_split(design, set(_array_sites(design))) if luns else None
     if site is None:
         return
@@ -142,7 +141,7 @@ def mediator_on_its_own_storage(design: Design) -> Iterator[Observation]:
     if mediator is None or mediator.hosted_by is None:
         return
     host = design.vm(mediator.hosted_by)
-    judged = {array for lun in _volumes(design) for array in lun.arrays}
+    judged = {array for lun in arbitrated_volumes(design) for array in lun.arrays}
     luns = [lun_id for lun_id in host.luns if design.lun(lun_id).arrays & judged]
     if luns:
         yield Observation(
@@ -161,7 +160,7 @@ def mediator_on_its_own_storage(design: Design) -> Iterator[Observation]:
 def unsupported_host_paths(design: Design) -> Iterator[Observation]:
     """ST45: where one array serves a volume and the other stands by, every node needs paths to both."""
     for product, arbitration in _arbitrated(design):
-        arrays = {lun.arrays for lun in _volumes(design) if product_of(design, lun) is product}
+        arrays = {lun.arrays for lun in arbitrated_volumes(design) if product_of(design, lun) is product}
         lacking = [node for node in design.nodes if not all(one <= _wired(design, node.id) for one in arrays)]
         remote = [node for node in design.nodes if any(one <= _wired(design, node.id) for one in arrays)]
         unverified = Limit(None, product.sources, Standing.TO_VERIFY)
@@ -212,17 +211,15 @@ def _wired(design: Design, node_id: str) -> set[str]:
     return {link.array for link in design.san_links_of(node_id)}
 
 
-def _volumes(design: Design) -> list[LunPair]:
-    return [lun for lun in pairs(design) if is_active_active(lun)]
-
-
 def _arbitrated(design: Design) -> list[tuple[StorageProduct, Arbitration]]:
-    products = {product.id: product for product in (product_of(design, lun) for lun in _volumes(design))}
+    products = {product.id: product for product in (product_of(design, lun) for lun in arbitrated_volumes(design))}
     return [(product, product.arbitration) for product in products.values() if product.arbitration is not None]
 
 
 def _array_sites(design: Design) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(design.array(copy.array).site for lun in _volumes(design) for copy in lun.copies))
+    return tuple(
+        dict.fromkeys(design.array(copy.array).site for lun in arbitrated_volumes(design) for copy in lun.copies)
+    )
 
 
 def _ways_to_mediator(design: Design, site: str) -> list[WitnessPath | NetworkLink]:

@@ -10,14 +10,11 @@ from designer.base.texts import msg
 from designer.base.units import seconds_text
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
-from designer.model.products import (
-    switching_of,
-)
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
-from designer.model.storage.product import Switching
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.lookup import kind_of
 
 
 def storage_not_switched(design: Design) -> Iterator[Observation]:
@@ -259,8 +256,7 @@ def _crosses(design: Design, group: ResourceGroup) -> bool:
 
 def _has_pair(design: Design, lun_ids: tuple[str, ...]) -> bool:
     """Return whether any of the LUNs needs the Cluster Enabler to swap its roles."""
-    luns = (design.lun(lun_id) for lun_id in lun_ids)
-    return any(lun.r2 is not None and switching_of(lun) is Switching.ENABLER for lun in luns)
+    return any(kind_of(design, design.lun(lun_id)).needs_enabler for lun_id in lun_ids)
 
 
 def _kept_apart(first: ResourceGroup, second: ResourceGroup) -> bool:

@@ -26,12 +26,13 @@ from designer.model.design import Design
 from designer.model.link import LinkProtocol
 from designer.model.products import (
     product_for,
-    switching_of,
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.lookup import kind_for
+from designer.storage.selection import configured_kind
 
 
 def replication_too_far(design: Design) -> Iterator[Observation]:
@@ -61,7 +62,7 @@ def replication_too_far(design: Design) -> Iterator[Observation]:
                     most=limit,
                 ),
                 msg("Reduce the link latency, or replicate asynchronously and accept losing the most recent writes.")
-                if mode is ReplicationMode.SYNC and product.arbitration is None
+                if mode is ReplicationMode.SYNC and kind_for(product).has_one_source
                 else msg("Reduce the latency between the arrays."),
                 limit=most,
             )
@@ -72,7 +73,7 @@ def srdf_distance(design: Design) -> Iterator[Observation]:
     usual, quoted = limits.SRDF_USUAL_KM, limits.SRDF_QUOTED_KM
     for arrays, luns in pairs_by_arrays(design).items():
         families = {design.array(array).family for array in arrays}
-        native = [lun for lun in luns if switching_of(lun) is Switching.ENABLER]
+        native = [lun for lun in luns if configured_kind(lun).needs_enabler]
         if not families <= SRDF_FAMILIES or not _any_synchronous(native):
             continue
         for link in links_between(design, arrays):
@@ -107,7 +108,7 @@ def slow_writes(design: Design) -> Iterator[Observation]:
     for links, luns in (*mirrors, (rack_links(design), list(design.luns))):
         if not _any_synchronous(luns):
             continue
-        can_lag = all(switching_of(lun) not in {Switching.BOTH_ACTIVE, Switching.POOL} for lun in luns)
+        can_lag = all(configured_kind(lun).has_one_source for lun in luns)
         for link in links:
             time_ms = write_budget(design, link).total_ms
             missed = target is not None and time_ms > target
@@ -312,7 +313,7 @@ def _about_load(load: LinkLoad, text: Message, severity: Severity | None = None)
 def _bandwidth_remedy(load: LinkLoad) -> Message:
     if load.assumed_mbit:
         return msg("Measure the write rate of each LUN and enter it. If it is this high, add replication bandwidth.")
-    if load.is_pooled:
+    if load.is_between_racks:
         return msg("Add bandwidth between the racks.")
     return msg("Add bandwidth, enable compression, or replicate fewer LUNs.")
 

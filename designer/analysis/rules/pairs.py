@@ -17,17 +17,17 @@ from designer.model.array import (
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.products import (
-    switching_of,
     words_of,
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
-from designer.model.storage.product import Switching
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import idle_vms
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.access import reachable_arrays
 from designer.storage.capacity.usage import volume_usage
+from designer.storage.lookup import kind_of
+from designer.storage.selection import configured_kind, enabler_pairs
 from designer.storage.volumes import pairs_at_start
 from designer.topology.down import Down
 
@@ -72,8 +72,7 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
             ),
             msg("Give every VM of the cluster a LUN that is replicated to the other site."),
         )
-    held = {lun.id: {array.site for array in copy_arrays(design, lun)} for lun in design.luns}
-    held |= {lun.id: {node.site for node in design.nodes} for lun in design.luns if design.is_pooled(lun)}
+    held = {lun.id: _sites_with_copy(design, lun) for lun in design.luns}
     for group, vm in groups_with_vm(design):
         sites = owner_sites(design, group)
         for lun in (design.lun(lun_id) for lun_id in vm.luns if not held[lun_id].issuperset(sites)):
@@ -103,7 +102,7 @@ def shared_luns(design: Design) -> Iterator[Observation]:
         users = by_lun.get(lun.id, [])
         if len(users) < 2 or lun.csv:
             continue
-        if switching_of(lun) is not Switching.ENABLER:
+        if not configured_kind(lun).needs_enabler:
             yield Observation(
                 (lun.id, *ids(users)),
                 msg(
@@ -282,11 +281,7 @@ def device_in_two_mirrors(design: Design) -> Iterator[Observation]:
 def both_copies_visible(design: Design) -> Iterator[Observation]:
     """ST23: a host sees two disks with one signature; only the Cluster Enabler keeps the second one write-disabled."""
     unguarded = design.cluster.enabler.product is EnablerProduct.NONE
-    bare = [
-        lun
-        for lun in pairs(design)
-        if switching_of(lun) is Switching.ENABLER and (unguarded or lun.state is PairState.SPLIT)
-    ]
+    bare = [lun for lun in enabler_pairs(design) if unguarded or lun.state is PairState.SPLIT]
     for node in design.nodes if bare else ():
         reached = {san.array for san in design.san_links_of(node.id)}
         seen = [lun for lun in bare if reached.issuperset(copy.array for copy in lun.copies)]
@@ -306,7 +301,7 @@ def both_copies_visible(design: Design) -> Iterator[Observation]:
 def pair_not_steady(design: Design) -> Iterator[Observation]:
     """ST28: the Cluster Enabler refuses planned moves of an unhealthy pair, except for failback to R1."""
     unsteady = [lun for lun in pairs(design) if lun.state not in _STEADY]
-    away = [lun for lun in unsteady if lun.state in _RETURNING and switching_of(lun) is Switching.ENABLER]
+    away = [lun for lun in unsteady if lun.state in _RETURNING and configured_kind(lun).needs_enabler]
     wrong = [lun for lun in unsteady if lun not in away]
     if wrong:
         yield Observation(
@@ -394,10 +389,16 @@ def array_overfull(design: Design) -> Iterator[Observation]:
             )
 
 
+def _sites_with_copy(design: Design, lun: LunPair) -> set[str]:
+    if kind_of(design, lun).spans_racks:
+        return {node.site for node in design.nodes}
+    return {array.site for array in copy_arrays(design, lun)}
+
+
 def _moves_with_group(lun: LunPair) -> bool:
     """Whether moving a cluster group to the other site also switches the LUN."""
-    switching = switching_of(lun)
-    return not lun.csv if switching is Switching.CLUSTER else switching in {Switching.ENABLER, Switching.EXTERNAL}
+    kind = configured_kind(lun)
+    return not lun.csv if kind.replicates_by_nodes else kind.has_r1_and_r2
 
 
 def _states(design: Design, luns: list[LunPair]) -> tuple[str, ...]:

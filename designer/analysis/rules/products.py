@@ -27,12 +27,12 @@ from designer.model.products import (
     needed_licences,
     product_for,
     product_of,
-    switching_of,
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
-from designer.model.storage.product import Switching
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.lookup import kind_for
+from designer.storage.selection import array_pairs, array_volumes, configured_kind, mirrored_volumes
 
 PRODUCT_LABELS = ENABLER_LABELS
 SRDF_LABEL, MIRRORVIEW_LABEL = PRODUCT_LABELS[EnablerProduct.SRDF_CE], PRODUCT_LABELS[EnablerProduct.MIRRORVIEW_CE]
@@ -111,7 +111,7 @@ def unlike_arrays(design: Design) -> Iterator[Observation]:
     """ST03: replication is like-to-like. Families that share a replication technology are assumed compatible."""
     for arrays, held in pairs_by_arrays(design).items():
         first, second = (design.array(array) for array in arrays)
-        luns = [lun for lun in held if switching_of(lun) is Switching.ENABLER]
+        luns = [lun for lun in held if configured_kind(lun).needs_enabler]
         if luns and _technology(first.family) != _technology(second.family):
             yield Observation(
                 (*arrays, *ids(luns)),
@@ -137,7 +137,7 @@ def product_not_offered(design: Design) -> Iterator[Observation]:
             product = product_for(lun.technology, array.family)
             if product.families and array.family not in product.families:
                 wrong.setdefault(product.label, {})[array.id] = None
-            elif enabler and not product.families and product.switching is Switching.ENABLER:
+            elif enabler and not product.families and kind_for(product).needs_enabler:
                 wrong.setdefault(enabler, {})[array.id] = None
     for label, arrays in wrong.items():
         yield Observation(
@@ -229,7 +229,7 @@ def array_limits_exceeded(design: Design) -> Iterator[Observation]:
 
 def metro_without_witness(design: Design) -> Iterator[Observation]:
     """ST29: without a mediator, the non-preferred array stops when the preferred one fails, even if it is healthy."""
-    metro = [lun for lun in pairs(design) if switching_of(lun) is Switching.BOTH_ACTIVE]
+    metro = mirrored_volumes(design)
     if metro and mediator_of(design) is None:
         yield Observation(
             ids(metro),
@@ -245,9 +245,7 @@ def metro_without_witness(design: Design) -> Iterator[Observation]:
 
 def metro_asynchronous(design: Design) -> Iterator[Observation]:
     """ST33: active-active replication must commit each write on both arrays before acknowledging it (S28, S41)."""
-    wrong = [
-        lun for lun in pairs(design) if switching_of(lun) is Switching.BOTH_ACTIVE and lun.mode is ReplicationMode.ASYNC
-    ]
+    wrong = [lun for lun in mirrored_volumes(design) if lun.mode is ReplicationMode.ASYNC]
     if wrong:
         yield Observation(
             ids(wrong),
@@ -266,7 +264,7 @@ def manual_storage_failover(design: Design) -> Iterator[Observation]:
 
     Its Cluster Enabler plug-in would automate this (S70), but designs cannot select that product yet.
     """
-    luns = [lun for lun in pairs(design) if switching_of(lun) is Switching.EXTERNAL]
+    luns = [lun for lun in array_pairs(design) if not configured_kind(lun).needs_enabler]
     is_alone = design.cluster.enabler.product is EnablerProduct.NONE
     if luns and is_alone and design.cluster.quorum.automatic_failover_wanted:
         yield Observation(
@@ -290,7 +288,8 @@ def conflicting_lun_control(design: Design) -> Iterator[Observation]:
         return
     by_product: dict[str, list[LunPair]] = {}
     for lun in pairs(design):
-        if switching_of(lun) in {Switching.CLUSTER, Switching.EXTERNAL}:
+        kind = configured_kind(lun)
+        if kind.has_one_source and not kind.needs_enabler:
             by_product.setdefault(product_of(design, lun).label, []).append(lun)
     for second, luns in by_product.items():
         yield Observation(
@@ -311,7 +310,7 @@ def conflicting_lun_control(design: Design) -> Iterator[Observation]:
 
 
 def _shared_volumes(design: Design, support: limits.Support, remedy: Message) -> Iterator[Observation]:
-    shared = [lun for lun in design.luns if lun.csv and not design.is_pooled(lun)]
+    shared = [lun for lun in array_volumes(design) if lun.csv]
     enabler = design.cluster.enabler
     eras = sorted({node.os for node in design.nodes}, key=list(Era).index)
     if not shared or enabler.product is EnablerProduct.NONE:

@@ -16,12 +16,13 @@ from designer.model.node import Edition
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
-from designer.model.storage.product import StorageProduct, Switching
+from designer.model.storage.product import StorageProduct
 from designer.model.witness import WitnessKind
 from designer.planning.storage_plans import plan_of
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.capacity.pool_capacity import pool_capacity, racks_of
+from designer.storage.lookup import kind_for
 
 _RACKS = 2
 _PORT_MBIT = 10_000
@@ -53,7 +54,7 @@ def _for_pool(check: Callable[[Design, StoragePool], Iterable[Observation]]) -> 
 
 
 def _product(design: Design) -> StorageProduct | None:
-    return next((product for product in products_of(design) if product.switching is Switching.POOL), None)
+    return next((product for product in products_of(design) if kind_for(product).spans_racks), None)
 
 
 def _rack_sizes(design: Design) -> tuple[int, ...]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.analysis.finding import Severity
-from designer.analysis.lookups import ids, links_between, pairs, pairs_by_arrays
+from designer.analysis.lookups import ids, links_between
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import msg, msg_n
 from designer.help.choice_labels import name_of_choice
@@ -14,13 +14,13 @@ from designer.model.link import PLAIN_IP_PROTOCOLS
 from designer.model.node import Edition
 from designer.model.reference import limits
 from designer.resilience.evaluation.name_lists import named
-from designer.resilience.storage.storage_replica import is_replica
 from designer.storage.capacity.usage import log_volumes
+from designer.storage.selection import replica_volumes
 
 
 def windows_without_replica(design: Design) -> Iterator[Observation]:
     """ST31: Storage Replica came with 2016 Datacenter; since 2019 Standard replicates one volume of 2 TB at most."""
-    luns = [lun for lun in design.luns if is_replica(lun)]
+    luns = replica_volumes(design)
     if not luns:
         return
     old = [node for node in design.nodes if not facts(node.os).storage_replica]
@@ -80,9 +80,9 @@ def replica_not_over_smb(design: Design) -> Iterator[Observation]:
 
     An iSCSI link is a plain IP link, so it carries SMB too.
     """
-    for arrays, luns in pairs_by_arrays(design).items():
-        links = links_between(design, arrays)
-        if links and any(map(is_replica, luns)) and all(link.protocol not in PLAIN_IP_PROTOCOLS for link in links):
+    for first, second in dict.fromkeys(tuple(sorted(lun.arrays)) for lun in replica_volumes(design)):
+        links = links_between(design, (first, second))
+        if links and all(link.protocol not in PLAIN_IP_PROTOCOLS for link in links):
             yield Observation(
                 tuple(link.id for link in links),
                 msg(
@@ -97,7 +97,7 @@ def replica_not_over_smb(design: Design) -> Iterator[Observation]:
 
 def both_sites_storage_visible(design: Design) -> Iterator[Observation]:
     """ST37: a stretch cluster needs asymmetric storage, which only the nodes of its own site can see."""
-    arrays = {array for lun in pairs(design) if is_replica(lun) for array in lun.arrays}
+    arrays = {array for lun in replica_volumes(design) for array in lun.arrays}
     remote = [
         link
         for link in design.san_links

@@ -1,6 +1,7 @@
 """The assumptions chapter: every assumed duration and setting, with its value and evidence grade."""
 
 from designer.analysis.caveats import caveats
+from designer.analysis.lookups import swaps_roles
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import exact_duration_text, percent_text, seconds_text
 from designer.model.design import Design
@@ -8,16 +9,16 @@ from designer.model.heartbeat import is_published_default
 from designer.model.policy import MigrationSettings, MigrationTransport, PrecopyLaw, ResiliencySettings
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
-from designer.model.storage.product import Switching
+from designer.report.by_kind import texts_for
 from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.hld.architecture import has_racks
-from designer.report.sections.inventory.products import io_pause
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.resync import entered_mib_s
 from designer.resilience.network.migration_options import SMB_CONNECTIONS, saving_percent, transport_of
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
+from designer.storage.selection import mirrored_volumes
 
 _ESTIMATED, _DOCUMENTED, _MEASURED = "J", "V", "F"
 _MIGRATION_TIMINGS: dict[str, Message] = {
@@ -47,13 +48,6 @@ _FAILURE_TIMINGS: dict[str, Message] = {
     "manual_decision_ms": msg("Administrator decides and forces quorum"),
     "manual_storage_ms": msg("Administrator checks and promotes the copy"),
 }
-_DISK_MOVE = ("disk_off_ms", "role_change_ms", "role_change_per_device_ms", "disk_on_ms")
-_TAKEOVER = ("takeover_link_up_ms", "takeover_link_down_ms", "storage_per_group_ms")
-_UNUSED = {
-    Switching.BOTH_ACTIVE: {*_DISK_MOVE, *_TAKEOVER},
-    Switching.POOL: {*_DISK_MOVE, *_TAKEOVER, "manual_storage_ms"},
-}
-"""The timings of operations that these kinds of storage never perform."""
 _REVERSAL: dict[str, Message] = {
     "role_change_ms": msg("Reversal of replication"),
     "role_change_per_device_ms": msg("Reversal of replication, per additional volume"),
@@ -70,7 +64,7 @@ def assumptions_section(studied: AnalysedDesign) -> Section:
         *_timing_rows(design, _FAILURE_TIMINGS),
         *_cluster_rows(design),
         *_resiliency_rows(design),
-        *_active_active_rows(design),
+        *_product_rows(design),
         *_pool_rows(design),
         *_writes_rows(design),
     ]
@@ -100,12 +94,12 @@ def _limits(design: Design) -> tuple[Block, ...]:
 
 def _timing_rows(design: Design, names: dict[str, Message]) -> list[Row]:
     timings = design.cluster.timings
-    kinds = {product.switching for product in products_of(design)}
-    own = _REVERSAL if kinds and not kinds & {Switching.ENABLER, Switching.EXTERNAL} else {}
+    unused = [texts_for(product).unused_timings for product in products_of(design)]
+    own = {} if swaps_roles(design) else _REVERSAL
     return [
         (own.get(name, title), exact_duration_text(getattr(timings, name) * 1000), _ESTIMATED)
         for name, title in names.items()
-        if not kinds or any(name not in _UNUSED.get(kind, ()) for kind in kinds)
+        if not unused or any(name not in timings_of_kind for timings_of_kind in unused)
         if name != "arbitration_ms" or design.witness is not None
     ]
 
@@ -188,17 +182,14 @@ def _resiliency_rows(design: Design) -> list[Row]:
     return rows
 
 
-def _active_active_rows(design: Design) -> list[Row]:
-    """The I/O pause, the winner of a race, and the reachability of a mediator that has no place in the design."""
-    rows: list[Row] = []
-    for product in products_of(design):
-        if product.arbitration is not None:
-            pause = io_pause(design, product.arbitration)
-            grade = _DOCUMENTED if pause.standing is Standing.PUBLISHED else _ESTIMATED
-            rows.append((msg("I/O pause of {product}", product=product.label), exact_duration_text(pause.value), grade))
-            if product.arbitration.races:
-                rows.append((msg("Winner of the arrays' race to the mediator"), msg("the preferred array"), _ESTIMATED))
-    if rows and design.mediator is None and design.cluster.metro_witness:
+def _product_rows(design: Design) -> list[Row]:
+    """The products' own assumptions, and the reachability of a mediator that has no place in the design."""
+    rows: list[Row] = [
+        (title, value, _DOCUMENTED if standing is Standing.PUBLISHED else _ESTIMATED)
+        for product in products_of(design)
+        for title, value, standing in texts_for(product).assumptions(design, product)
+    ]
+    if mirrored_volumes(design) and design.mediator is None and design.cluster.metro_witness:
         rows.append((msg("Mediator"), msg("reachable from both sites after any failure"), _ESTIMATED))
     return rows
 

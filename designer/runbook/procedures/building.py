@@ -11,14 +11,11 @@ from designer.model.site import SiteRole
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.failover.options import has_enabler
 from designer.resilience.network.migration_options import saving_note
-from designer.resilience.storage.storage_replica import is_replica
 from designer.runbook import cmdlets
 from designer.runbook.dialect import BuiltInGroup, Dialect
 from designer.runbook.procedures.volume_owners import is_site_aware, place_volumes
 from designer.runbook.products import storage
-from designer.runbook.products.active_active import array_steps, mirrored_volumes, multipath_step
-from designer.runbook.products.pool import pool_conditions, pool_steps, validate_with_pool
-from designer.runbook.products.replica import has_replicas, log_volumes, partnerships, replica_conditions
+from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.products.vendor_commands import Tool
 from designer.runbook.provisioning import disks, groups, hosts, networks
@@ -31,6 +28,7 @@ from designer.runbook.provisioning.vms import vm_steps
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import EVERY_NODE, AcceptanceTest, Command, Procedure, Role, Step
 from designer.runbook.timing.rehearsal import Moves, SitePair
+from designer.storage.selection import array_pairs, mirrored_volumes, replica_volumes
 
 PRODUCT_NAMES = {EnablerProduct.SRDF_CE: "SRDF/CE", EnablerProduct.MIRRORVIEW_CE: "MirrorView/CE"}
 _AGENTS = {Tool.SRDF: "Solutions Enabler", Tool.MIRRORVIEW: "Navisphere Secure CLI"}
@@ -42,7 +40,7 @@ def build(design: Design, dialect: Dialect) -> Procedure:
         *prerequisite_steps(design, dialect),
         *hosts.domain_steps(design),
         *_cluster_steps(design, dialect),
-        *pool_steps(design),
+        *(step for kind in storage_steps(design) for step in kind.create_storage(design)),
         *_configuration_steps(design, dialect),
         *disks.disk_steps(design, dialect),
         _quorum_step(design, dialect),
@@ -96,10 +94,9 @@ def _migration_test(design: Design, moves: Moves) -> Iterator[AcceptanceTest]:
 
 
 def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
-    # Partnerships and active-active mirrors are created by later steps.
-    later = {lun.id for lun in mirrored_volumes(design)} | {lun.id for lun in design.luns if is_replica(lun)}
-    mirrors = storage.mirrors_of(design, (lun.id for lun in design.luns if lun.id not in later))
-    replicas = has_replicas(design)
+    # Array pairs exist beforehand; the other kinds create their copies in later steps.
+    mirrors = storage.mirrors_of(design, (lun.id for lun in array_pairs(design)))
+    kinds, replicas = storage_steps(design), bool(replica_volumes(design))
     words = storage.show(mirrors, dialect)
     yield Step(
         msg("Check the prerequisites"),
@@ -110,8 +107,8 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         is_condition=True,
         runs_on=EVERY_NODE,
     )
-    yield from array_steps(design)
-    yield from multipath_step(design, dialect)
+    for kind in kinds:
+        yield from kind.prepare_arrays(design, dialect)
     yield Step(
         msg("Install Hyper-V, failover clustering and Storage Replica on every node")
         if replicas
@@ -121,7 +118,8 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     )
     yield from hosts.switch_step(design, dialect)
     yield from disks.format_step(design, dialect)
-    yield from log_volumes(design)
+    for kind in kinds:
+        yield from kind.prepare_volumes(design)
     yield _validation_step(design)
     yield Step(
         msg("Create the cluster"),
@@ -134,8 +132,8 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
 def _validation_step(design: Design) -> Step:
     title = msg("Validate the nodes")
     documented = msg("The validation report shows no failures, and any skipped tests are documented.")
-    if design.pool:
-        return Step(title, (validate_with_pool(design),), seen=documented)
+    if commands := tuple(command for kind in storage_steps(design) if (command := kind.validation(design))):
+        return Step(title, commands, seen=documented)
     if mirrored_volumes(design) or cmdlets.shares_disks(design):
         return Step(
             title,
@@ -153,9 +151,8 @@ def _conditions(design: Design, mirrors: tuple[Mirrors, ...]) -> Iterator[Messag
         yield msg("Every pair has been created and is Synchronized.")
         yield msg("All LUNs of a VM are in one consistency group.")
         yield msg("Hosts can write to the copy of their own site only.")
-    yield from pool_conditions(design)
-    if has_replicas(design):
-        yield from replica_conditions(design)
+    for kind in storage_steps(design):
+        yield from kind.prerequisites(design)
     for agent in dict.fromkeys(_AGENTS[mirror.tool] for mirror in mirrors if mirror.tool in _AGENTS):
         yield msg("{agent} is installed on every node and can reach the arrays.", agent=agent)
     yield msg("Drive letters and mount points are the same on every node.")
@@ -246,7 +243,8 @@ def _workload_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     yield from vm_steps(design, dialect)
     yield from networks.vm_network_step(design, dialect)
     yield from role_steps(design, dialect)
-    yield from partnerships(design, dialect)
+    for kind in storage_steps(design):
+        yield from kind.start_replication(design, dialect)
     if not design.groups:
         yield networks.dns_step(design)
         return

@@ -11,9 +11,8 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.moving import catch_up, health_check_step, return_steps
 from designer.runbook.products import storage
-from designer.runbook.products.active_active import arbitration_step, mirror_wait, recovery_steps
-from designer.runbook.products.pool import degraded_step, repair_step
-from designer.runbook.products.replica import shared_volumes, volume_steps
+from designer.runbook.products.by_kind import storage_steps
+from designer.runbook.products.replica import shared_volumes
 from designer.runbook.steps import Command, Procedure, Role, Step
 from designer.runbook.timing.rehearsal import Loss, Return, SitePair, copies_at
 from designer.runbook.timing.waits import groups_wait, nodes_wait
@@ -48,7 +47,7 @@ def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) -> P
 
 def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Procedure:
     """Build the procedure for a partition between the sites, up to the restored links."""
-    loss = back.loss
+    loss, kinds = back.loss, storage_steps(design)
     links = (*(link.name for link in design.network_links), *(link.name for link in design.replication_links))
     repaired = Step(
         msg("Restore the inter-site links"),
@@ -68,10 +67,8 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
         _verify_running(design, loss),
         repaired,
         *catch_up(design, dialect, back),
-        *recovery_steps(design, map(design.lun, back.loss.promoted)),
-        *repair_step(design),
-        *mirror_wait(design),
-        *volume_steps(design, moved, stopped, stopped),
+        *(step for kind in kinds for step in kind.recover(design, map(design.lun, loss.promoted))),
+        *(step for kind in kinds for step in kind.before_return(design, moved, stopped)),
         *return_steps(design, dialect, stopped, back),
         health_check_step(design),
     )
@@ -82,8 +79,8 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
 def _storage_checks(design: Design, loss: Loss) -> Iterator[Step]:
     """Yield the checks of storage that continues without a failover command."""
     if not _is_unrecoverable(design, loss):
-        yield from arbitration_step(design, loss)
-        yield from degraded_step(design)
+        for kind in storage_steps(design):
+            yield from kind.check_takeover(design, loss)
 
 
 def _declare(design: Design, ends: SitePair, loss: Loss) -> Step:

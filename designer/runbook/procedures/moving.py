@@ -18,14 +18,8 @@ from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.offline_return import offline_return, switched_manually
 from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
 from designer.runbook.products import storage
-from designer.runbook.products.active_active import (
-    mirror_wait,
-    preference_step,
-    recovery_steps,
-    volumes_preferring,
-)
-from designer.runbook.products.pool import maintenance_steps, repair_step
-from designer.runbook.products.replica import has_replicas, reverse_manually, volume_steps
+from designer.runbook.products.by_kind import storage_steps
+from designer.runbook.products.replica import reverse_manually
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.provisioning.groups import failback_text
 from designer.runbook.steps import Procedure, Role, Step
@@ -43,13 +37,13 @@ def planned_migration_procedure(design: Design, ends: SitePair, dialect: Dialect
     about = msg("For planned maintenance at {site}. No VM is restarted.", site=ends.home.name)
     if roles := tuple(move.vm.name for move in moves.each if not move.vm.is_vm):
         about = sentences(about, msg("These roles are offline while they move: {roles}.", roles=roles))
+    kinds = storage_steps(design)
     steps = (
         _check(design, dialect),
-        *repair_step(design),
-        *volume_steps(design, design.luns, ends.home, ends.other),
+        *(step for kind in kinds for step in kind.before_move(design, ends.home, ends.other)),
         *evacuate_volumes(design, dialect, moves.each, ends.other),
         *move_steps(design, dialect, moves.each),
-        *preference_step(design, ends.home, ends.other),
+        *(step for kind in kinds for step in kind.change_preference(design, ends.home, ends.other)),
         *_maintenance(design, ends, dialect, moves.each),
     )
     return Procedure("Move", title, (sentences(about, saving_note(design)),), steps, moves.time_us or None)
@@ -148,10 +142,11 @@ def _role_step(move: Move, group: ResourceGroup) -> Step:
 
 
 def _maintenance(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Move, ...]) -> tuple[Step, ...]:
-    """Pause the nodes of the emptied site: all at once, or one at a time if they hold the drives of a pool."""
-    if design.pool is None:
+    """Pause the nodes of the emptied site: all at once, unless the storage has its own way."""
+    steps = [step for kind in storage_steps(design) for step in kind.maintenance(design, dialect, ends.home)]
+    if not steps:
         return (_pause(design, ends, dialect, moves),)
-    first, *others = maintenance_steps(design, dialect, ends.home)
+    first, *others = steps
     return (replace(first, notes=(*_left_behind(design, ends, moves), *first.notes)), *others)
 
 
@@ -168,14 +163,12 @@ def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[Move, 
         (cmdlets.pause(nodes, dialect),),
         (cmdlets.show_nodes(),),
         msg_n("{nodes} is Paused.", "{nodes} are Paused.", len(nodes), nodes=tuple(node.name for node in nodes)),
-        notes=(*_left_behind(design, ends, moves), note, *_unprotected(design)),
+        notes=(
+            *_left_behind(design, ends, moves),
+            note,
+            *(text for kind in storage_steps(design) for text in kind.pause_notes),
+        ),
     )
-
-
-def _unprotected(design: Design) -> Iterator[Message]:
-    """Yield the warning for storage whose second copy depends on the nodes."""
-    if has_replicas(design):
-        yield msg("Replication stops while all of these nodes are down, because no node receives it.")
 
 
 def _left_behind(design: Design, ends: SitePair, moves: tuple[Move, ...]) -> tuple[Message, ...]:
@@ -190,7 +183,8 @@ def _left_behind(design: Design, ends: SitePair, moves: tuple[Move, ...]) -> tup
 
 def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Procedure:
     """Build the failback procedure. After a planned migration, the steps that repair a failure are skipped."""
-    about = failback_text(design, ends.home)
+    about, kinds = failback_text(design, ends.home), storage_steps(design)
+    at_home = [lun for lun in design.luns if lun.r2 and design.array(lun.writable_array).site == ends.home.id]
     steps = (
         *only_if(
             msg("Check why the VMs left {site}", site=ends.home.name),
@@ -199,14 +193,12 @@ def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: R
             (
                 _join_again(design, ends, dialect),
                 *catch_up(design, dialect, back),
-                *recovery_steps(design, volumes_preferring(design, ends.home)),
+                *(step for kind in kinds for step in kind.recover(design, at_home)),
             ),
         ),
         Step(msg("Resume paused nodes"), (cmdlets.resume(),), (cmdlets.show_nodes(),), msg("Every node is Up.")),
-        *repair_step(design),
-        *mirror_wait(design),
-        *volume_steps(design, design.luns, ends.home, ends.home),
-        *preference_step(design, ends.home, ends.home),
+        *(step for kind in kinds for step in kind.before_return(design, design.luns, ends.home)),
+        *(step for kind in kinds for step in kind.change_preference(design, ends.home, ends.home)),
         *return_steps(design, dialect, ends.home, back),
         health_check_step(design),
     )

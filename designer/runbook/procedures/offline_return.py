@@ -8,26 +8,28 @@ from designer.model.design import Design
 from designer.model.site import Site
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.failover.options import has_enabler
-from designer.resilience.storage.storage_replica import is_replica, reverses_automatically
+from designer.resilience.storage.storage_replica import reverses_automatically
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.products import storage
-from designer.runbook.products.active_active import mirrored_volumes
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import Command, Role, Step
 from designer.runbook.timing.rehearsal import copies_at
+from designer.storage.selection import configured_kind
 
 
 def switched_manually(design: Design, vm: VirtualMachine) -> tuple[LunPair, ...]:
     """Return the VM's replicated LUNs whose direction only an administrator changes."""
-    group, everywhere = design.group_of(vm.id), {lun.id for lun in mirrored_volumes(design)}
+    group = design.group_of(vm.id)
     is_enabled = group is not None and has_enabler(design, group)
-    luns = (lun for lun in map(design.lun, vm.luns) if lun.r2 is not None and lun.id not in everywhere)
+    luns = (lun for lun in map(design.lun, vm.luns) if lun.r2 is not None and configured_kind(lun).has_one_source)
     return tuple(
         lun
         for lun in luns
-        if not (reverses_automatically(design, lun) if is_replica(lun) else is_enabled and not lun.csv)
+        if not (
+            is_enabled and not lun.csv if configured_kind(lun).has_r1_and_r2 else reverses_automatically(design, lun)
+        )
     )
 
 

@@ -12,9 +12,9 @@ from designer.model.design import Design
 from designer.model.site import Site, SiteRole
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
-from designer.runbook.products.active_active import mirrored_volumes
 from designer.runbook.steps import Step
 from designer.runbook.timing.rehearsal import Move
+from designer.storage.selection import is_campus, mirrored_volumes
 
 _SOURCES = ("S46", "S140")
 
@@ -22,7 +22,7 @@ _SOURCES = ("S46", "S140")
 def is_site_aware(design: Design, dialect: Dialect) -> bool:
     """Whether Build creates a fault domain for each site; a campus cluster has racks instead."""
     sites = sum(site.role is not SiteRole.THIRD for site in design.sites)
-    return dialect is Dialect.W2016 and sites > 1 and design.pool is None
+    return dialect is Dialect.W2016 and sites > 1 and not is_campus(design)
 
 
 def place_volumes(design: Design, dialect: Dialect) -> Iterator[Step]:

@@ -9,44 +9,111 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import PLAIN_IP_PROTOCOLS
 from designer.model.mediator import Mediator
-from designer.model.products import mediator_of, product_of, switching_of
+from designer.model.products import mediator_of, product_of
 from designer.model.site import Site
-from designer.model.storage.product import Switching
 from designer.runbook.dialect import Dialect
 from designer.runbook.products import storage
 from designer.runbook.products.storage import Mirrors
+from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.products.vendor_commands import ArrayCommands, Instruction, Side, commands_of
 from designer.runbook.steps import EVERY_NODE, Command, Role, Step
 from designer.runbook.timing.rehearsal import Loss, copies_at
 from designer.runbook.timing.waits import resync_wait
 from designer.storage.arbitration import arbitration_of, lacks_preference
+from designer.storage.selection import mirrored_volumes
+
+_KEEPS_ONLINE = msg("The VMs do not need this step. It keeps their volumes online if the link fails in the meantime.")
+_ENDS_DETOUR = msg("Only one array serves a volume, so until this step the I/O of the moved VMs crosses the link.")
 
 
-def mirrored_volumes(design: Design) -> tuple[LunPair, ...]:
-    """Return the volumes that both arrays present."""
-    return tuple(lun for lun in design.luns if lun.r2 is not None and switching_of(lun) is Switching.BOTH_ACTIVE)
+class ActiveActiveSteps(StorageSteps):
+    def prepare_arrays(self, design: Design, dialect: Dialect) -> Iterator[Step]:
+        """Yield the steps that connect the arrays, register the mediator, and mirror the volumes."""
+        batches = _batches(design, mirrored_volumes(design))
+        for lun in {product_of(design, luns[0]).id: luns[0] for luns in reversed(batches)}.values():
+            yield _connection_step(design, lun)
+            yield from _mediator_step(design, lun)
+        for luns in batches:
+            mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
+            step = _step(msg("Mirror the volumes and set their preferred side"), mirrors, _known(mirrors).mirror)
+            step = replace(step, points=(*step.points, *_preferences(design, luns), *_witness_disk(design)))
+            yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True)
+        yield _multipath_step(design, dialect)
+
+    def change_preference(self, design: Design, home: Site, to: Site) -> Iterator[Step]:
+        """Yield the step that makes ``to`` the preferred side of the volumes that normally prefer ``home``."""
+        at_home = (lun for lun in mirrored_volumes(design) if design.array(lun.writable_array).site == home.id)
+        preferring = (lun for lun in at_home if not lacks_preference(lun))
+        for luns in _batches(design, preferring):
+            arrays = copies_at(design, (lun.id for lun in luns), to)
+            mirrors = storage.mirrors_of(design, arrays, arrays)
+            if not mirrors:
+                continue
+            product = product_of(design, luns[0])
+            if _known(mirrors).prefer_needs_mediator and mediator_of(design) is None:
+                if to.id != home.id:
+                    yield _fixed_preference_step(product.label, home, mirrors)
+                continue
+            if to.id == home.id:
+                why = msg("Skip this step if the arrays already report this side.")
+            elif arbitration_of(design, luns[0]).serves_both:
+                why = _KEEPS_ONLINE
+            else:
+                why = _ENDS_DETOUR
+            title = msg("Make {site} the preferred side of the volumes", site=to.name)
+            step = _until_in_sync(_step(title, mirrors, _known(mirrors).prefer), design, luns, mirrors)
+            preferred = msg("{array} is the preferred side of these volumes.", array=mirrors[0].here)
+            yield replace(step, notes=(why, *step.notes), seen=sentences(preferred, step.seen))
+
+    def check_takeover(self, design: Design, loss: Loss) -> Iterator[Step]:
+        """Yield the check that the arrays have kept the volumes online, if they do so without an administrator."""
+        luns = mirrored_volumes(design)
+        arrays = copies_at(design, (lun.id for lun in luns), loss.site)
+        if not arrays or loss.promoted or loss.down:
+            return
+        mirrors = storage.mirrors_of(design, arrays, arrays)
+        showing = storage.from_table(mirrors, lambda known: known.survive or known.show)
+        yield Step(
+            msg("Check that the arrays have kept the volumes online"),
+            looks=showing.commands,
+            seen=msg("Every volume is online on one array."),
+            points=showing.told,
+            notes=(msg("{product} needs no failover command.", product=product_of(design, luns[0]).label),),
+            owner=Role.STORAGE,
+            runs_on=Side.HERE.named(mirrors[0].here, mirrors[0].there),
+        )
+
+    def recover(self, design: Design, failed_over: Iterable[LunPair]) -> Iterator[Step]:
+        """Yield the steps that a product needs before volumes that have failed over replicate again."""
+        for luns in _batches(design, (lun for lun in failed_over if lun in mirrored_volumes(design))):
+            mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
+            known = _known(mirrors)
+            for title, instruction in (
+                (msg("Recover replication after the failover"), known.recover),
+                (msg("Restore the arrays' original roles"), known.restore),
+            ):
+                if instruction is not None:
+                    step = _until_in_sync(_step(title, mirrors, instruction), design, luns, mirrors)
+                    yield replace(step, is_condition=True)
+
+    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[Step]:
+        """Yield the wait for active-active volumes, whose returning array serves no I/O until it has caught up."""
+        if mirrored := mirrored_volumes(design):
+            mirrors = storage.mirrors_of(design, (lun.id for lun in mirrored))
+            step = Step(
+                msg("Wait until the arrays are in sync"),
+                owner=Role.STORAGE,
+                is_condition=True,
+                runs_on=Side.BOTH.named(mirrors[0].here, mirrors[0].there),
+            )
+            yield _until_in_sync(step, design, mirrored, mirrors)
 
 
-def array_steps(design: Design) -> Iterator[Step]:
-    """Yield the steps that connect the arrays, register the mediator, and mirror the volumes."""
-    batches = _batches(design, mirrored_volumes(design))
-    for lun in {product_of(design, luns[0]).id: luns[0] for luns in reversed(batches)}.values():
-        yield _connection_step(design, lun)
-        yield from _mediator_step(design, lun)
-    for luns in batches:
-        mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
-        step = _step(msg("Mirror the volumes and set their preferred side"), mirrors, _known(mirrors).mirror)
-        step = replace(step, points=(*step.points, *_preferences(design, luns), *_witness_disk(design)))
-        yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True)
-
-
-def multipath_step(design: Design, dialect: Dialect) -> Iterator[Step]:
-    """Yield the step that installs MPIO, without which a node sees each path as a disk of its own."""
-    if not mirrored_volumes(design):
-        return
+def _multipath_step(design: Design, dialect: Dialect) -> Step:
+    """Build the step that installs MPIO, without which a node sees each path as a disk of its own."""
     verb = "Install" if dialect.knows_hyper_v_cmdlets else "Import-Module ServerManager\nAdd"
     uniform = any(design.array(link.array).site != design.node(link.node).site for link in design.san_links)
-    yield Step(
+    return Step(
         msg("Configure MPIO on every node"),
         (Command(f"{verb}-WindowsFeature Multipath-IO", by_hand=True),),
         seen=msg("Each volume appears once in Disk Management, with all of its paths."),
@@ -58,80 +125,6 @@ def multipath_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         ),
         runs_on=EVERY_NODE,
     )
-
-
-def preference_step(design: Design, home: Site, to: Site) -> Iterator[Step]:
-    """Yield the step that makes ``to`` the preferred side of the volumes that normally prefer ``home``."""
-    for luns in _batches(design, (lun for lun in volumes_preferring(design, home) if not lacks_preference(lun))):
-        arrays = copies_at(design, (lun.id for lun in luns), to)
-        mirrors = storage.mirrors_of(design, arrays, arrays)
-        if not mirrors:
-            continue
-        product = product_of(design, luns[0])
-        if _known(mirrors).prefer_needs_mediator and mediator_of(design) is None:
-            if to.id != home.id:
-                yield _fixed_preference_step(product.label, home, mirrors)
-            continue
-        if to.id == home.id:
-            why = msg("Skip this step if the arrays already report this side.")
-        elif arbitration_of(design, luns[0]).serves_both:
-            why = msg("The VMs do not need this step. It keeps their volumes online if the link fails in the meantime.")
-        else:
-            why = msg("Only one array serves a volume, so until this step the I/O of the moved VMs crosses the link.")
-        title = msg("Make {site} the preferred side of the volumes", site=to.name)
-        step = _until_in_sync(_step(title, mirrors, _known(mirrors).prefer), design, luns, mirrors)
-        preferred = msg("{array} is the preferred side of these volumes.", array=mirrors[0].here)
-        yield replace(step, notes=(why, *step.notes), seen=sentences(preferred, step.seen))
-
-
-def arbitration_step(design: Design, loss: Loss) -> Iterator[Step]:
-    """Yield the check that the arrays have kept the volumes online, if they do so without an administrator."""
-    luns = mirrored_volumes(design)
-    arrays = copies_at(design, (lun.id for lun in luns), loss.site)
-    if not arrays or loss.promoted or loss.down:
-        return
-    mirrors = storage.mirrors_of(design, arrays, arrays)
-    showing = storage.from_table(mirrors, lambda known: known.survive or known.show)
-    yield Step(
-        msg("Check that the arrays have kept the volumes online"),
-        looks=showing.commands,
-        seen=msg("Every volume is online on one array."),
-        points=showing.told,
-        notes=(msg("{product} needs no failover command.", product=product_of(design, luns[0]).label),),
-        owner=Role.STORAGE,
-        runs_on=Side.HERE.named(mirrors[0].here, mirrors[0].there),
-    )
-
-
-def recovery_steps(design: Design, failed_over: Iterable[LunPair]) -> Iterator[Step]:
-    """Yield the steps that a product needs before volumes that have failed over replicate again."""
-    for luns in _batches(design, (lun for lun in failed_over if lun in mirrored_volumes(design))):
-        mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
-        known = _known(mirrors)
-        for title, instruction in (
-            (msg("Recover replication after the failover"), known.recover),
-            (msg("Restore the arrays' original roles"), known.restore),
-        ):
-            if instruction is not None:
-                step = _until_in_sync(_step(title, mirrors, instruction), design, luns, mirrors)
-                yield replace(step, is_condition=True)
-
-
-def mirror_wait(design: Design) -> Iterator[Step]:
-    """Yield the wait for active-active volumes, whose returning array serves no I/O until it has caught up."""
-    if luns := mirrored_volumes(design):
-        mirrors = storage.mirrors_of(design, (lun.id for lun in luns))
-        step = Step(
-            msg("Wait until the arrays are in sync"),
-            owner=Role.STORAGE,
-            is_condition=True,
-            runs_on=Side.BOTH.named(mirrors[0].here, mirrors[0].there),
-        )
-        yield _until_in_sync(step, design, luns, mirrors)
-
-
-def volumes_preferring(design: Design, site: Site) -> Iterator[LunPair]:
-    return (lun for lun in mirrored_volumes(design) if design.array(lun.writable_array).site == site.id)
 
 
 def _batches(design: Design, luns: Iterable[LunPair]) -> list[tuple[LunPair, ...]]:

@@ -1,6 +1,6 @@
 """Steps for the pool of a Storage Spaces Direct campus cluster: racks, volumes, repair, maintenance (S87, S151)."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, US_PER_H, US_PER_S
@@ -11,8 +11,10 @@ from designer.model.site import Site
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated
+from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import Command, Role, Step, Wait
+from designer.runbook.timing.rehearsal import Loss
 from designer.storage.pool_quorum import copies_per_node
 
 _SOURCES = ("S87", "S60")
@@ -32,97 +34,59 @@ _ONE_AT_A_TIME = (
 )
 
 
-def pool_conditions(design: Design) -> Iterator[Message]:
-    """Yield the prerequisites of the pool, if there is one."""
-    if design.pool is None:
-        return
-    if design.pool.platform is PoolPlatform.AZURE_LOCAL:
-        yield msg("Azure Local is deployed from the Azure portal or a template; use these steps to check the result.")
-    else:
-        yield msg("Every node runs Windows Server 2025 with update KB5072033 or later.")
-    yield msg("All pool drives are empty flash drives of one kind, and both racks have the same number of nodes.")
+class PoolSteps(StorageSteps):
+    def prerequisites(self, design: Design) -> Iterator[Message]:
+        if any(pool.platform is PoolPlatform.AZURE_LOCAL for pool in design.pools):
+            yield msg(
+                "Azure Local is deployed from the Azure portal or a template; use these steps to check the result."
+            )
+        else:
+            yield msg("Every node runs Windows Server 2025 with update KB5072033 or later.")
+        yield msg("All pool drives are empty flash drives of one kind, and both racks have the same number of nodes.")
 
-
-def validate_with_pool(design: Design) -> Command:
-    return Command(f"Test-Cluster -Node {listed(node.name for node in design.nodes)} -Include ${cmdlets.POOL_TESTS}")
-
-
-def pool_steps(design: Design) -> Iterator[Step]:
-    """Yield the steps that define the racks and then create the pool and its volumes."""
-    pool = design.pool
-    if pool is None:
-        return
-    name = quoted(pool.name)
-    yield Step(
-        msg("Define the racks as fault domains"),
-        (_racks(design),),
-        (Command("Get-ClusterFaultDomain"),),
-        msg("Every node is listed under its rack."),
-        notes=(msg("The racks must be defined before the pool is created, because data is not moved afterwards."),),
-        is_condition=True,
-    )
-    enabling = f"Enable-ClusterStorageSpacesDirect -PoolFriendlyName {name}\nUpdate-StoragePool -FriendlyName {name}"
-    yield Step(
-        msg("Enable Storage Spaces Direct"),
-        (Command(enabling, _SOURCES),),
-        (_VERSION, Command(f"Get-StoragePool -FriendlyName {name} | Format-List FaultDomainAwarenessDefault")),
-        msg("The pool's version is 29 or later, and its fault domain awareness is StorageRack."),
-        notes=(msg("The pool claims every eligible drive of the nodes."),),
-        owner=Role.STORAGE,
-        is_condition=True,
-    )
-    volumes = [lun for lun in design.luns if design.is_pooled(lun)]
-    if volumes:
-        yield Step(
-            msg_n("Create {n} volume", "Create {n} volumes", len(volumes)),
-            (_volumes(pool, volumes),),
-            (Command("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus"),),
-            msg("Every volume is Healthy and has {copies} copies.", copies=pool.copies),
-            notes=(_NESTED,) if copies_per_node(design) > 1 else (),
-            owner=Role.STORAGE,
+    def validation(self, design: Design) -> Command:
+        return Command(
+            f"Test-Cluster -Node {listed(node.name for node in design.nodes)} -Include ${cmdlets.POOL_TESTS}"
         )
 
-
-def repair_step(design: Design) -> Iterator[Step]:
-    """Yield the wait until every volume has all its copies, which must precede any further interruption."""
-    if design.pool is not None:
+    def create_storage(self, design: Design) -> Iterator[Step]:
         yield Step(
-            msg("Wait until the pool has all its copies"),
-            looks=(_HEALTH,),
-            seen=msg("Every volume is Healthy, and no repair job is running."),
-            notes=(msg("The pool repairs itself. Pausing or restarting a node before then can take volumes offline."),),
-            owner=Role.STORAGE,
-            is_condition=True,
-            wait=_repair_wait(design, design.pool),
-        )
-
-
-def maintenance_steps(design: Design, dialect: Dialect, rack: Site) -> Iterator[Step]:
-    """Yield pause, resume and repair for each node in turn: a drain is refused while a volume is unhealthy (S151)."""
-    for index, node in enumerate(design.nodes_in(rack.id)):
-        yield Step(
-            msg("Pause {node}", node=node.name),
-            (cmdlets.pause((node,), dialect),),
-            (cmdlets.show_nodes(),),
-            msg("{node} is Paused.", node=node.name),
-            notes=_ONE_AT_A_TIME if index == 0 else (),
-            references=("S151",),
+            msg("Define the racks as fault domains"),
+            (_racks(design),),
+            (Command("Get-ClusterFaultDomain"),),
+            msg("Every node is listed under its rack."),
+            notes=(msg("The racks must be defined before the pool is created, because data is not moved afterwards."),),
             is_condition=True,
         )
-        yield Step(
-            msg("Resume {node} after its maintenance", node=node.name),
-            (Command(f"Resume-ClusterNode -Name {quoted(node.name)}", ("S151", "S60")),),
-            (cmdlets.show_nodes(),),
-            msg("Every node is Up."),
-            points=(msg("The maintenance of {node} is complete, and the node is running.", node=node.name),),
-            is_condition=True,
-        )
-        yield from repair_step(design)
+        for pool in design.pools:
+            yield from _pool_steps(design, pool)
 
+    def before_move(self, design: Design, home: Site, to: Site) -> Iterator[Step]:
+        return _repair_steps(design)
 
-def degraded_step(design: Design) -> Iterator[Step]:
-    """Yield the check that the volumes are online on the copies of one rack."""
-    if design.pool is not None:
+    def maintenance(self, design: Design, dialect: Dialect, site: Site) -> Iterator[Step]:
+        """Pause, resume and repair each node in turn: a drain is refused while a volume is unhealthy (S151)."""
+        for index, node in enumerate(design.nodes_in(site.id)):
+            yield Step(
+                msg("Pause {node}", node=node.name),
+                (cmdlets.pause((node,), dialect),),
+                (cmdlets.show_nodes(),),
+                msg("{node} is Paused.", node=node.name),
+                notes=_ONE_AT_A_TIME if index == 0 else (),
+                references=("S151",),
+                is_condition=True,
+            )
+            yield Step(
+                msg("Resume {node} after its maintenance", node=node.name),
+                (Command(f"Resume-ClusterNode -Name {quoted(node.name)}", ("S151", "S60")),),
+                (cmdlets.show_nodes(),),
+                msg("Every node is Up."),
+                points=(msg("The maintenance of {node} is complete, and the node is running.", node=node.name),),
+                is_condition=True,
+            )
+            yield from _repair_steps(design)
+
+    def check_takeover(self, design: Design, loss: Loss) -> Iterator[Step]:
         yield Step(
             msg("Check that the volumes are online"),
             looks=(Command("Get-ClusterSharedVolume"), _HEALTH),
@@ -134,10 +98,51 @@ def degraded_step(design: Design) -> Iterator[Step]:
             owner=Role.STORAGE,
         )
 
+    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[Step]:
+        return _repair_steps(design)
+
+
+def _pool_steps(design: Design, pool: StoragePool) -> Iterator[Step]:
+    name = quoted(pool.name)
+    enabling = f"Enable-ClusterStorageSpacesDirect -PoolFriendlyName {name}\nUpdate-StoragePool -FriendlyName {name}"
+    yield Step(
+        msg("Enable Storage Spaces Direct"),
+        (Command(enabling, _SOURCES),),
+        (_VERSION, Command(f"Get-StoragePool -FriendlyName {name} | Format-List FaultDomainAwarenessDefault")),
+        msg("The pool's version is 29 or later, and its fault domain awareness is StorageRack."),
+        notes=(msg("The pool claims every eligible drive of the nodes."),),
+        owner=Role.STORAGE,
+        is_condition=True,
+    )
+    volumes = design.luns_on(pool.id)
+    if volumes:
+        yield Step(
+            msg_n("Create {n} volume", "Create {n} volumes", len(volumes)),
+            (_volumes(pool, volumes),),
+            (Command("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus"),),
+            msg("Every volume is Healthy and has {copies} copies.", copies=pool.copies),
+            notes=(_NESTED,) if copies_per_node(design) > 1 else (),
+            owner=Role.STORAGE,
+        )
+
+
+def _repair_steps(design: Design) -> Iterator[Step]:
+    """Yield the wait until every volume has all its copies, which must precede any further interruption."""
+    for pool in design.pools:
+        yield Step(
+            msg("Wait until the pool has all its copies"),
+            looks=(_HEALTH,),
+            seen=msg("Every volume is Healthy, and no repair job is running."),
+            notes=(msg("The pool repairs itself. Pausing or restarting a node before then can take volumes offline."),),
+            owner=Role.STORAGE,
+            is_condition=True,
+            wait=_repair_wait(design, pool),
+        )
+
 
 def _repair_wait(design: Design, pool: StoragePool) -> Wait:
     """Allow twice the time to write all copies of one rack at the pool's repair rate, and at least an hour."""
-    size_gib = sum(lun.r1.size_gib for lun in design.luns if design.is_pooled(lun)) * pool.copies // 2
+    size_gib = sum(lun.r1.size_gib for lun in design.luns_on(pool.id)) * pool.copies // 2
     return Wait(
         max(US_PER_H, round(2 * size_gib * MIB_PER_GIB * US_PER_S / pool.repair_mib_s)),
         msg("Keep waiting while the repair jobs advance. Otherwise look for failed drives, and pause no node."),
@@ -157,7 +162,7 @@ def _racks(design: Design) -> Command:
     return Command("\n".join(lines), _SOURCES)
 
 
-def _volumes(pool: StoragePool, luns: list[LunPair]) -> Command:
+def _volumes(pool: StoragePool, luns: Iterable[LunPair]) -> Command:
     rows = [{"Name": quoted(lun.name), "Size": f"{lun.r1.size_gib}GB", "Pool": quoted(pool.name)} for lun in luns]
     copies = f" -NumberOfDataCopies {pool.copies}" if pool.copies > 2 else ""
     line = (

@@ -15,13 +15,16 @@ from designer.model.reference.limits import REPLICA_LOG_GIB
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.resilience.failover.resync import full_copies
-from designer.resilience.storage.storage_replica import is_replica, reverses_automatically
+from designer.resilience.storage.storage_replica import reverses_automatically
 from designer.runbook.cmdlets import show_shared_volumes
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import Row, array_of, repeated
 from designer.runbook.products.storage import copy_of, mirrors_of, reverse_replica
+from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import ANY_NODE, Command, Role, ScriptParameter, Step, Wait
+from designer.storage.lookup import kind_of
+from designer.storage.selection import replica_volumes
 
 REPLICATION_SUBNET = ScriptParameter(
     "ReplicationSubnet", msg("network address of each replication subnet, such as 10.0.9.0"), is_list=True
@@ -41,8 +44,45 @@ _PLACEHOLDERS = msg(
 )
 
 
+class ReplicaSteps(StorageSteps):
+    pause_notes = (msg("Replication stops while all of these nodes are down, because no node receives it."),)
+
+    def prerequisites(self, design: Design) -> Iterator[Message]:
+        return replica_conditions(design)
+
+    def prepare_volumes(self, design: Design) -> Iterator[Step]:
+        """Yield the step that prepares a log volume for each replication group at each site."""
+        if groups := _groups(design):
+            yield Step(
+                msg("Prepare the data and log volumes at both sites"),
+                seen=msg_n(
+                    "Each site has {n} log volume of at least {size}\u00a0GB.",
+                    "Each site has {n} log volumes of at least {size}\u00a0GB.",
+                    len(groups),
+                    size=REPLICA_LOG_GIB.value,
+                ),
+                points=(
+                    msg("Create one log volume for each replication group at each site, on the fastest storage."),
+                    msg("Format the data and log volumes, with the same sector size at both sites."),
+                    msg("Note the drive letter of each volume. If the letters run out, note its path from Get-Volume."),
+                ),
+                references=("S56",),
+                runs_on=msg("one node at each site"),
+                owner=Role.STORAGE,
+            )
+
+    def start_replication(self, design: Design, dialect: Dialect) -> Iterator[Step]:
+        return partnerships(design, dialect)
+
+    def before_move(self, design: Design, home: Site, to: Site) -> Iterator[Step]:
+        return _volume_steps(design, design.luns, home, to)
+
+    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[Step]:
+        return _volume_steps(design, luns, home, home)
+
+
 def has_replicas(design: Design) -> bool:
-    return any(is_replica(lun) for lun in design.luns)
+    return bool(replica_volumes(design))
 
 
 def replica_conditions(design: Design | None = None) -> Iterator[Message]:
@@ -54,52 +94,6 @@ def replica_conditions(design: Design | None = None) -> Iterator[Message]:
     yield msg(
         "Data and log volumes are GPT disks of the same size at both sites, and the log volumes hold nothing else."
     )
-
-
-def log_volumes(design: Design) -> Iterator[Step]:
-    """Yield the step that prepares a log volume for each replication group at each site."""
-    if groups := _groups(design):
-        yield Step(
-            msg("Prepare the data and log volumes at both sites"),
-            seen=msg_n(
-                "Each site has {n} log volume of at least {size}\u00a0GB.",
-                "Each site has {n} log volumes of at least {size}\u00a0GB.",
-                len(groups),
-                size=REPLICA_LOG_GIB.value,
-            ),
-            points=(
-                msg("Create one log volume for each replication group at each site, on the fastest storage."),
-                msg("Format the data and log volumes, with the same sector size at both sites."),
-                msg("Note the drive letter of each volume. If the letters run out, note its path from Get-Volume."),
-            ),
-            references=("S56",),
-            runs_on=msg("one node at each site"),
-            owner=Role.STORAGE,
-        )
-
-
-def volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site) -> Iterator[Step]:
-    """Yield the wait for continuous replication, then move each CSV whose usual source is ``home`` to ``to``."""
-    if not has_replicas(design):
-        return
-    if to == home and Era.W2016 in design.eras:
-        yield _return_destination_disks(home)
-    yield _continuous_step(
-        design, msg("Replication resumes automatically, and its direction cannot be reversed until it has caught up.")
-    )
-    shared = (lun for lun in luns if lun.csv and reverses_automatically(design, lun))
-    volumes = list({lun.id: lun for lun in shared if design.array(lun.writable_array).site == home.id}.values())
-    nodes = design.nodes_in(to.id)[: len(volumes)]
-    if nodes:
-        yield Step(
-            msg("Move the Cluster Shared Volumes to {site}", site=to.name),
-            tuple(move_volumes(volumes[index :: len(nodes)], node) for index, node in enumerate(nodes)),
-            (show_shared_volumes(), _STATUS),
-            msg("Nodes at {site} own these volumes, and replication is continuous again.", site=to.name),
-            wait=_replication_wait(design),
-            notes=(msg("Moving a volume reverses its replication. Until a VM follows, its I/O crosses the link."),),
-            owner=Role.STORAGE,
-        )
 
 
 def partnerships(design: Design, dialect: Dialect) -> Iterator[Step]:
@@ -151,13 +145,37 @@ def move_volumes(luns: Iterable[LunPair], node: Node) -> Command:
 def reverse_manually(design: Design, vm: VirtualMachine, node: Node) -> tuple[Command, ...]:
     """Reverse replication manually for disks that do not follow their group, such as asynchronous ones in 2016."""
     luns = [design.lun(lun_id) for lun_id in vm.luns]
-    stuck = [lun for lun in luns if is_replica(lun) and not reverses_automatically(design, lun)]
+    stuck = [
+        lun for lun in luns if kind_of(design, lun).replicates_by_nodes and not reverses_automatically(design, lun)
+    ]
     if not stuck or any(not facts(member.os).storage_replica for member in design.nodes):
         return ()
     at_home = design.array(stuck[0].r1.array).site == node.site
     mirrors = mirrors_of(design, (lun.id for lun in stuck))
     text = "\n".join(reverse_replica(mirror, design.cluster.name, home=at_home) for mirror in mirrors)
     return (Command(text, _SOURCES, by_hand=True, runs_on=ANY_NODE),)
+
+
+def _volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site) -> Iterator[Step]:
+    """Yield the wait for continuous replication, then move each CSV whose usual source is ``home`` to ``to``."""
+    if to == home and Era.W2016 in design.eras:
+        yield _return_destination_disks(home)
+    yield _continuous_step(
+        design, msg("Replication resumes automatically, and its direction cannot be reversed until it has caught up.")
+    )
+    shared = (lun for lun in luns if lun.csv and reverses_automatically(design, lun))
+    volumes = list({lun.id: lun for lun in shared if design.array(lun.writable_array).site == home.id}.values())
+    nodes = design.nodes_in(to.id)[: len(volumes)]
+    if nodes:
+        yield Step(
+            msg("Move the Cluster Shared Volumes to {site}", site=to.name),
+            tuple(move_volumes(volumes[index :: len(nodes)], node) for index, node in enumerate(nodes)),
+            (show_shared_volumes(), _STATUS),
+            msg("Nodes at {site} own these volumes, and replication is continuous again.", site=to.name),
+            wait=_replication_wait(design),
+            notes=(msg("Moving a volume reverses its replication. Until a VM follows, its I/O crosses the link."),),
+            owner=Role.STORAGE,
+        )
 
 
 def _has_own_link(design: Design) -> bool:
@@ -167,7 +185,7 @@ def _has_own_link(design: Design) -> bool:
 
 def _continuous_step(design: Design, note: Message) -> Step:
     seen = msg("Every replica is ContinuouslyReplicating.")
-    if any(is_replica(lun) and lun.mode is ReplicationMode.ASYNC for lun in design.luns):
+    if any(lun.mode is ReplicationMode.ASYNC for lun in replica_volumes(design)):
         seen = msg("Every replica is ContinuouslyReplicating or, if asynchronous, ContinuouslyReplicating_InRPO.")
     return Step(
         msg("Wait until replication is continuous"),
@@ -182,7 +200,7 @@ def _continuous_step(design: Design, note: Message) -> Step:
 
 def _replication_wait(design: Design) -> Wait:
     """Allow twice the time of a full copy under load, and at least an hour."""
-    copies = full_copies(design, [lun.id for lun in design.luns if is_replica(lun)])
+    copies = full_copies(design, [lun.id for lun in replica_volumes(design)])
     return Wait(
         max([US_PER_H, *(2 * copy.loaded_us for copy in copies)]),
         msg(
@@ -287,9 +305,8 @@ def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) ->
 def _groups(design: Design) -> tuple[tuple[LunPair, ...], ...]:
     """Group the LUNs by partnership: one per consistency group or standalone LUN."""
     found: dict[str, list[LunPair]] = {}
-    for lun in design.luns:
-        if is_replica(lun):
-            found.setdefault(lun.consistency_group or lun.id, []).append(lun)
+    for lun in replica_volumes(design):
+        found.setdefault(lun.consistency_group or lun.id, []).append(lun)
     return tuple(tuple(luns) for luns in found.values())
 
 

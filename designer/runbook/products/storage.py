@@ -17,6 +17,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.products.vendor_commands import TOOLS, ArrayCommands, Instruction, Tool, commands_of, filled
 from designer.runbook.quoting import comment, is_plain, quoted
 from designer.runbook.steps import ANY_NODE, Command
+from designer.storage.lookup import kind_of
 
 
 @record
@@ -103,7 +104,7 @@ def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] 
 
 def tool_of(design: Design, lun: LunPair) -> Tool:
     """Return the command set that fits the arrays of both copies."""
-    if design.is_pooled(lun):
+    if kind_of(design, lun).spans_racks:
         return Tool.OTHER
     ids = {product_for(lun.technology, design.array(copy.array).family).id for copy in lun.copies}
     return TOOLS.get(ids.pop(), Tool.OTHER) if len(ids) == 1 else Tool.OTHER
@@ -117,7 +118,7 @@ def consoles_of(mirrors: Iterable[Mirrors]) -> Message | None:
 
 def in_sync(design: Design, luns: Iterable[LunPair]) -> Message:
     """Say, in each product's words, that the copies of these volumes are as current as their mode allows."""
-    protected = (lun for lun in luns if lun.r2 is not None or design.is_pooled(lun))
+    protected = (lun for lun in luns if kind_of(design, lun).is_protected)
     kinds = dict.fromkeys((words_of(design, lun), lun.mode is ReplicationMode.ASYNC) for lun in protected)
     texts = []
     for words, is_async in kinds:

@@ -9,10 +9,10 @@ from designer.model.witness import WitnessKind
 from designer.runbook import cmdlets
 from designer.runbook.dialect import BuiltInGroup, Dialect
 from designer.runbook.loops import repeated
-from designer.runbook.products.active_active import mirrored_volumes
-from designer.runbook.products.replica import has_replicas
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import ANY_NODE, Command, Role, Step
+from designer.storage.lookup import kind_of
+from designer.storage.selection import array_volumes, mirrored_volumes, replica_volumes
 
 LABEL_LENGTH = 32
 """The longest NTFS volume label."""
@@ -51,7 +51,7 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         return
     commands: tuple[Command, ...] = ()
     if dialect.knows_hyper_v_cmdlets:
-        letter = " -AssignDriveLetter" if has_replicas(design) else ""
+        letter = " -AssignDriveLetter" if replica_volumes(design) else ""
         lines = (
             "Set-Disk -Number '<NUMBER>' -IsOffline $false",
             "Initialize-Disk -Number '<NUMBER>' -PartitionStyle GPT",
@@ -87,7 +87,7 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         msg("Add the LUNs as cluster disks"),
         () if adding is None else (adding,),
         seen=msg("All disks are listed. Those of the other site are Offline until a node at that site owns them.")
-        if has_replicas(design)
+        if replica_volumes(design)
         else msg_n("Available Storage has {n} disk.", "Available Storage has {n} disks.", count),
         notes=() if adding else BY_SIGNATURE,
         references=() if adding else ("S65",),
@@ -100,7 +100,11 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
             seen=msg("Every disk has the name of its LUN; later commands rely on these names."),
             notes=(
                 msg("Failover Cluster Manager shows the volume label of each <DISK>, such as Cluster Disk 1."),
-                *((msg("With Storage Replica, the source data disk takes the name."),) if has_replicas(design) else ()),
+                *(
+                    (msg("With Storage Replica, the source data disk takes the name."),)
+                    if replica_volumes(design)
+                    else ()
+                ),
             ),
             is_condition=True,
             runs_on=ANY_NODE,
@@ -115,7 +119,7 @@ def start_disks(node: str, disks: str, dialect: Dialect) -> Command:
 
 def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[Step]:
     """Yield the step that makes each CSV from its disk, on a node that can write to it."""
-    luns = [lun for lun in design.luns if lun.csv and not design.is_pooled(lun)]
+    luns = [lun for lun in array_volumes(design) if lun.csv]
     if not luns:
         return
     rows = [{"Disk": quoted(lun.name), "Node": quoted(node_beside(design, lun.writable_array))} for lun in luns]
@@ -137,7 +141,7 @@ def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[Step]:
 
 def resource_name(design: Design, lun: LunPair) -> str:
     """Return the name of the LUN's cluster resource; ``New-Volume`` chooses that of a pool's volume."""
-    return f"Cluster Virtual Disk ({lun.name})" if design.is_pooled(lun) else lun.name
+    return lun.name if kind_of(design, lun).has_arrays else f"Cluster Virtual Disk ({lun.name})"
 
 
 def node_beside(design: Design, array_id: str) -> str:
@@ -147,4 +151,4 @@ def node_beside(design: Design, array_id: str) -> str:
 
 def _disk_count(design: Design) -> int:
     has_witness = design.witness is not None and design.witness.kind is WitnessKind.DISK
-    return sum(not design.is_pooled(lun) for lun in design.luns) + has_witness
+    return len(array_volumes(design)) + has_witness

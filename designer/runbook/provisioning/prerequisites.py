@@ -15,11 +15,12 @@ from designer.model.products import product_of
 from designer.model.reference.limits import PORTS
 from designer.model.witness import WitnessKind
 from designer.resilience.network.ports import needed_ports, smb_direct_note
-from designer.resilience.storage.storage_replica import is_replica
 from designer.runbook.dialect import Dialect
 from designer.runbook.products.vendor_commands import TOOLS, Tool
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, Role, Step
+from designer.storage.lookup import kind_of
+from designer.storage.selection import array_volumes
 
 
 def prerequisite_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
@@ -179,7 +180,7 @@ def _storage_points(design: Design) -> Iterator[Message]:
         for link in design.san_links
     )
     yield from merged((link.name, _replication_link(design, link)) for link in design.replication_links)
-    luns = [lun for lun in design.luns if not design.is_pooled(lun)]
+    luns = array_volumes(design)
     every = msg("Every LUN")
     yield from merged((_with_devices(lun), _copies(design, lun)) for lun in luns)
     yield from merged(((lun.name, _replication(design, lun)) for lun in luns), every)
@@ -241,7 +242,7 @@ def _copies(design: Design, lun: LunPair) -> Message:
 def _replication(design: Design, lun: LunPair) -> Message:
     if lun.r2 is None:
         return msg("not replicated.")
-    has_cycles = lun.mode is ReplicationMode.ASYNC and not is_replica(lun)
+    has_cycles = lun.mode is ReplicationMode.ASYNC and not kind_of(design, lun).replicates_by_nodes
     return sentences(
         msg(
             "Replication: {product}, {mode}.",

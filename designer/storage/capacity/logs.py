@@ -5,11 +5,8 @@ from collections.abc import Sequence
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.reference import limits
-from designer.model.storage.catalogue import PRODUCTS
-from designer.model.storage.product import Switching
 from designer.model.workload import VirtualMachine
-
-_BY_HOSTS = frozenset(product.technology for product in PRODUCTS if product.switching is Switching.CLUSTER)
+from designer.storage.selection import replica_volumes
 
 
 def possible_logs(luns: Sequence[LunPair], vms: Sequence[VirtualMachine]) -> list[LunPair]:
@@ -21,6 +18,6 @@ def possible_logs(luns: Sequence[LunPair], vms: Sequence[VirtualMachine]) -> lis
 
 def log_volumes(design: Design) -> frozenset[str]:
     """Return the ids of the design's log volumes; none unless its nodes replicate."""
-    if not any(lun.r2 is not None and lun.technology in _BY_HOSTS for lun in design.luns):
+    if not replica_volumes(design):
         return frozenset()
     return frozenset(lun.id for lun in possible_logs(design.luns, design.vms))

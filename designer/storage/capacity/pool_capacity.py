@@ -3,6 +3,7 @@
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.pool import StoragePool
 
 MOST_RESERVE_DRIVES = 4
 """Microsoft advises leaving one drive of each node unallocated, up to this number (S100)."""
@@ -37,14 +38,17 @@ def racks_of(design: Design) -> dict[str, tuple[Node, ...]]:
     return racks
 
 
-def pool_capacity(design: Design) -> PoolCapacity | None:
-    """Return the pool's capacity, or None without a pool. Each rack holds all data, so the smaller rack limits it."""
-    if design.pool is None:
-        return None
+def capacity_of(design: Design, pool: StoragePool) -> PoolCapacity:
+    """Return the pool's capacity. Each rack holds all data, so the smaller rack limits it."""
     racks = racks_of(design).values()
     nodes = [node for rack in racks for node in rack]
     sizes = [sum(node.drives * node.drive_gib for node in rack) for rack in racks]
     reserve = min(len(nodes), MOST_RESERVE_DRIVES) * max((node.drive_gib for node in nodes), default=0)
-    mirrored, copies = min(sizes, default=0) * len(sizes), design.pool.copies
-    volumes = sum(lun.r1.size_gib for lun in design.luns if design.is_pooled(lun))
+    mirrored, copies = min(sizes, default=0) * len(sizes), pool.copies
+    volumes = sum(lun.r1.size_gib for lun in design.luns_on(pool.id))
     return PoolCapacity(sum(sizes), reserve, max(mirrored - reserve, 0) // copies, mirrored // copies, volumes)
+
+
+def pool_capacity(design: Design) -> PoolCapacity | None:
+    """Return the capacity of the design's first pool, or None without a pool."""
+    return next((capacity_of(design, pool) for pool in design.pools), None)

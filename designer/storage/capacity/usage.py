@@ -4,9 +4,8 @@ from collections import Counter
 
 from designer.base.record import record
 from designer.model.design import Design
-from designer.model.products import switching_of
-from designer.model.reference import limits
-from designer.model.storage.product import Switching
+from designer.storage.capacity.logs import possible_logs
+from designer.storage.selection import replica_volumes
 
 
 @record
@@ -49,15 +48,9 @@ def log_volumes(design: Design) -> dict[str, tuple[int, int]]:
 
     Each replication group needs one. An unreplicated LUN of sufficient size that no VM uses counts as one.
     """
-    used = {lun_id for vm in design.vms for lun_id in vm.luns}
-    logs = Counter(
-        lun.r1.array
-        for lun in design.luns
-        if lun.r2 is None and not lun.csv and lun.id not in used and lun.r1.size_gib >= limits.REPLICA_LOG_GIB.value
-    )
+    logs = Counter(lun.r1.array for lun in possible_logs(design.luns, design.vms))
     groups: dict[str, set[str]] = {}
-    for lun in design.luns:
-        if lun.r2 is not None and switching_of(lun) is Switching.CLUSTER:
-            for copy in lun.copies:
-                groups.setdefault(copy.array, set()).add(lun.consistency_group or lun.id)
+    for lun in replica_volumes(design):
+        for copy in lun.copies:
+            groups.setdefault(copy.array, set()).add(lun.consistency_group or lun.id)
     return {array: (len(needed), logs[array]) for array, needed in groups.items()}

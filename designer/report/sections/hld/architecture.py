@@ -11,14 +11,18 @@ from designer.model.array import ReplicationMode
 from designer.model.default_names import at_site_text
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.products import products_of
 from designer.model.site import Site, SiteRole
 from designer.model.witness import WitnessKind
+from designer.report.by_kind import texts_for
 from designer.report.content import Paragraph, Section
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.inventory.products import product_names
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.outcome import Outcome
 from designer.storage.capacity.logs import log_volumes
+from designer.storage.lookup import kind_of
+from designer.storage.selection import is_campus
 
 
 def architecture_section(studied: AnalysedDesign) -> Section | None:
@@ -45,7 +49,7 @@ def layout_text(design: Design) -> Message:
 
 def has_racks(design: Design) -> bool:
     """Whether the design's two sides are the racks of a campus cluster."""
-    return design.pool is not None and not design.arrays
+    return is_campus(design) and not design.arrays
 
 
 def _witness(design: Design) -> Message:
@@ -94,13 +98,11 @@ def _storage(design: Design) -> Message | None:
         return None
     modes = {lun.mode for lun in design.luns if lun.r2 is not None}
     logs = log_volumes(design)
-    single = sum(lun.r2 is None and not design.is_pooled(lun) and lun.id not in logs for lun in design.luns)
+    single = sum(not kind_of(design, lun).is_protected and lun.id not in logs for lun in design.luns)
     products = product_names(design)
     return sentences(
         msg("The data is protected by {products}.", products=products) if products else None,
-        msg("The nodes' own drives form one pool, which keeps {n} copies of the data.", n=design.pool.copies)
-        if design.pool is not None
-        else None,
+        *(texts_for(product).architecture(design) for product in products_of(design)),
         msg(
             "Synchronous replication acknowledges a write only when both sites have it, so the copies are identical "
             "while the link is up, and every write waits for the link."

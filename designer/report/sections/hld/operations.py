@@ -8,12 +8,13 @@ from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of, products_of
-from designer.model.storage.product import Switching
 from designer.model.witness import WitnessKind
+from designer.report.by_kind import texts_for
 from designer.report.content import Cell, Column, Paragraph, Section, Table
 from designer.report.sections.inventory.products import replication_names
 from designer.resilience.cluster.isolation import supports_resiliency
 from designer.storage.capacity.logs import log_volumes
+from designer.storage.selection import enabler_pairs, mirrored_volumes, protected_volumes
 
 _Topic = tuple[Message, Message]
 
@@ -30,7 +31,7 @@ def backup_section(design: Design) -> Section | None:
     """What the design requires of a backup; None if it has no data."""
     if not design.luns:
         return None
-    is_copied = any(lun.r2 is not None or design.is_pooled(lun) for lun in design.luns)
+    is_copied = bool(protected_volumes(design))
     why = msg(
         "Replication is not a backup. A deletion, corruption or encryption by ransomware reaches every copy, and the "
         "RPO in this document does not cover such events. The VMs need backups that are independent of this storage "
@@ -103,12 +104,11 @@ def _credentials(design: Design) -> Iterator[_Topic]:
                 name=design.cluster.name,
             ),
         )
-    enabler = any(product.switching is Switching.ENABLER for product in products_of(design))
     yield (
         msg("Administration"),
         sentences(
             msg("An administrator of any node can reach the disks and memory of all VMs in the cluster."),
-            msg("The nodes also control the arrays' replication.") if enabler else None,
+            msg("The nodes also control the arrays' replication.") if enabler_pairs(design) else None,
             msg("Forcing quorum or promoting a copy can lose data and should be reserved to named administrators."),
         ),
     )
@@ -136,22 +136,12 @@ def _cluster_checks(design: Design) -> Iterator[_Topic]:
 
 
 def _storage_checks(design: Design) -> Iterator[_Topic]:
-    products = products_of(design)
-    for product in products:
+    for product in products_of(design):
         name = msg("{name}", name=replication_names(design, product)) if product.sources else msg("Replication")
-        if product.switching is Switching.POOL:
-            yield name, msg("A drive or volume is not healthy, or a repair job does not finish.")
-        else:
-            yield (
-                name,
-                sentences(
-                    msg("The copies are not in sync; a site failure would then lose data."),
-                    None if product.resumes else msg("After a link failure, check that replication has been resumed."),
-                ),
-            )
+        yield name, texts_for(product).alert(product)
     if any(lun.r2 is not None and lun.mode is ReplicationMode.ASYNC for lun in design.luns):
         yield msg("Replication lag"), msg("The asynchronous copy falls further behind than the RPO allows.")
-    if mediator_of(design) is not None and any(product.arbitration for product in products):
+    if mediator_of(design) is not None and mirrored_volumes(design):
         yield msg("Mediator"), msg("An array cannot reach it; the storage might then not fail over automatically.")
     if design.san_links:
         yield msg("Host paths"), msg("A node has lost one of its paths to the storage.")

@@ -12,18 +12,21 @@ from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.products import product_of, products_of, words_of
-from designer.model.storage.product import Switching
 from designer.report.appendices import LONG_ROWS
+from designer.report.by_kind import texts_for
 from designer.report.content import Align, Block, Cell, Column, Origin, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names
+from designer.report.sections.hld.architecture import has_racks
 from designer.report.sections.inventory.products import explained_products, product_blocks
 from designer.report.sections.inventory.sizing import sizing_table
-from designer.report.terms import ENABLER, MODE, POLICY, pair_state_text
+from designer.report.terms import ENABLER, POLICY, pair_state_text
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.usage import VolumeUsage, volume_usage
+from designer.storage.lookup import kind_of, kinds_of
+from designer.storage.selection import is_campus
 
 _TYPED = Origin.TYPED
 
@@ -36,14 +39,14 @@ def storage_section(studied: AnalysedDesign, *, briefly: bool = False) -> Sectio
     is_explained = bool(blocks)
     if not is_explained:
         blocks.append(intro)
-    if design.arrays or design.pool is None:
+    if design.arrays or not design.pools:
         blocks.append(_arrays(design, demand))
     if design.replication_links:
         blocks.append(_links(design))
     if sizes := line_sizes(design):
         blocks += _writes(demand)
         blocks.append(sizing_table(msg("Replication latency and bandwidth"), sizes))
-        blocks += [Paragraph(full_copy_text(design, load)) for load in demand.links if not load.is_pooled]
+        blocks += [Paragraph(full_copy_text(design, load)) for load in demand.links if not load.is_between_racks]
     if is_explained:
         blocks.append(intro)
     if design.luns:
@@ -210,7 +213,7 @@ def _needed(need: StorageDemand) -> Cell:
 def _end(design: Design, end: str) -> str:
     """Name a replication link's end: the array, or its site where the nodes replicate."""
     element = design.find(end)
-    by_nodes = {product.switching for product in products_of(design)} == {Switching.CLUSTER}
+    by_nodes = {kind.replicates_by_nodes for kind in kinds_of(design)} == {True}
     return design.name_of(element.site if by_nodes and isinstance(element, Array) else end)
 
 
@@ -258,9 +261,9 @@ def _lun_row(design: Design, lun: LunPair, *, grouped: bool, with_devices: bool)
 def _copy_columns(design: Design) -> tuple[Column, ...]:
     """Head the two copies with the product's names for their roles."""
     roles = {(product.words.source, product.words.target) for product in products_of(design)}
-    if design.pool is not None and not design.arrays:
+    if has_racks(design):
         return (Column(msg("Pool")),)
-    if len(roles) > 1 or design.pool is not None or any(map(lacks_preference, design.luns)):
+    if len(roles) > 1 or is_campus(design) or any(map(lacks_preference, design.luns)):
         return Column(msg("First copy")), Column(msg("Second copy"))
     if roles <= {("R1", "R2")}:
         return Column(msg("R1 at")), Column(msg("R2 at"))
@@ -273,20 +276,18 @@ def _copy_cells(design: Design, lun: LunPair, *, with_devices: bool) -> tuple[st
     if product_of(design, lun).words.source != "R1":
         copies.sort(key=lambda copy: copy.array != lun.writable_array)
     cells = [_copy_text(design, copy.array, copy.device if with_devices else "") for copy in copies]
-    return (*cells, "–")[: 1 if design.pool is not None and not design.arrays else 2]
+    return (*cells, "–")[: 1 if has_racks(design) else 2]
 
 
 def _mode(design: Design, lun: LunPair) -> Text:
-    if design.pool is not None and design.is_pooled(lun):
-        return msg("mirror, {copies} copies", copies=design.pool.copies)
-    return "–" if lun.r2 is None else MODE[lun.mode]
+    return texts_for(product_of(design, lun)).mode(design, lun) if kind_of(design, lun).is_protected else "–"
 
 
 def _state(design: Design, lun: LunPair) -> Text:
     words = words_of(design, lun)
     if lun.r2 is None and lun.id in log_volumes(design):
         return msg("log volume")
-    if design.is_pooled(lun):
+    if kind_of(design, lun).spans_racks:
         return words.state(PairState.SYNCHRONIZED)
     return words.state(lun.state) if lun.r2 is not None and words.states else pair_state_text(lun)
 

@@ -1,0 +1,196 @@
+"""The document's table by kind of storage: everything that it says of one kind and not of the others."""
+
+from collections.abc import Iterable, Iterator
+from typing import ClassVar
+
+from designer.base.texts import Message, msg, sentences
+from designer.base.units import exact_duration_text
+from designer.model.array import LunPair
+from designer.model.design import Design
+from designer.model.reference.limits import Standing
+from designer.model.storage.product import Arbitration, StorageProduct
+from designer.report.content import Text
+from designer.report.storage_facts import (
+    Fact,
+    arbitration_text,
+    capacity_facts,
+    graded,
+    io_pause,
+    mediator_text,
+    paths_text,
+    sides_text,
+)
+from designer.report.terms import MODE
+from designer.storage.kind import StorageKind
+from designer.storage.kinds.active_active import ActiveActive
+from designer.storage.kinds.cluster_enabler import ArrayPair, ClusterEnabler
+from designer.storage.kinds.pool import CampusPool
+from designer.storage.kinds.storage_replica import StorageReplica
+from designer.storage.lookup import kind_for
+from designer.storage.pool_quorum import has_four_copies
+
+Assumption = tuple[Message, Text, Standing]
+
+_SWITCHING_TIMINGS = frozenset(
+    (
+        "disk_off_ms",
+        "role_change_ms",
+        "role_change_per_device_ms",
+        "disk_on_ms",
+        "takeover_link_up_ms",
+        "takeover_link_down_ms",
+        "storage_per_group_ms",
+    )
+)
+_FOUR_COPIES = msg(
+    "For four copies Microsoft states more, and the results follow it: the surviving rack tolerates one further failed "
+    "drive, or node if it has several. The cluster still needs its own quorum, which a rack and a node failing at the "
+    "same moment take away."
+)
+
+
+class StorageTexts:
+    """What each chapter says of a kind. The defaults are those of array pairs, which need no explanation."""
+
+    unused_timings: ClassVar[frozenset[str]] = frozenset()
+    """Assumptions: the timings of operations that this kind never performs."""
+
+    def architecture(self, design: Design) -> Message | None:
+        """Architecture: the sentence that follows the product's name."""
+        return None
+
+    def principle(self, product: StorageProduct) -> Message | None:
+        """Storage: how the product works. Only a product with a principle gets a table of :meth:`facts`."""
+        return None
+
+    def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterable[Fact]:
+        return ()
+
+    def mode(self, design: Design, lun: LunPair) -> Text:
+        """LUN map: how a protected volume is copied."""
+        return MODE[lun.mode]
+
+    def quorum(self, design: Design, product: StorageProduct) -> Message | None:
+        """Quorum: how the storage's own arbitration relates to the cluster's."""
+        return None
+
+    def assumptions(self, design: Design, product: StorageProduct) -> Iterable[Assumption]:
+        return ()
+
+    def alert(self, product: StorageProduct) -> Message:
+        """Monitoring: the condition to report."""
+        return sentences(
+            msg("The copies are not in sync; a site failure would then lose data."),
+            None if product.resumes else msg("After a link failure, check that replication has been resumed."),
+        )
+
+
+class _ReplicaTexts(StorageTexts):
+    def principle(self, product: StorageProduct) -> Message:
+        return msg(
+            "Storage Replica replicates the volumes between the sites. The nodes send the writes over SMB, so "
+            "replication needs a running node at each site. Its direction follows the owner of the volume; a VM on a "
+            "Cluster Shared Volume can run at the other site, with its I/O redirected over the link."
+        )
+
+    def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterator[Fact]:
+        yield msg("Unit of replication"), product.words.unit
+        yield msg("Arbitration"), msg("the cluster's quorum")
+        yield msg("Source of replication"), sides_text(design, luns)
+
+    def quorum(self, design: Design, product: StorageProduct) -> Message:
+        return msg(
+            "{product} has no arbitration of its own: the volumes come online at the site that has quorum.",
+            product=product.label,
+        )
+
+
+class _ActiveActiveTexts(StorageTexts):
+    unused_timings = _SWITCHING_TIMINGS
+
+    def principle(self, product: StorageProduct) -> Message:
+        if _arbitration(product).serves_both:
+            return msg(
+                "{product} mirrors every write synchronously and presents each volume from both arrays as one disk "
+                "(active-active). A VM moves between the sites without a storage operation.",
+                product=product.label,
+            )
+        return msg(
+            "{product} mirrors every write synchronously and presents each volume from both arrays as one disk. One "
+            "array serves it while the paths to the other stand by, so the I/O of a VM at the other site crosses the "
+            "link.",
+            product=product.label,
+        )
+
+    def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterator[Fact]:
+        pause = io_pause(design, _arbitration(product))
+        yield msg("Unit of replication"), product.words.unit
+        yield msg("Arbitration"), arbitration_text(design, _arbitration(product))
+        yield msg("Mediator"), mediator_text(design)
+        yield msg("Preferred side"), sides_text(design, luns)
+        yield msg("Host paths"), paths_text(design)
+        yield msg("I/O pause during arbitration"), graded(exact_duration_text(pause.value), pause)
+
+    def quorum(self, design: Design, product: StorageProduct) -> Message:
+        return msg(
+            "The arrays of {product} arbitrate separately from the cluster. If all links fail, the VMs keep "
+            "running only where both choose the same site, so both should prefer the same one.",
+            product=product.label,
+        )
+
+    def assumptions(self, design: Design, product: StorageProduct) -> Iterator[Assumption]:
+        pause = io_pause(design, _arbitration(product))
+        yield msg("I/O pause of {product}", product=product.label), exact_duration_text(pause.value), pause.standing
+        if _arbitration(product).races:
+            yield msg("Winner of the arrays' race to the mediator"), msg("the preferred array"), Standing.JUDGEMENT
+
+
+class _PoolTexts(StorageTexts):
+    unused_timings = _SWITCHING_TIMINGS | {"manual_storage_ms"}
+
+    def architecture(self, design: Design) -> Message:
+        return msg("The nodes' own drives form one pool, which keeps {n} copies of the data.", n=design.pools[0].copies)
+
+    def principle(self, product: StorageProduct) -> Message:
+        return msg(
+            "Storage Spaces Direct joins the drives of all nodes into one pool and keeps copies of every volume in "
+            "both racks. Every node can use every volume, so a VM moves between the racks without a storage operation."
+        )
+
+    def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterator[Fact]:
+        yield msg("Arbitration"), msg("the cluster's quorum, then the pool's")
+        for pool in design.pools:
+            yield msg("Copies"), msg("{total}, with {each} in each rack", total=pool.copies, each=pool.copies // 2)
+            yield from capacity_facts(design, pool)
+
+    def mode(self, design: Design, lun: LunPair) -> Text:
+        return msg("mirror, {copies} copies", copies=design.pools[0].copies)
+
+    def quorum(self, design: Design, product: StorageProduct) -> Message:
+        text = msg(
+            "The pool has a quorum of its own: the surviving nodes need more than half of its drives, or exactly "
+            "half and the owner of the pool. It follows the cluster's decision, so the two cannot choose "
+            "different racks."
+        )
+        return sentences(text, _FOUR_COPIES) if has_four_copies(design) else text
+
+    def alert(self, product: StorageProduct) -> Message:
+        return msg("A drive or volume is not healthy, or a repair job does not finish.")
+
+
+_TEXTS: dict[type[StorageKind], StorageTexts] = {
+    ArrayPair: StorageTexts(),
+    ClusterEnabler: StorageTexts(),
+    StorageReplica: _ReplicaTexts(),
+    ActiveActive: _ActiveActiveTexts(),
+    CampusPool: _PoolTexts(),
+}
+
+
+def texts_for(product: StorageProduct) -> StorageTexts:
+    return _TEXTS[type(kind_for(product))]
+
+
+def _arbitration(product: StorageProduct) -> Arbitration:
+    assert product.arbitration is not None
+    return product.arbitration

@@ -1,0 +1,109 @@
+"""The values in the document's key facts about storage."""
+
+from collections.abc import Iterator
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import (
+    MIB_PER_GIB,
+    US_PER_MS,
+    US_PER_S,
+    memory_text,
+)
+from designer.model.array import LunPair
+from designer.model.default_names import at_site_text
+from designer.model.design import Design
+from designer.model.pool import StoragePool
+from designer.model.products import mediator_of
+from designer.model.reference.limits import Limit, Standing
+from designer.model.storage.product import Arbitration
+from designer.report.citations import citations
+from designer.report.content import Text
+from designer.resilience.evaluation.name_lists import named
+from designer.storage.arbitration import lacks_preference
+from designer.storage.capacity.pool_capacity import capacity_of
+
+Fact = tuple[Text, Text]
+
+
+def io_pause(design: Design, arbitration: Arbitration) -> Limit[int]:
+    """Return the I/O pause in microseconds; a value entered in the design counts as an assumption."""
+    entered_ms, known = design.cluster.timings.io_pause_ms, arbitration.io_pause_s
+    if entered_ms is not None:
+        return Limit(entered_ms * US_PER_MS, (), Standing.JUDGEMENT)
+    return Limit(known.value * US_PER_S, known.references, known.standing)
+
+
+def arbitration_text(design: Design, arbitration: Arbitration) -> Message:
+    if mediator_of(design) is None:
+        return msg("The preferred array continues after a link failure. If it fails itself, its volumes go offline.")
+    link = (
+        msg("After a link failure, the first array to reach the mediator continues; the preferred has a head start.")
+        if arbitration.races
+        else msg("After a link failure, the preferred array continues.")
+    )
+    both = msg("If the link and the mediator fail at once, both arrays stop")
+    return sentences(
+        link,
+        msg("After an array failure, the mediator lets the other array continue."),
+        msg("{title}.", title=graded(both, arbitration.needs_mediator)),
+    )
+
+
+def mediator_text(design: Design) -> Message:
+    mediator = mediator_of(design)
+    if mediator is None:
+        return msg("no mediator")
+    if mediator.hosted_by is not None:
+        return msg("{name}, in the VM {vm}", name=mediator.name, vm=design.name_of(mediator.hosted_by))
+    if mediator.site is not None:
+        return msg("{name}, {where}", name=mediator.name, where=at_site_text(design.name_of(mediator.site)))
+    if design.mediator is None:
+        return msg("outside both sites")
+    return msg("{name}, as a cloud service", name=mediator.name)
+
+
+def sides_text(design: Design, luns: list[LunPair]) -> Message:
+    racing = [lun.id for lun in luns if lacks_preference(lun)]
+    luns = [lun for lun in luns if not lacks_preference(lun)]
+    sides = tuple(
+        msg(
+            "{array} at {site} ({volumes})",
+            array=design.name_of(array),
+            site=design.name_of(design.array(array).site),
+            volumes=named(design, (lun.id for lun in luns if lun.writable_array == array)),
+        )
+        for array in dict.fromkeys(lun.writable_array for lun in luns)
+    )
+    if racing:
+        sides += (msg("none ({volumes})", volumes=named(design, racing)),)
+    return msg("{items}", items=sides)
+
+
+def paths_text(design: Design) -> Message:
+    remote = {link.node for link in design.san_links if design.array(link.array).site != design.node(link.node).site}
+    if not remote:
+        return msg("local: each node reaches only the array of its site, and needs CSV redirection if that fails")
+    if len(remote) == len(design.nodes):
+        return msg("uniform: each node reaches both arrays, and MPIO changes paths if one fails")
+    ids = (node.id for node in design.nodes if node.id in remote)
+    return msg("mixed: both arrays are reachable only from {nodes}", nodes=named(design, ids))
+
+
+def capacity_facts(design: Design, pool: StoragePool) -> Iterator[Fact]:
+    capacity = capacity_of(design, pool)
+    drives = msg_n("{n} drive", "{n} drives", sum(node.drives for node in design.nodes))
+    yield msg("Raw capacity"), msg("{size} ({drives})", size=_size(capacity.raw_gib), drives=drives)
+    yield msg("Reserve for repairs"), _size(capacity.reserve_gib)
+    yield msg("Usable capacity"), _size(capacity.usable_gib)
+    yield msg("Allocated to volumes"), _size(capacity.volumes_gib)
+
+
+def graded(value: Text, limit: Limit[int] | Limit[bool]) -> Message:
+    """Add the vendor's documents for the figure, or say that it is assumed."""
+    if limit.standing is Standing.PUBLISHED:
+        return sentences(msg("{value}", value=value), *citations(limit.references))
+    return msg("{value} ({origin})", value=value, origin=msg("assumed"))
+
+
+def _size(gib: int) -> Message:
+    return memory_text(gib * MIB_PER_GIB)

@@ -1,0 +1,26 @@
+"""The runbook's table by kind of storage."""
+
+from designer.model.design import Design
+from designer.runbook.products.active_active import ActiveActiveSteps
+from designer.runbook.products.pool import PoolSteps
+from designer.runbook.products.replica import ReplicaSteps
+from designer.runbook.products.storage_steps import StorageSteps
+from designer.storage.kind import StorageKind
+from designer.storage.kinds.active_active import ActiveActive
+from designer.storage.kinds.pool import CampusPool
+from designer.storage.kinds.storage_replica import StorageReplica
+from designer.storage.lookup import kinds_of
+from designer.storage.selection import is_campus
+
+_STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
+    CampusPool: (PoolSteps(),),
+    ActiveActive: (ActiveActiveSteps(),),
+    StorageReplica: (ReplicaSteps(),),
+}
+"""A kind that combines others lists the steps of each. Array pairs need only the procedures' own steps."""
+
+
+def storage_steps(design: Design) -> tuple[StorageSteps, ...]:
+    """Return the entries of the design's kinds, in the table's order. A pool is built even if it has no volume."""
+    used = {type(kind) for kind in kinds_of(design)} | ({CampusPool} if is_campus(design) else set())
+    return tuple(steps for kind, entry in _STEPS.items() if kind in used for steps in entry)

@@ -1,0 +1,66 @@
+"""What a kind of storage adds to each procedure. ``by_kind`` finds the entries of a design."""
+
+from collections.abc import Iterable
+from typing import ClassVar
+
+from designer.base.texts import Message
+from designer.model.array import LunPair
+from designer.model.design import Design
+from designer.model.site import Site
+from designer.runbook.dialect import Dialect
+from designer.runbook.steps import Command, Step
+from designer.runbook.timing.rehearsal import Loss
+
+
+class StorageSteps:
+    """The places at which the procedures ask for steps, in the order of the runbook. The defaults add nothing."""
+
+    pause_notes: ClassVar[tuple[Message, ...]] = ()
+    """Warnings for the time in which all nodes of a site are paused."""
+
+    def prerequisites(self, design: Design) -> Iterable[Message]:
+        return ()
+
+    def prepare_arrays(self, design: Design, dialect: Dialect) -> Iterable[Step]:
+        """Build, before the nodes get their features."""
+        return ()
+
+    def prepare_volumes(self, design: Design) -> Iterable[Step]:
+        """Build, after the LUNs are formatted and before the cluster exists."""
+        return ()
+
+    def validation(self, design: Design) -> Command | None:
+        """Return the command that validates the nodes, if this kind needs particular tests."""
+        return None
+
+    def create_storage(self, design: Design) -> Iterable[Step]:
+        """Build, as soon as the cluster exists."""
+        return ()
+
+    def start_replication(self, design: Design, dialect: Dialect) -> Iterable[Step]:
+        """Build, once the disks belong to their roles."""
+        return ()
+
+    def before_move(self, design: Design, home: Site, to: Site) -> Iterable[Step]:
+        """Planned move, before the VMs leave ``home``."""
+        return ()
+
+    def change_preference(self, design: Design, home: Site, to: Site) -> Iterable[Step]:
+        """Planned move and failback: the volumes that belong at ``home`` are now used at ``to``."""
+        return ()
+
+    def maintenance(self, design: Design, dialect: Dialect, site: Site) -> Iterable[Step]:
+        """Planned move: the steps that replace pausing all nodes of the emptied site at once."""
+        return ()
+
+    def check_takeover(self, design: Design, loss: Loss) -> Iterable[Step]:
+        """After a failure: the checks of storage that continues without a failover command."""
+        return ()
+
+    def recover(self, design: Design, failed_over: Iterable[LunPair]) -> Iterable[Step]:
+        """After the repair: what volumes that have failed over need before they replicate again."""
+        return ()
+
+    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterable[Step]:
+        """Failback, before the VMs of ``luns`` return to ``home``."""
+        return ()
