@@ -134,6 +134,11 @@ class Design(Frozen):
         return frozenset(node.id for node in self.nodes)
 
     @cached_property
+    def pool_nodes(self) -> tuple[Node, ...]:
+        """The nodes whose drives belong to a storage pool."""
+        return tuple(node for node in self.nodes if node.drives) if self.pools else ()
+
+    @cached_property
     def eras(self) -> frozenset[Era]:
         """The Windows versions that the nodes run."""
         return frozenset(node.os for node in self.nodes)

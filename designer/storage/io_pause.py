@@ -9,13 +9,8 @@ from designer.model.default_names import mediator_text
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of
 from designer.model.reference.limits import Standing
-from designer.storage.arbitration import Ground, Ruling, arbitration_of, is_active_active, lacks_preference, other_side
-
-
-def io_pause_us(design: Design, lun: LunPair) -> int:
-    """Return how long I/O to an active-active LUN stops: the design's value, or else the product's."""
-    entered_ms = design.cluster.timings.io_pause_ms
-    return arbitration_of(design, lun).io_pause_s.value * US_PER_S if entered_ms is None else entered_ms * US_PER_MS
+from designer.storage.arbitration import Ground, Ruling, arbitration_of, lacks_preference
+from designer.storage.lookup import kind_of
 
 
 def exceeds_disk_timeout(design: Design, pause_us: int) -> bool:
@@ -24,7 +19,7 @@ def exceeds_disk_timeout(design: Design, pause_us: int) -> bool:
 
 def io_pause_text(design: Design, pause_us: int) -> Message | None:
     """State the pause and where its figure comes from; None without a pause."""
-    lun = next((lun for lun in design.luns if is_active_active(lun) and io_pause_us(design, lun) == pause_us), None)
+    lun = next((lun for lun in design.luns if kind_of(design, lun).io_pause_us(design, lun) == pause_us), None)
     if lun is None or not pause_us:
         return None
     origin = _ORIGINS[arbitration_of(design, lun).io_pause_s.standing]
@@ -47,7 +42,7 @@ def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) ->
     mediator = mediator_of(design)
     arbiter = mediator_text(arbitration_of(design, lun).mediator if design.mediator is None else design.mediator.name)
     winner = ruling.winner or preferred
-    first, second = design.name_of(winner), design.name_of(other_side(lun, winner))
+    first, second = design.name_of(winner), design.name_of(lun.other_store(winner))
     match ruling.ground:
         case Ground.PREFERENCE | Ground.RACE if lacks_preference(lun):
             return msg(
@@ -94,7 +89,7 @@ def crossing_text(design: Design, places: Iterable[tuple[str, str]], serving: di
     sites = {
         lun.id: design.array(serving[lun.id]).site
         for lun in design.luns
-        if lun.id in serving and is_active_active(lun) and not arbitration_of(design, lun).serves_both
+        if lun.id in serving and kind_of(design, lun).has_mediator and not arbitration_of(design, lun).serves_both
     }
     count = sites and sum(
         any(lun_id in sites and sites[lun_id] != design.node(node_id).site for lun_id in design.vm(vm_id).luns)

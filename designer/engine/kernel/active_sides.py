@@ -11,7 +11,7 @@ from designer.engine.kernel.state import Access, PairCondition
 from designer.model.array import LunPair, PairState
 from designer.resilience.cluster.array_race import favoured_array
 from designer.resilience.storage.active_active import is_active_active, open_sides
-from designer.storage.arbitration import arbitration_of, other_side
+from designer.storage.arbitration import arbitration_of
 from designer.topology.down import Down
 from designer.topology.links import arrays_connected
 
@@ -55,7 +55,7 @@ def served_by(lun: LunPair, pair: PairCondition, winner: str) -> PairCondition:
         pair,
         state=PairState.SUSPENDED if pair.state is PairState.FAILED_OVER else pair.state,
         source=winner,
-        target=other_side(lun, winner),
+        target=lun.other_store(winner),
         source_access=Access.READ_WRITE,
         target_access=Access.NOT_READY,
         writable=winner,

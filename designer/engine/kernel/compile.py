@@ -35,6 +35,7 @@ from designer.model.era import Era, EraFacts, facts
 from designer.model.node import Node
 from designer.model.policy import Timings
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import share_out
 from designer.resilience.cluster.condition import Case, Condition, idle_vms
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
@@ -368,7 +369,7 @@ def _initial_pair(lun: LunPair, start: JudgedPair) -> PairCondition:
     if lun.r2 is None:
         return PairCondition(lun.id, lun.state, lun.r1.array, None, Access.READ_WRITE, Access.NOT_READY, lun.r1.array)
     here = start.writable
-    other = next((copy.array for copy in lun.copies if copy.array != here), lun.r2.array)
+    other = lun.other_store(here)
     stale = None if start.copy in {CopyAge.EQUAL, CopyAge.RECENT} else -lun.stale_s * US_PER_S
     by_hand = lun.state is PairState.SUSPENDED
     rw, wd = Access.READ_WRITE, Access.WRITE_DISABLED
@@ -412,9 +413,9 @@ def _initial_group(plan: Plan, group: ResourceGroup, *, online: bool) -> GroupSt
 def _with_carrier(case: Case, state: VmState) -> VmState:
     """Name the redirecting node of a VM that runs away from its Cluster Shared Volumes from the start."""
     vm = case.design.vm(state.id)
-    if state.condition is not VmCondition.RUNNING or case.reaches_disks(vm, vm.node):
+    if state.condition is not VmCondition.RUNNING:
         return state
-    return replace(state, through=case.carrier_of(vm, vm.node) or "")
+    return replace(state, through=redirected_through(case, vm, vm.node))
 
 
 def _initial_vms(plan: Plan, running: set[str]) -> tuple[VmState, ...]:

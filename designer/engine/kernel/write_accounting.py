@@ -169,7 +169,7 @@ def _after_failover(account: PairWrites, pair: PairCondition, lun: LunPair) -> P
     Writes that only the new side has, lost in an earlier failover, are regained.
     """
     old = pair.writable or pair.source
-    new = next(copy.array for copy in lun.copies if copy.array != old)
+    new = lun.other_store(old)
     more = _written_at(account, old, lun) - _written_at(account, new, lun)
     since = account.last_us if account.alone_since_us is None else account.alone_since_us
     lost, within_us = account.lost + more, max(account.last_us - since, 0)

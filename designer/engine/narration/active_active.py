@@ -12,7 +12,7 @@ from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
 from designer.resilience.cluster.array_race import ruling_on
-from designer.storage.arbitration import Ground, other_side
+from designer.storage.arbitration import Ground
 from designer.storage.io_pause import ruling_text
 from designer.topology.down import Down
 
@@ -46,7 +46,7 @@ def explain_no_side_serves(vm: str, node: str) -> Narration:
 def _explain_arbitration(design: Design, down: Down, lun: LunPair, preferred: str) -> Narration:
     ruling, name = ruling_on(design, down, lun, preferred), design.name_of
     winner = ruling.winner or preferred
-    loser = other_side(lun, winner)
+    loser = lun.other_store(winner)
     narration = explain_partition(lun.name, name(winner), name(loser))
     if {winner, loser} <= down.arrays:
         text = msg("{pair}: both arrays have failed", pair=lun.name)

@@ -12,7 +12,8 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.model.array import PairState
 from designer.resilience.cluster.array_race import ruling_on
 from designer.storage.arbitration import remembered
-from designer.storage.io_pause import io_pause_text, io_pause_us, ruling_text
+from designer.storage.io_pause import io_pause_text, ruling_text
+from designer.storage.lookup import kind_of
 from designer.topology.links import arrays_connected
 
 SOURCE = "docs/storage/active-active.md"
@@ -54,7 +55,7 @@ def begin_io_pauses(turn: EventContext, before: ClusterState) -> None:
             continue
         is_used = any(turn.vm(vm_id).condition is VmCondition.RUNNING for vm_id in plan.vms_of_lun[lun.id])
         if is_used and not arrays_connected(plan.design, down, lun):
-            pauses.setdefault(io_pause_us(plan.design, lun), []).append(lun.id)
+            pauses.setdefault(kind_of(plan.design, lun).io_pause_us(plan.design, lun), []).append(lun.id)
     for time_us, lun_ids in pauses.items():
         _begin_pause(turn, tuple(lun_ids), time_us)
 

@@ -34,6 +34,11 @@ def vm_access(case: Case, vm: VirtualMachine, node_id: str) -> VolumeAccess:
     return VolumeAccess.NONE if case.carrier_of(vm, node_id) is None else VolumeAccess.REDIRECTED
 
 
+def redirected_through(case: Case, vm: VirtualMachine, node_id: str) -> str:
+    """Return the node that carries the VM's I/O while it runs on this one; empty if none does."""
+    return "" if case.reaches_disks(vm, node_id) else case.carrier_of(vm, node_id) or ""
+
+
 def has_halted_lun(case: Case, vm: VirtualMachine) -> bool:
     """Whether domino mode blocks any LUN of the VM."""
     known = case.halted.get(vm.luns)

@@ -3,7 +3,7 @@
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.resilience.cluster.votes import count_votes, initial_votes
-from designer.storage.arbitration import Ruling, arbitrate, lacks_preference, other_side
+from designer.storage.arbitration import Ruling, arbitrate, lacks_preference
 from designer.topology.down import Down
 
 
@@ -21,7 +21,7 @@ def favoured_array(design: Design, down: Down, lun: LunPair, preferred: str) -> 
         return preferred
     site = site_with_quorum_after_split(design, {design.array(array).site for array in lun.arrays})
     near = next((copy.array for copy in lun.copies if design.array(copy.array).site == site), lun.writable_array)
-    return near if near in down.arrays else other_side(lun, near)
+    return near if near in down.arrays else lun.other_store(near)
 
 
 def site_with_quorum_after_split(design: Design, sites: set[str]) -> str | None:

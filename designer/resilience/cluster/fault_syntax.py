@@ -305,7 +305,7 @@ def subjects(design: Design, kind: LossKind) -> tuple[Element, ...]:
 def _is_subject(design: Design, kind: LossKind, element_id: str) -> bool:
     element = design.find(element_id)
     if kind is LossKind.DRIVE:
-        return design.pool is not None and isinstance(element, Node) and element.drives > 0
+        return element in design.pool_nodes
     return isinstance(element, _SUBJECTS[kind]) and not (isinstance(element, LunPair) and element.r2 is None)
 
 

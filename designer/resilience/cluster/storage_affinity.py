@@ -10,7 +10,7 @@ from designer.base.record import record
 from designer.model.design import Design
 from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
-from designer.resilience.storage.active_active import is_active_active
+from designer.storage.lookup import kind_of
 
 
 @record
@@ -42,7 +42,7 @@ def storage_affinity_of(design: Design) -> StorageAffinity:
 
 def _serves_both_sides(design: Design, bond: str, vm_ids: Iterable[str]) -> bool:
     luns = [lun for lun in design.luns if bond in {lun.id, lun.consistency_group}]
-    if all(map(is_active_active, luns)):
+    if not any(kind_of(design, lun).has_one_source for lun in luns):
         return True
     return len(luns) == 1 and all(on_shared_volumes(design, vm) for vm in design.vms_by_id(vm_ids))
 

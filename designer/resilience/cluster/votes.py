@@ -13,6 +13,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import QuorumMode
 from designer.storage.access import reaches_witness
+from designer.storage.lookup import spans_racks
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 
@@ -235,7 +236,7 @@ def favoured_site(design: Design) -> str | None:
 
 def preferred_site(design: Design) -> str | None:
     """Return the preferred site that is set. The racks of a campus cluster share one site, so it has none (S87)."""
-    return design.cluster.quorum.preferred_site if design.pool is None else None
+    return None if spans_racks(design) else design.cluster.quorum.preferred_site
 
 
 def has_preferred_site(design: Design) -> bool:

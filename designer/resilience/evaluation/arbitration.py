@@ -12,14 +12,14 @@ from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
-from designer.storage.arbitration import Ruling, is_active_active
+from designer.storage.arbitration import Ruling
 from designer.storage.io_pause import (
     crossing_text,
     exceeds_disk_timeout,
     io_pause_text,
-    io_pause_us,
     ruling_text,
 )
+from designer.storage.lookup import kind_of
 
 
 def rulings(case: Case) -> dict[str, Ruling]:
@@ -28,20 +28,21 @@ def rulings(case: Case) -> dict[str, Ruling]:
         lun.id: ruling_on(case.design, case.down, lun, pair.writable)
         for lun in _active_luns(case)
         if (pair := case.before.pair(lun.id)).state is PairState.SYNCHRONIZED
-        and not (case.replicates(lun) or lun.domino or all(copy.array in case.down.arrays for copy in lun.copies))
+        and not (case.replicates(lun) or lun.domino or lun.arrays <= case.down.arrays)
     }
 
 
 def _active_luns(case: Case) -> tuple[LunPair, ...]:
     if case.ground.active is None:
-        case.ground.active = tuple(filter(is_active_active, case.design.luns))
+        case.ground.active = tuple(lun for lun in case.design.luns if kind_of(case.design, lun).has_mediator)
     return case.ground.active
 
 
 def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
     """Add the I/O pause to the VMs that stay on their nodes. A pause beyond the disk timeout is downtime."""
     design = case.design
-    pauses = {lun: io_pause_us(design, design.lun(lun)) for lun, ruling in rulings(case).items() if ruling.continues}
+    continuing = (design.lun(lun_id) for lun_id, ruling in rulings(case).items() if ruling.continues)
+    pauses = {lun.id: kind_of(design, lun).io_pause_us(design, lun) for lun in continuing}
     if not pauses:
         return vms
     return tuple(

@@ -10,7 +10,7 @@ from designer.model.site import SiteRole
 from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import describe, parse_target
 from designer.resilience.evaluation.verdict import Verdict, evaluate
-from designer.storage.arbitration import is_active_active
+from designer.storage.lookup import kind_of
 
 
 @record
@@ -61,7 +61,7 @@ def _events(design: Design, primary: str, secondary: str) -> Iterator[str]:
     yield from (f"node:{node.id}" for node in design.nodes)
     yield from (f"node:{first.id}+node:{second.id}" for first in ours for second in theirs)
     yield from (f"nodes:{site}" for site, nodes in ((primary, ours), (secondary, theirs)) if nodes)
-    if design.arrays or not design.pools:
+    if design.arrays or not design.pool_nodes:
         yield from _storage_events(design, primary, secondary)
     yield f"site:{primary}"
     yield f"site:{secondary}"
@@ -78,7 +78,7 @@ def _events(design: Design, primary: str, secondary: str) -> Iterator[str]:
 
 
 def _mediator_events(design: Design, replication: str) -> Iterator[str]:
-    preferred = next((lun.writable_array for lun in design.luns if is_active_active(lun)), None)
+    preferred = next((lun.writable_array for lun in design.luns if kind_of(design, lun).has_mediator), None)
     if preferred is None or mediator_of(design) is None:
         return
     yield "mediator"
@@ -86,7 +86,7 @@ def _mediator_events(design: Design, replication: str) -> Iterator[str]:
         yield f"mediator>{replication}"
         yield f"{replication}+mediator"
     yield f"mediator>array:{preferred}"
-    yield f"mediator>site:{design.array(preferred).site}"
+    yield f"mediator>site:{design.store(preferred).site}"
 
 
 def _storage_events(design: Design, primary: str, secondary: str) -> Iterator[str]:
@@ -103,11 +103,9 @@ def _storage_events(design: Design, primary: str, secondary: str) -> Iterator[st
 
 def _pool_events(design: Design, primary: str, secondary: str) -> Iterator[str]:
     """Yield the loss of a drive in each node, and of the primary rack with one more node, at once and in turn."""
-    if design.pool is None:
-        return
-    yield from (f"drive:{node.id}" for node in design.nodes if node.drives)
+    yield from (f"drive:{node.id}" for node in design.pool_nodes)
     theirs = design.nodes_in(secondary)
-    if len(theirs) > 1:
+    if design.pool_nodes and len(theirs) > 1:
         yield from (f"site:{primary}{joint}node:{theirs[0].id}" for joint in "+>")
 
 

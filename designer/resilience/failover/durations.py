@@ -17,6 +17,7 @@ from designer.resilience.failover.dependencies import VM, group_chain
 from designer.resilience.failover.options import is_tried_in_vain, keeps_enabler, keeps_storage, neighbour_of
 from designer.resilience.failover.pending_timeout import pending_limit_ms, swap_ms
 from designer.resilience.network.migration_options import shutdown_us
+from designer.storage.lookup import spans_racks
 
 AWAY_MS = 8 * 3_600_000
 """The assumed outage duration, which determines how much data a resync must copy."""
@@ -191,7 +192,7 @@ def detection_us(design: Design, lost: Sequence[str], survivors: Sequence[str]) 
 def heartbeat_between_sites(design: Design) -> tuple[int, int]:
     """Return the heartbeat delay in ms and the threshold between nodes at different sites; racks share one site."""
     heartbeat = design.cluster.heartbeat
-    if design.nodes and design.pool is None and all(facts(era).preferred_site for era in design.eras):
+    if design.nodes and not spans_racks(design) and all(facts(era).preferred_site for era in design.eras):
         return heartbeat.cross_site_delay_ms, heartbeat.cross_site_threshold
     if not any(network.stretched for network in design.networks):
         return heartbeat.cross_subnet_delay_ms, heartbeat.cross_subnet_threshold

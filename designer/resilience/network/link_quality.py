@@ -13,7 +13,7 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.link import IP_PROTOCOLS, LinkProtocol, ReplicationLink
 from designer.model.products import product_for
 from designer.model.reference import limits
-from designer.model.storage.product import Switching
+from designer.storage.lookup import kind_for
 
 PPM = 1_000_000
 """Packet loss is counted in parts per million."""
@@ -113,7 +113,7 @@ def _rtt_limit_us(pair: LunPair) -> int | None:
     product = product_for(pair.technology)
     if (limit := product.longest_rtt_us(pair.mode)) is not None:
         return limit.value
-    if product.switching is Switching.CLUSTER:
+    if kind_for(product).replicates_by_nodes:
         return None
     return SYNC_RTT_US if pair.mode is ReplicationMode.SYNC else ASYNC_RTT_US
 

@@ -3,7 +3,7 @@
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, PortUse
-from designer.resilience.storage.storage_replica import is_replica
+from designer.storage.lookup import kinds_of, spans_racks
 
 PURPOSES = {
     PortUse.HEARTBEAT: msg("Cluster heartbeat"),
@@ -34,4 +34,4 @@ def smb_direct_note(design: Design) -> Message | None:
 
 
 def _nodes_replicate(design: Design) -> bool:
-    return design.pool is not None or any(map(is_replica, design.luns))
+    return spans_racks(design) or any(kind.replicates_by_nodes for kind in kinds_of(design))

@@ -11,7 +11,7 @@ from collections.abc import Collection
 
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
-from designer.storage.arbitration import arbitrate, other_side
+from designer.storage.arbitration import arbitrate
 from designer.storage.arbitration import is_active_active as is_active_active  # noqa: PLC0414 - also public here
 from designer.topology.down import Down
 
@@ -27,7 +27,7 @@ def open_sides(  # noqa: PLR0917 - the result depends on all of them
     if state is not PairState.SYNCHRONIZED or not is_active_active(lun):
         return (preferred,)
     if replicating:
-        return preferred, other_side(lun, preferred)
+        return preferred, lun.other_store(preferred)
     down = lost if isinstance(lost, Down) else Down(arrays=frozenset(lost))
     winner = arbitrate(design, down, lun, preferred).winner
     return () if winner is None else (winner,)

@@ -88,7 +88,7 @@ def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] 
         if lun.r2 is not None:
             group = lun.consistency_group
             here = (asked or {}).get(lun.id, lun.writable_array)
-            there = next((copy.array for copy in lun.copies if copy.array != here), here)
+            there = lun.other_store(here)
             found[group or lun.id] = Mirrors(
                 tool_of(design, lun),
                 lun.name if group is None else design.name_of(group),

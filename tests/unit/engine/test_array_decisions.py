@@ -16,7 +16,7 @@ from designer.model.storage.catalogue import OFFERED
 from designer.planning.storage_change import MediatorPlace
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
 from designer.resilience.evaluation.matrix import events_of, row
-from designer.storage.arbitration import other_side, reaches_mediator
+from designer.storage.arbitration import reaches_mediator
 from designer.topology.links import arrays_connected
 from tests.support.agreement import differences
 from tests.support.designs import changed_all, with_settings
@@ -43,7 +43,7 @@ def observed(design: Design, event: str, array: str) -> tuple[object, ...] | Non
         if array in down.arrays:
             return None
         has_peer, has_mediator = arrays_connected(design, down, lun), reaches_mediator(design, down, array)
-        peer_has_mediator = (has_peer or has_mediator) and reaches_mediator(design, down, other_side(lun, array))
+        peer_has_mediator = (has_peer or has_mediator) and reaches_mediator(design, down, lun.other_store(array))
         seen.append((has_peer, has_mediator, peer_has_mediator))
     return tuple(seen)
 

@@ -16,7 +16,8 @@ from designer.resilience.failover.options import has_direct_access, has_enabler,
 from designer.resilience.failover.storage_plan import moved_together
 from designer.resilience.storage.active_active import is_active_active
 from designer.resilience.storage.storage_replica import is_replica
-from designer.storage.io_pause import exceeds_disk_timeout, io_pause_us
+from designer.storage.io_pause import exceeds_disk_timeout
+from designer.storage.lookup import kind_of
 
 
 @dataclass(frozen=True)
@@ -79,7 +80,7 @@ class StorageOptions:
         """Return the BDD for "the arrays arbitrate, and the VM's I/O stops for longer than the disk timeout"."""
         design = self.design
         luns = (lun for lun in map(design.lun, vm.luns) if is_active_active(lun) and not lun.domino)
-        slow = (lun for lun in luns if exceeds_disk_timeout(design, io_pause_us(design, lun)))
+        slow = (lun for lun in luns if exceeds_disk_timeout(design, kind_of(design, lun).io_pause_us(design, lun)))
         return self.diagram.some(when for lun in slow for (_, winner), when in self._fates(lun).items() if winner)
 
     def features(self) -> list[int]:
