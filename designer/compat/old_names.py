@@ -567,7 +567,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "begin_again": "engine.cluster.restart_policy:retry_resource",
         "hold_for_want": "engine.cluster.restart_policy:hold_without_target",
         "mend_resources": "engine.cluster.restart_policy:repair_resources",
-        "tell_fault": "engine.cluster.restart_policy:explain_resource_fault",
+        "tell_fault": "engine.narration.restarts:explain_resource_fault",
     },
     "engine.cluster.waits": {
         "go_on_if_heard": "engine.cluster.waits:continue_if_connected",

@@ -7,8 +7,7 @@ import dataclasses
 from dataclasses import replace
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import seconds_text
+from designer.base.texts import Message, msg, msg_n
 from designer.engine.cluster.isolation import (
     begin_resiliency_periods,
     keep_on_isolated_node,
@@ -20,7 +19,7 @@ from designer.engine.cluster.isolation import (
     take_back,
 )
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.event_context import EventContext, Narration
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.link_quality import arbitration_us
@@ -38,10 +37,22 @@ from designer.engine.kernel.state import (
     Stage,
     Waiting,
 )
-from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.quorum import (
+    explain_arbitration,
+    explain_forced_quorum,
+    explain_forced_quorum_refusal,
+    explain_manual_intervention,
+    explain_manual_start,
+    explain_missed_heartbeats,
+    explain_prevent_quorum,
+    explain_quorum_loss,
+    explain_quorum_retained,
+    explain_regroup,
+    explain_service_stop,
+    explain_wait_to_join,
+)
 from designer.model.workload import StartPriority
 from designer.resilience.cluster.votes import Quorum, core_group_site, has_preferred_site, settled_votes
-from designer.resilience.evaluation.vote_texts import tie_break_text
 from designer.resilience.failover.durations import detection_us
 from designer.storage.access import reaches_witness
 from designer.topology.down import Down
@@ -113,26 +124,14 @@ def force(turn: EventContext, node_id: str) -> None:
     elif quorum.living:
         problem = msg("{nodes} have quorum; both sides would run the same VMs.", nodes=_names(turn, quorum.living))
     if problem is not None:
-        narration = Narration(
-            msg("Quorum is not forced on {node}", node=node),
-            problem,
-            msg("Two partitions would run on diverging copies (split brain)."),
-            "docs/model/quorum.md; S42",
-            StepKind.FORCED_QUORUM_REFUSED,
-        )
+        narration = explain_forced_quorum_refusal(node, problem)
         turn.record(narration, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
         return
     running = turn.state.procedure_of(CLUSTER)
     if running is not None:
         turn.drop(running)
     turn.set(quorum=replace(quorum, settled=False, forced_by=node_id, by_hand=True))
-    narration = Narration(
-        msg("An administrator forces quorum on {node}; the other nodes are started with prevent quorum", node=node),
-        msg("The administrator has verified that the other side is down, which the cluster cannot determine."),
-        msg("The VMs would stay off until a majority of votes is restored."),
-        "docs/model/quorum.md; S42, S60",
-        StepKind.QUORUM_FORCED,
-    )
+    narration = explain_forced_quorum(node)
     turn.record(narration, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
     turn.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(plan, 0)))
 
@@ -144,29 +143,14 @@ def start_to_join(turn: EventContext, node_id: str) -> None:
     turn.node_does(node_id, NodeTrigger.START)
     if node.condition is not NodeCondition.UP:
         turn.put_node(replace(turn.state.node(node_id), joins_only=True))
-    narration = Narration(
-        msg("{node} is started with prevent quorum", node=turn.plan.name(node_id)),
-        msg("It joins a running cluster or waits for one, even if the waiting nodes have a majority of votes."),
-        msg("If quorum was forced in another partition, nodes with a majority would form a second cluster."),
-        "docs/model/quorum.md; S42, S45",
-        StepKind.QUORUM_PREVENTED,
-    )
+    narration = explain_prevent_quorum(turn.plan.name(node_id))
     after = turn.state.node(node_id).condition.value
     turn.record(narration, phase=Phase.MANUAL, subject=node_id, before=before, after=after)
 
 
 def detect(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """Record the wait for the heartbeat threshold."""
-    narration = Narration(
-        msg(
-            "Heartbeats are missed; the heartbeat threshold is {time}",
-            time=seconds_text(stage.duration_us / 1_000_000),
-        ),
-        msg("The timeout is delay times threshold, so a single lost packet causes no failover."),
-        msg("Every transient network error would cause a failover."),
-        "docs/model/quorum.md; S47",
-        StepKind.HEARTBEATS_MISSED,
-    )
+    narration = explain_missed_heartbeats(stage.duration_us)
     state = _membership_text(turn)
     turn.record_stage(narration, stage, subject=CLUSTER, before=state)
 
@@ -176,23 +160,17 @@ def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     count = _count(turn)
     partitions = tuple(standing.nodes for standing in count.standings)
     turn.set(quorum=replace(turn.state.quorum, partitions=partitions))
-    narration = Narration(
-        msg_n(
-            "Regroup: {n} partition, {groups}; {need} of {total} votes are needed",
-            "Regroup: {n} partitions, {groups}; {need} of {total} votes are needed",
-            len(partitions),
-            groups=tuple(
+    narration = explain_regroup(
+        len(partitions),
+        tuple(
+            (
                 _standing_text(turn, nodes, own)
                 for nodes, own in ((standing.nodes, standing.own) for standing in count.standings)
             )
-            or ("–",),
-            need=count.need,
-            total=count.total,
-        ),
-        msg("Only a strict majority of the configured votes keeps quorum, so two halves can never both continue."),
-        msg("Both sides would run the same VMs on diverging copies."),
-        "docs/model/quorum.md; S42, S43",
-        StepKind.REGROUP,
+        )
+        or ("–",),
+        need=count.need,
+        total=count.total,
     )
     state = _membership_text(turn)
     turn.record_stage(narration, stage, subject=CLUSTER, before=state)
@@ -206,26 +184,8 @@ def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 def arbitrate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """Record which partition locks the witness; in a race the default side wins and the loser is named."""
     count = _count(turn)
-    winner = count.living[0] if count.living else ""
-    if count.is_race:
-        text = msg(
-            "Race for the witness: {first} against {second}; the lock goes to {first}",
-            first=_names(turn, count.winners[0]),
-            second=_names(turn, count.winners[1]),
-        )
-        why = msg("The side that owns the core cluster group, or is preferred, normally keeps the witness.")
-        if turn.state.first:
-            why = msg("Which side locks it first is a matter of timing; the scenario specifies the winner.")
-        otherwise = msg(
-            "If {second} won the lock, that side would keep quorum and the VMs would fail over to it.",
-            second=_names(turn, count.winners[1]),
-        )
-    else:
-        text = msg("{node} locks the witness", node=turn.plan.name(winner) if winner else "–")
-        why = msg("The node votes alone are not a majority; the witness vote goes to the partition that locks it.")
-        otherwise = msg("No partition would have a majority, and the cluster would stop.")
     state = _membership_text(turn)
-    narration = Narration(text, why, otherwise, "docs/model/quorum.md; S10, S42", StepKind.WITNESS_LOCKED)
+    narration = explain_arbitration(turn.plan.design, count, is_scripted=bool(turn.state.first))
     turn.record_stage(narration, stage, subject=CLUSTER, before=state)
 
 
@@ -240,23 +200,11 @@ def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # n
     after = _membership_text(turn)
     waiting = _by_votes(turn).living
     if count.living:
-        narration = _explain_quorum_retained(turn, count)
+        narration = explain_quorum_retained(turn.plan.design, count, is_forced=turn.state.quorum.forced_by is not None)
     elif waiting:
-        narration = Narration(
-            msg("{nodes} wait for a cluster to join, although they have a majority", nodes=_names(turn, waiting)),
-            msg("All of them were started with prevent quorum."),
-            msg("They would form a second cluster if quorum had been forced in a partition they cannot reach."),
-            "docs/model/quorum.md; S42, S45",
-            StepKind.CLUSTER_AWAITED,
-        )
+        narration = explain_wait_to_join(_names(turn, waiting))
     else:
-        narration = Narration(
-            msg("No partition has quorum: the Cluster service stops on every node (event 1177)"),
-            sentences(_no_quorum_why(count), tie_break_text(turn.plan.design, count)),
-            msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
-            "docs/model/quorum.md, docs/model/failures.md; S42",
-            StepKind.QUORUM_LOST,
-        )
+        narration = explain_quorum_loss(turn.plan.design, count)
     turn.record(narration, phase=stage.phase, subject=CLUSTER, before=before, after=after)
     _record_stopped(turn, stopped, stage.phase)
     record_resumed(turn, waited, stage.phase)
@@ -287,13 +235,7 @@ def _keep_off(turn: EventContext) -> None:
     for vm in kept:
         turn.cause = cause
         turn.put_vm(replace(vm, waits_for=Waiting.START))
-        narration = Narration(
-            msg("{vm} stays off: its group does not come online when the cluster starts", vm=plan.name(vm.id)),
-            msg("Its persistent state, its priority or the cluster setting requires a manual start."),
-            msg("It would come online with the others, in priority order."),
-            "docs/model/failover.md; S6, S7",
-            StepKind.VM_STAYS_OFF,
-        )
+        narration = explain_manual_start(plan.name(vm.id))
         state = vm.condition.value
         turn.record(narration, phase=Phase.MANUAL, subject=vm.id, before=state, after=state)
     turn.cause = cause
@@ -349,71 +291,14 @@ def _record_stopped(turn: EventContext, stopped: tuple[str, ...], phase: Phase) 
     for vm_id in stopped:
         node = turn.plan.name(turn.vm(vm_id).node)
         vm = turn.plan.name(vm_id)
-        narration = Narration(
-            msg("{vm} goes down: {node} must stop its Cluster service", vm=vm, node=node),
-            msg("No clustered VM may run outside the partition with quorum, because another node may start it."),
-            msg("The VM would run on both sides, on diverging copies (split brain)."),
-            "docs/model/quorum.md, docs/model/failures.md",
-            StepKind.VM_DOWN,
-        )
+        narration = explain_service_stop(vm, node)
         turn.record(narration, phase=phase, subject=vm_id, before="running", after="failed")
 
 
 def _record_quorum_lost(turn: EventContext) -> None:
-    narration = Narration(
-        msg("Manual intervention required: verify that one side is down, then force quorum on the other"),
-        msg(
-            "The cluster cannot distinguish a site failure from a link failure, so it must not start anything "
-            "automatically."
-        ),
-        msg("An automatic start on both sides would cause split brain."),
-        "docs/model/quorum.md, docs/model/failures.md; S42",
-        StepKind.ADMINISTRATOR_NEEDED,
-    )
+    narration = explain_manual_intervention()
     text = _membership_text(turn)
     turn.record(narration, phase=Phase.MANUAL, subject=CLUSTER, before=text, after=text)
-
-
-def _explain_quorum_retained(turn: EventContext, count: Quorum) -> Narration:
-    own = sum(standing.own for standing in count.standings if standing.nodes == count.living)
-    if turn.state.quorum.forced_by is not None:
-        why = msg(
-            "An administrator has forced quorum there; the votes alone ({own} of {total}) are not a majority.",
-            own=own,
-            total=count.total,
-        )
-    elif count.needed_witness:
-        why = msg(
-            "With the witness they have {have} of {total} votes; {need} are needed.",
-            have=count.gathered,
-            total=count.total,
-            need=count.need,
-        )
-    elif count.gathered > own:
-        why = msg(
-            "Including the witness they have {have} of {total} votes; {need} are needed.",
-            have=count.gathered,
-            total=count.total,
-            need=count.need,
-        )
-    else:
-        why = msg("They have {own} of {total} votes; {need} are needed.", own=own, total=count.total, need=count.need)
-    return Narration(
-        msg("Quorum retained by {nodes}", nodes=_names(turn, count.living)),
-        why if turn.state.quorum.forced_by else sentences(why, tie_break_text(turn.plan.design, count)),
-        msg("Without a majority every node would stop, and an administrator would have to force quorum."),
-        "docs/model/quorum.md; S42, S43",
-        StepKind.QUORUM_RETAINED,
-    )
-
-
-def _no_quorum_why(count: Quorum) -> Message:
-    return msg(
-        "{need} of {total} votes are needed; the strongest partition has {most}.",
-        need=count.need,
-        total=count.total,
-        most=count.gathered,
-    )
 
 
 def _count(turn: EventContext) -> Quorum:

@@ -6,7 +6,7 @@
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import US_PER_MS, US_PER_S, memory_text, seconds_text
+from designer.base.units import US_PER_MS, memory_text
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.cluster.pausing import fail_volumes_over, resume_paused
 from designer.engine.cluster.placement import claim_against, failover_options, with_room
@@ -25,7 +25,19 @@ from designer.engine.kernel.state import (
     VmCondition,
     Waiting,
 )
-from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.waiting import (
+    explain_decision,
+    explain_failover_threshold,
+    explain_local_disks,
+    explain_memory_shortage,
+    explain_missing_copy,
+    explain_missing_enabler,
+    explain_missing_owners,
+    explain_restart_in_place,
+    explain_resync_wait,
+    explain_start_priority,
+    explain_storage_claim,
+)
 from designer.engine.transfer.resync import bring_up_to_date, lacks_changes
 from designer.model.era import facts
 from designer.model.node import Node
@@ -159,13 +171,7 @@ def _restart_without_resource(
     if back is None:
         return None
     turn.put_group(replace(group, left_by=""))
-    narration = Narration(
-        msg("The group of {vm} comes online on {node} again", vm=vm.name, node=plan.name(back.node)),
-        msg("No other node has enough memory left, and the VM does not depend on the failed resource."),
-        msg("The VM would stay off because of a resource that it does not need."),
-        "docs/model/failover.md; S5",
-        StepKind.GROUP_RESTARTED,
-    )
+    narration = explain_restart_in_place(vm.name, plan.name(back.node))
     state = turn.vm(vm.id).condition.value
     turn.record(narration, phase=Phase.RESTART, subject=vm.id, before=state, after=state)
     _reserve(turn, vm, back)
@@ -259,34 +265,13 @@ def _explain_storage(turn: EventContext, vm: VirtualMachine, reason: Waiting) ->
     """Explain why the VM cannot be placed, if its disk layout is the cause."""
     plan = turn.plan
     if reason is Waiting.STORAGE and not vm.luns:
-        return _explain_without_lun(turn, vm)
+        return explain_local_disks(vm.name, plan.name(vm.node))
     if reason not in {Waiting.STORAGE, Waiting.MEMORY} or vm.id not in plan.bonds.of:
         return None
     claim = claim_against(turn, storage_case(plan, turn.state), vm.id, turn.state.quorum.living)
     if claim is None:
         return None
-    return Narration(
-        msg(
-            "{vm} stays off: {other} holds {storage} on a side where no node can host it",
-            vm=vm.name,
-            other=plan.name(claim.vm),
-            storage=plan.name(claim.bond),
-        ),
-        msg("Both VMs use that storage, which is writable on one side only. It is assumed that the first VM keeps it."),
-        msg("With dedicated storage it could start on the other side."),
-        "ST06, ST10; assumed",
-        StepKind.VM_STAYS_OFF,
-    )
-
-
-def _explain_without_lun(turn: EventContext, vm: VirtualMachine) -> Narration:
-    return Narration(
-        msg("{vm} stays off: its disks are local to {node}", vm=vm.name, node=turn.plan.name(vm.node)),
-        msg("It has no LUN, so no other node has its data."),
-        msg("With a LUN of its own it would restart on another node."),
-        "docs/model/migration.md; S8",
-        StepKind.VM_STAYS_OFF,
-    )
+    return explain_storage_claim(vm.name, plan.name(claim.vm), plan.name(claim.bond))
 
 
 def _explain_waiting(turn: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> Narration:
@@ -300,91 +285,28 @@ def _explain_waiting(turn: EventContext, vm: VirtualMachine, reason: Waiting, op
     match reason:
         case Waiting.MEMORY:
             able = {option.node for option in failover_options(turn, storage_case(turn.plan, turn.state), vm.id)}
-            return Narration(
-                msg(
-                    "{vm} stays off: no surviving node has {memory} for it ({rooms})",
-                    vm=name,
-                    memory=memory_text(needed_mib(vm)),
-                    rooms=tuple(_capacity_text(turn, node) for node in turn.plan.design.nodes if node.id in able),
-                ),
-                msg(
-                    "A VM starts only on a node that has its startup memory plus overhead free and is below its VM "
-                    "limit."
-                ),
-                msg("With more memory on a surviving node, or less startup memory, it would start."),
-                "docs/model/memory.md; S51",
-                StepKind.VM_STAYS_OFF,
+            return explain_memory_shortage(
+                name,
+                memory_text(needed_mib(vm)),
+                tuple(_capacity_text(turn, node) for node in turn.plan.design.nodes if node.id in able),
             )
         case Waiting.PERSON:
             assert option is not None
-            return Narration(
-                msg(
-                    "An administrator must decide whether to bring {vm} online on {node}",
-                    vm=name,
-                    node=turn.plan.name(option.node),
-                ),
-                why,
-                msg("An automatic start could bring a stale copy online or violate the group's policy."),
-                row,
-                StepKind.DECISION_NEEDED,
-            )
+            return explain_decision(name, turn.plan.name(option.node), why=why, source=row)
         case Waiting.COPY:
-            return Narration(
-                msg("{vm} waits for the resync of its disk", vm=name),
-                why,
-                msg("It would start on incomplete data."),
-                row,
-                StepKind.VM_AWAITS_RESYNC,
-            )
+            return explain_resync_wait(name, why, row)
         case Waiting.ENABLER:
-            return Narration(
-                msg(
-                    "{vm} stays off: no surviving node with access to its storage runs the Cluster Enabler service",
-                    vm=name,
-                ),
-                msg("Its disk depends on the Cluster Enabler resource, which needs the service on the node."),
-                msg("With the service started the VM would come online."),
-                "docs/model/storage.md; S1",
-                StepKind.VM_STAYS_OFF,
-            )
+            return explain_missing_enabler(name)
         case Waiting.THRESHOLD:
             group = turn.group(vm.id)
             assert group is not None
-            return Narration(
-                msg("{vm} stays off: its group has reached its failover threshold", vm=name),
-                msg(
-                    "The threshold limits how often a group can fail over within its failover period; the cluster "
-                    "retries every {time}.",
-                    time=seconds_text((retry_us(turn.plan, group, ResourceKind.VM) or 0) / US_PER_S),
-                ),
-                msg("A group that fails on every node would fail over endlessly."),
-                "docs/model/failover.md; S5, S6",
-                StepKind.VM_STAYS_OFF,
-            )
+            return explain_failover_threshold(name, (retry_us(turn.plan, group, ResourceKind.VM) or 0))
         case Waiting.OWNERS:
-            return Narration(
-                msg("{vm} stays off: none of its possible owners is currently a cluster member", vm=name),
-                msg("A group comes online only on a node that is a possible owner of all its resources."),
-                msg("It would start if one of them rejoined, or with more possible owners."),
-                "docs/model/failover.md; S8, S60",
-                StepKind.VM_STAYS_OFF,
-            )
+            return explain_missing_owners(name)
         case Waiting.STORAGE:
-            return Narration(
-                msg("{vm} stays off: no surviving node can access a usable copy of its disk", vm=name),
-                msg("Each node either has no path to a copy or can access only an unusable one."),
-                msg("If the surviving nodes had a usable copy, it would restart there."),
-                "docs/model/failures.md",
-                StepKind.VM_STAYS_OFF,
-            )
+            return explain_missing_copy(name)
         case Waiting.START:
-            return Narration(
-                msg("{vm} stays off: it is set not to start automatically", vm=name),
-                msg("A surviving node now owns its group, but it must be brought online manually."),
-                msg("With a start priority, it would start after the VMs of higher priority."),
-                "docs/model/failover.md; S7, S67",
-                StepKind.VM_STAYS_OFF,
-            )
+            return explain_start_priority(name)
         case Waiting.RESTARTS:
             raise AssertionError(f"{reason} is recorded by the restart policy")
 

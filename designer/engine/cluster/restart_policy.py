@@ -6,7 +6,7 @@ failed. :mod:`designer.engine.cluster.recovery` chooses the failover target.
 
 from dataclasses import replace
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, US_PER_S, seconds_text
 from designer.engine.cluster.placement import automatic_failover_options, claim_against, claims_on
 from designer.engine.kernel.event_context import EventContext, Narration
@@ -48,8 +48,13 @@ from designer.engine.kernel.state import (
     VmCondition,
     Waiting,
 )
-from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.group import status_text
+from designer.engine.narration.restarts import (
+    explain_failed_resource,
+    explain_group_failover,
+    explain_lost_dependency,
+    explain_resource_restart,
+)
 from designer.model.array import PairState
 from designer.model.workload import RestartAction
 from designer.resilience.cluster.admission import can_start
@@ -59,7 +64,6 @@ from designer.resilience.failover.dependencies import WORDS
 from designer.resilience.failover.options import options
 
 _PENDING = frozenset({ResourceStatus.ONLINE_PENDING, ResourceStatus.OFFLINE_PENDING})
-_RULE = "docs/model/failover.md; S5, S6, S8"
 
 
 def watch_resources(turn: EventContext) -> None:
@@ -118,16 +122,7 @@ def fail_resource(
 
 def _record_vm_down(turn: EventContext, vm_id: str, label: str) -> None:
     name = turn.plan.name(vm_id)
-    narration = Narration(
-        msg("{vm} goes down with {resource}", vm=name, resource=label),
-        msg(
-            "A resource stays online only while its dependency expression is satisfied; no other resource of the "
-            "clause is online."
-        ),
-        msg("It would run with a dependency missing."),
-        "docs/model/failover.md; S8, S60",
-        StepKind.VM_DOWN,
-    )
+    narration = explain_lost_dependency(name, label)
     turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="running", after="failed")
 
 
@@ -271,24 +266,8 @@ def _record_restart(turn: EventContext, group: GroupState, key: str) -> None:
     settings = turn.plan.chain(group.vm).settings[key]
     left = restarts_left(turn.plan, group, key, turn.now_us) - 1
     label = name_of(turn, group.vm, key)
-    narration = Narration(
-        msg(
-            "{resource} of {vm} is restarted on {node} after {delay}",
-            resource=label,
-            vm=turn.plan.name(group.vm),
-            node=turn.plan.name(group.owner),
-            delay=seconds_text(settings.restart_delay_ms * US_PER_MS / US_PER_S),
-        ),
-        msg_n(
-            "Its threshold allows {n} restart within {period}; {left} left after this one.",
-            "Its threshold allows {n} restarts within {period}; {left} left after this one.",
-            settings.restart_threshold,
-            period=seconds_text(settings.restart_period_ms * US_PER_MS / US_PER_S),
-            left=left,
-        ),
-        msg("A transient fault would cause a failover."),
-        _RULE,
-        StepKind.RESOURCE_RESTARTED,
+    narration = explain_resource_restart(
+        label, turn.plan.name(group.vm), turn.plan.name(group.owner), settings=settings, left=left
     )
     state = status_text(label, ResourceStatus.FAILED)
     turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
@@ -299,18 +278,7 @@ def _fail_over(turn: EventContext, group: GroupState, key: str) -> None:
     plan, vm = turn.plan, turn.vm(group.vm)
     turn.put_group(replace(with_tried(group, turn.now_us), left_by=key, wandered=group.wandered + 1))
     label = name_of(turn, group.vm, key)
-    narration = Narration(
-        msg(
-            "Restart attempts of {resource} are exhausted: the group of {vm} fails over from {node}",
-            resource=label,
-            vm=plan.name(group.vm),
-            node=plan.name(group.owner),
-        ),
-        msg("Dependents go offline first, then providers; a running VM is saved, according to its offline action."),
-        msg("The resource would be restarted endlessly on a node that cannot bring it online."),
-        _RULE,
-        StepKind.RESTARTS_EXHAUSTED,
-    )
+    narration = explain_group_failover(label, plan.name(group.vm), plan.name(group.owner))
     state = status_text(label, ResourceStatus.FAILED)
     turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
     runs = vm.condition is VmCondition.RUNNING
@@ -328,17 +296,12 @@ def _hold(turn: EventContext, group: GroupState, key: str, why: Message, *, last
         turn.put_vm(replace(vm, waits_for=Waiting.RESTARTS))
     wait = retry_us(plan, group, key)
     tried_again = wait is not None and plan.chain(group.vm).settings[key].restart_action is not RestartAction.NONE
-    narration = Narration(
-        msg(
-            "{resource} of {vm} stays failed on {node}",
-            resource=label,
-            vm=plan.name(group.vm),
-            node=plan.name(group.owner),
-        ),
-        why,
-        _retry_text(wait if tried_again else None, lasting=lasting),
-        _RULE,
-        StepKind.RESOURCE_LEFT_FAILED,
+    narration = explain_failed_resource(
+        label,
+        plan.name(group.vm),
+        node=plan.name(group.owner),
+        why=why,
+        otherwise=_retry_text(wait if tried_again else None, lasting=lasting),
     )
     state = status_text(label, ResourceStatus.FAILED)
     turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
@@ -481,17 +444,6 @@ def _has_lost_its_place(turn: EventContext, group: GroupState) -> bool:
         return False
     fits = can_start(plan.nodes[group.owner], vms_on(plan, state, group.owner, without=group.vm), plan.vms[group.vm])
     return not fits or claim_against(turn, case_of(plan, state), group.vm, (group.owner,)) is not None
-
-
-def explain_resource_fault(turn: EventContext, vm_id: str, key: str) -> Narration:
-    """Explain that a poll or an online attempt has found a resource faulty."""
-    return Narration(
-        msg("{resource} of {vm} has failed", resource=name_of(turn, vm_id, key), vm=turn.plan.name(vm_id)),
-        msg("The resource does not respond to the cluster's health check, or reports failure."),
-        msg("It would still be considered online, and no recovery would start."),
-        "docs/model/failover.md; S5",
-        StepKind.RESOURCE_FAILED,
-    )
 
 
 def name_of(turn: EventContext, vm_id: str, key: str) -> str:

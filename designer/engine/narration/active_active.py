@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.state import PairCondition
@@ -15,6 +15,8 @@ from designer.resilience.cluster.array_race import ruling_on
 from designer.storage.arbitration import Ground
 from designer.storage.io_pause import ruling_text
 from designer.topology.down import Down
+
+_SOURCE = "docs/storage/active-active.md"
 
 
 def explain_active_transition(design: Design, down: Down, before: PairCondition, trigger: PairTrigger) -> Narration:
@@ -40,6 +42,48 @@ def explain_no_side_serves(vm: str, node: str) -> Narration:
         msg("With one array serving the volume, the VM would start on a node that reaches it."),
         "docs/storage/active-active.md; S5, S6",
         StepKind.RESTARTS_EXHAUSTED,
+    )
+
+
+def explain_mediator_loss() -> Narration:
+    return Narration(
+        msg("The arrays have lost the mediator and agree that the preferred one continues if they are separated"),
+        msg("They still reach each other, so replication and host I/O go on."),
+        msg("With the mediator, either array could continue after the loss of the other."),
+        _SOURCE,
+        StepKind.MEDIATOR_LOST,
+    )
+
+
+def explain_deadlock_end(pair: str, why: Message) -> Narration:
+    return Narration(
+        msg("{pair}: the mediator responds again, and I/O resumes", pair=pair),
+        why,
+        msg("The volume would stay offline until an administrator resumes one side."),
+        _SOURCE,
+        StepKind.DEADLOCK_ENDED,
+    )
+
+
+def explain_arbitration_pause(volumes: tuple[str, ...], why: Message) -> Narration:
+    return Narration(
+        msg("I/O to {volumes} pauses", volumes=volumes),
+        why,
+        msg("Both sides would accept writes and diverge (split brain)."),
+        _SOURCE,
+        StepKind.IO_PAUSED,
+    )
+
+
+def explain_arbitration_pause_end(volumes: tuple[str, ...], *, is_long: bool) -> Narration:
+    return Narration(
+        msg("The I/O pause of {volumes} ends", volumes=volumes),
+        msg("It exceeded the disk timeout, so it counts as downtime.")
+        if is_long
+        else msg("It stayed within the disk timeout, so the guests see only slow I/O."),
+        msg("The VMs would keep waiting for their disks."),
+        _SOURCE,
+        StepKind.IO_RESUMED,
     )
 
 

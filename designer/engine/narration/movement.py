@@ -400,3 +400,13 @@ def explain_rollback_end(vm: str, node: str) -> Narration:
         "docs/model/migration.md",
         StepKind.MOVE_ROLLED_BACK,
     )
+
+
+def explain_drain(node: str, vms: tuple[str, ...]) -> Narration:
+    return Narration(
+        msg("{node} is paused and drained: {vms}", node=node, vms=vms),
+        msg("A paused node accepts no new groups while its own are moved off in turn."),
+        msg("A VM that has just been moved off could return at the next failover."),
+        "docs/model/migration.md; S11, S60",
+        StepKind.NODE_DRAINED,
+    )

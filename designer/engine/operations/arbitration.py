@@ -2,21 +2,22 @@
 
 from dataclasses import replace
 
-from designer.base.texts import msg
 from designer.engine.kernel.active_sides import served_by
-from designer.engine.kernel.event_context import EventContext, Narration
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EndIoPause
 from designer.engine.kernel.state import ClusterState, Phase, VmCondition
-from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.active_active import (
+    explain_arbitration_pause,
+    explain_deadlock_end,
+    explain_mediator_loss,
+)
 from designer.model.array import PairState
 from designer.resilience.cluster.array_race import ruling_on
 from designer.storage.arbitration import remembered
 from designer.storage.io_pause import io_pause_text, ruling_text
 from designer.storage.lookup import kind_of
 from designer.topology.links import arrays_connected
-
-SOURCE = "docs/storage/active-active.md"
 
 
 def consult_mediator(turn: EventContext) -> None:
@@ -31,13 +32,7 @@ def consult_mediator(turn: EventContext) -> None:
     if known != down:
         turn.set(mediator_missed=known.mediator_missed, witness_side=tuple(sorted(known.witness_side)))
     if known.mediator_missed and not down.mediator_missed:
-        narration = Narration(
-            msg("The arrays have lost the mediator and agree that the preferred one continues if they are separated"),
-            msg("They still reach each other, so replication and host I/O go on."),
-            msg("With the mediator, either array could continue after the loss of the other."),
-            SOURCE,
-            StepKind.MEDIATOR_LOST,
-        )
+        narration = explain_mediator_loss()
         turn.record(narration, phase=Phase.ARBITRATE, subject="mediator", before="–", after="–")
     turn.cause = cause
 
@@ -68,13 +63,7 @@ def _end_deadlock(turn: EventContext, pair_id: str) -> None:
         return
     turn.count_writes(pair_id)
     turn.put_pair(served_by(lun, pair, ruling.winner))
-    narration = Narration(
-        msg("{pair}: the mediator responds again, and I/O resumes", pair=lun.name),
-        ruling_text(design, lun, pair.source, ruling),
-        msg("The volume would stay offline until an administrator resumes one side."),
-        SOURCE,
-        StepKind.DEADLOCK_ENDED,
-    )
+    narration = explain_deadlock_end(lun.name, ruling_text(design, lun, pair.source, ruling))
     turn.record(narration, phase=Phase.ARBITRATE, subject=pair_id, before=pair.state.value, after=pair.state.value)
 
 
@@ -85,13 +74,7 @@ def _begin_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> 
     for lun_id in lun_ids:
         turn.put_writes(replace(turn.count_writes(lun_id), held=True))
     turn.set(io_pauses=tuple(sorted({*turn.state.io_pauses, *lun_ids})))
-    narration = Narration(
-        msg("I/O to {volumes} pauses", volumes=tuple(map(turn.plan.name, lun_ids))),
-        why,
-        msg("Both sides would accept writes and diverge (split brain)."),
-        SOURCE,
-        StepKind.IO_PAUSED,
-    )
+    narration = explain_arbitration_pause(tuple(map(turn.plan.name, lun_ids)), why)
     state = turn.pair(lun_ids[0]).state.value
     turn.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0], before=state, after=state, duration_us=time_us)
     turn.call(EndIoPause(lun_ids, time_us), Priority.STORAGE, time_us)

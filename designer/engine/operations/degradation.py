@@ -5,20 +5,26 @@ transfers. A link that is too degraded for its traffic is assumed to be down ("s
 immediately for mirrors and the witness, and for heartbeats after the expected time until the threshold is reached.
 """
 
-from designer.base.texts import Decimal, Message, msg
-from designer.base.units import US_PER_MS, US_PER_S, milliseconds_text, seconds_text
+from designer.base.units import US_PER_MS, milliseconds_text
 from designer.engine.cluster.membership import contact, regroup_if_needed
-from designer.engine.kernel.event_context import EventContext, Narration
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.link_quality import arbitration_us, qualities, with_carrier
 from designer.engine.kernel.state import Act, Degraded, Phase, Procedure, ProcedureKind, Stage
-from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.links import (
+    explain_expected_silence,
+    explain_heartbeats,
+    explain_host_path,
+    explain_late_heartbeats,
+    explain_mirrors,
+    explain_silence,
+    explain_witness_path,
+)
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.resilience.network.link_quality import (
-    HORIZON_US,
     MOST_MIRROR_LOSS_PPM,
     NO_DEGRADATION,
     WITNESS_RTT_US,
@@ -26,11 +32,7 @@ from designer.resilience.network.link_quality import (
     beats_until_silent,
     mirror_rtt_limit_us,
     silent_after_us,
-    write_us,
 )
-
-_US_PER_DAY = 86_400 * US_PER_S
-_UNKNOWN_DAYS = 36_500
 
 
 def degrade(turn: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:
@@ -70,23 +72,12 @@ def await_silence(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     link = turn.plan.design.find(procedure.subject)
     assert isinstance(link, NetworkLink)
     delay_ms, threshold = heartbeat_between_sites(turn.plan.design)
-    narration = Narration(
-        msg(
-            "On {line}, {threshold} consecutive heartbeats are expected to be lost after {time}",
-            line=link.name,
-            threshold=threshold,
-            time=seconds_text(stage.duration_us / US_PER_S),
-        ),
-        msg(
-            "At this packet loss, {beats} heartbeats, one every {delay}, pass on average until {threshold} "
-            "consecutive ones are lost: (p⁻ᵏ − 1) ÷ (1 − p).",
-            beats=beats_until_silent(qualities(turn.state)[link.id].loss_ppm, threshold),
-            delay=milliseconds_text(delay_ms * US_PER_MS),
-            threshold=threshold,
-        ),
-        msg("With less packet loss or a higher threshold, the nodes would stay connected."),
-        "docs/model/quorum.md; S47; assumed",
-        StepKind.HEARTBEAT_LOSS_EXPECTED,
+    narration = explain_expected_silence(
+        link.name,
+        threshold,
+        time_us=stage.duration_us,
+        beats=beats_until_silent(qualities(turn.state)[link.id].loss_ppm, threshold),
+        delay=milliseconds_text(delay_ms * US_PER_MS),
     )
     turn.record_stage(narration, stage, subject=link.id, before="degraded")
 
@@ -95,13 +86,7 @@ def fall_silent(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Stop the heartbeats over the link and let the cluster regroup."""
     link, before = procedure.subject, contact(turn)
     turn.set(silent=(*turn.state.silent, link))
-    narration = Narration(
-        msg("Heartbeats over {line} no longer get through", line=turn.plan.name(link)),
-        msg("The number of consecutive lost or late heartbeats has reached the cluster's threshold."),
-        msg("A better link would keep the nodes of both sites connected."),
-        "docs/model/quorum.md; S47; assumed",
-        StepKind.HEARTBEATS_LOST,
-    )
+    narration = explain_silence(turn.plan.name(link))
     turn.record(narration, phase=stage.phase, subject=link, before="degraded", after="silent")
     regroup_if_needed(turn, contact_changed=contact(turn) != before)
     turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
@@ -163,22 +148,11 @@ def _evaluate_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality
         _record_heartbeats(turn, link, quality)
     elif wait_us == 0:
         _set_silent(turn, link.id, on=True)
-        narration = Narration(
-            msg(
-                "Every heartbeat over {line} is answered too late, after {rtt}",
-                line=link.name,
-                rtt=milliseconds_text(link.rtt_us + quality.latency_us),
-            )
-            if link.rtt_us + quality.latency_us > delay_ms * US_PER_MS
-            else msg("Heartbeats over {line} no longer get through", line=link.name),
-            msg(
-                "A heartbeat counts as missed if its reply arrives after the next one is due; one is sent every "
-                "{delay}.",
-                delay=milliseconds_text(delay_ms * US_PER_MS),
-            ),
-            msg("With a longer heartbeat interval, the nodes would stay connected."),
-            "docs/model/quorum.md; S47; assumed",
-            StepKind.HEARTBEATS_LOST,
+        narration = explain_late_heartbeats(
+            link.name,
+            milliseconds_text(link.rtt_us + quality.latency_us),
+            delay=milliseconds_text(delay_ms * US_PER_MS),
+            is_late=link.rtt_us + quality.latency_us > delay_ms * US_PER_MS,
         )
         turn.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded", after="silent")
     else:
@@ -188,38 +162,8 @@ def _evaluate_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality
 
 def _record_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality) -> None:
     delay_ms, threshold = heartbeat_between_sites(turn.plan.design)
-    if quality.loss_ppm:
-        text = msg(
-            "Heartbeats over {line} get through: {threshold} consecutive losses are expected once in {time}",
-            line=link.name,
-            threshold=threshold,
-            time=_long_duration_text(beats_until_silent(quality.loss_ppm, threshold) * delay_ms * US_PER_MS),
-        )
-    else:
-        text = msg("Heartbeats over {line} still arrive in time", line=link.name)
-    narration = Narration(
-        text,
-        msg(
-            "The threshold is {threshold} consecutive missed heartbeats, sent every {delay}; the simulation looks "
-            "{horizon} ahead.",
-            threshold=threshold,
-            delay=milliseconds_text(delay_ms * US_PER_MS),
-            horizon=seconds_text(HORIZON_US / US_PER_S, 0),
-        ),
-        msg("With a lower threshold, a link of this quality would partition the cluster."),
-        "docs/model/quorum.md; S47; assumed",
-        StepKind.HEARTBEATS_ARRIVE,
-    )
+    narration = explain_heartbeats(link, quality, delay_ms=delay_ms, threshold=threshold)
     turn.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded", after="degraded")
-
-
-def _long_duration_text(time_us: int) -> Message:
-    days = time_us // _US_PER_DAY
-    if days >= _UNKNOWN_DAYS:
-        return msg("more than a hundred years")
-    if days:
-        return msg("{value}\u00a0days", value=Decimal(time_us / _US_PER_DAY, 0))
-    return msg("{value}\u00a0h", value=Decimal(time_us / (3600 * US_PER_S), 1))
 
 
 # --- mirrors, the witness, host paths ---
@@ -241,38 +185,9 @@ def _evaluate_mirrors(turn: EventContext, link: ReplicationLink) -> None:
     is_silent = link.id in turn.state.silent
     if quality == NO_DEGRADATION and not was_silent:
         return
-    text = msg(
-        "A mirrored write over {link} takes {time} instead of {sound}",
-        link=link.name,
-        time=milliseconds_text(write_us(link, quality.latency_us)),
-        sound=milliseconds_text(write_us(link)),
-    )
-    why = msg("The sum of the local write, the remote cache write, and each round trip at the link's current latency.")
-    if is_silent and too_far:
-        assert limit_us is not None
-        text = msg(
-            "The RTT of {link} is {rtt}; its mirrors tolerate {limit} and are fractured",
-            link=link.name,
-            rtt=milliseconds_text(rtt_us),
-            limit=milliseconds_text(limit_us),
-        )
-        why = msg(
-            "Above the product's latency limit, a mirror is fractured so that it does not delay every host write."
-        )
-    elif is_silent:
-        text = msg("Packet loss on {link} is too high; its mirrors are fractured", link=link.name)
-        why = msg(
-            "Replication over IP is specified for up to 0.2\u00a0% packet loss; no mirror is assumed to tolerate more."
-        )
-    elif quality == NO_DEGRADATION:
-        text = msg("{link} meets the requirements of its mirrors again", link=link.name)
-        why = msg("Latency and packet loss are within the product's limits.")
-    otherwise = msg("Writes would be acknowledged as fast as before, and the copies would stay in sync.")
     before = "silent" if was_silent else "degraded"
     after = "silent" if is_silent else "sound" if quality == NO_DEGRADATION else "degraded"
-    narration = Narration(
-        text, why, otherwise, "docs/model/links.md; S37, S57, S58; assumed", StepKind.REPLICATION_LINK_QUALITY
-    )
+    narration = explain_mirrors(link, quality, exceeded_us=limit_us if too_far else None, is_silent=is_silent)
     turn.record(narration, phase=Phase.DETECT, subject=link.id, before=before, after=after)
 
 
@@ -283,25 +198,7 @@ def _evaluate_witness_path(turn: EventContext, path: WitnessPath, quality: Quali
     _set_silent(turn, path.id, on=too_far)
     if quality == NO_DEGRADATION and not was_silent:
         return
-    if too_far:
-        text = msg(
-            "The witness does not respond in time over {path}: {rtt}", path=path.name, rtt=milliseconds_text(rtt_us)
-        )
-    elif quality == NO_DEGRADATION:
-        text = msg("The witness responds in time over {path} again", path=path.name)
-    else:
-        text = msg(
-            "Arbitration over {path} would take {time}",
-            path=path.name,
-            time=seconds_text(arbitration_us(turn.plan, turn.state) / US_PER_S, 2),
-        )
-    narration = Narration(
-        text,
-        msg("A file share must respond within {limit}.", limit=milliseconds_text(WITNESS_RTT_US)),
-        msg("Arbitration would take its normal time."),
-        "docs/model/links.md; S48; assumed",
-        StepKind.WITNESS_PATH_QUALITY,
-    )
+    narration = explain_witness_path(path, quality, too_far=too_far, time_us=arbitration_us(turn.plan, turn.state))
     after = "silent" if too_far else "sound" if quality == NO_DEGRADATION else "degraded"
     turn.record(
         narration, phase=Phase.DETECT, subject=path.id, before="silent" if was_silent else "degraded", after=after
@@ -313,18 +210,5 @@ def _record_host_path(turn: EventContext, link_id: str) -> None:
     if quality == NO_DEGRADATION:
         return
     path = turn.plan.name(link_id)
-    text = msg("Lost frames on {path} are retransmitted; I/O takes slightly longer", path=path)
-    if quality.latency_us:
-        text = msg(
-            "I/O latency over {path} increases by {latency}",
-            path=path,
-            latency=milliseconds_text(quality.latency_us),
-        )
-    narration = Narration(
-        text,
-        msg("Fibre Channel retries lost I/O, and the disk still responds within its timeout."),
-        msg("The guests would be unaffected."),
-        "docs/model/links.md; assumed",
-        StepKind.HOST_PATH_QUALITY,
-    )
+    narration = explain_host_path(path, quality)
     turn.record(narration, phase=Phase.DETECT, subject=link_id, before="degraded", after="degraded")

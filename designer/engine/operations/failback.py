@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 
-from designer.base.texts import Message, msg
 from designer.base.units import US_PER_S
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.kernel.event_context import EventContext, Narration
@@ -17,7 +16,11 @@ from designer.engine.kernel.state import (
     Stage,
     VmCondition,
 )
-from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.failback import (
+    explain_automatic_failback,
+    explain_closed_window,
+    explain_delayed_failback,
+)
 from designer.engine.operations.movement import fail_back
 from designer.model.workload import ResourceGroup
 from designer.resilience.cluster.admission import can_receive
@@ -57,17 +60,21 @@ def _try_failback(turn: EventContext, rule: ResourceGroup, group: GroupState) ->
         return
     if plan.design.cluster.enabler.delay_failback and group.resource(ResourceKind.ENABLER) is not None:
         turn.put_group(replace(group, is_away=False))
-        _record(turn, group, _explain_delay_failback(turn, group, home))
+        _record(turn, group, explain_delayed_failback(plan.name(group.vm), plan.name(home)))
         return
     wait = opens_in_us(rule, plan.begins_at_min, turn.now_us)
     if wait:
-        _record(turn, group, _explain_outside_window(turn, group, rule))
+        _record(
+            turn,
+            group,
+            explain_closed_window(plan.name(group.vm), rule.failback_start_h or 0, rule.failback_end_h or 0),
+        )
         stages = (Stage(Phase.RESTART, Act.WAIT, wait), Stage(Phase.RESTART, Act.FINISH))
         turn.start(Procedure(0, ProcedureKind.FAILBACK, group.id, group.owner, home, stages))
         return
     room = can_receive(plan.nodes[home], vms_on(plan, state, home), plan.vms[rule.vm], vm.assigned_mib)
     if room and planned_obstacle(plan, state, rule.vm, home) is None:
-        _record(turn, group, _explain_failback(turn, group, home))
+        _record(turn, group, explain_automatic_failback(plan.name(home), plan.name(group.vm)))
         fail_back(turn, rule.vm, home)
 
 
@@ -86,42 +93,3 @@ def _better_owner(turn: EventContext, group: GroupState) -> str | None:
 def _record(turn: EventContext, group: GroupState, narration: Narration) -> None:
     state = turn.vm(group.vm).condition.value
     turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
-
-
-def _explain_failback(turn: EventContext, group: GroupState, home: str) -> Narration:
-    return Narration(
-        msg("{node} is back: the group of {vm} fails back", node=turn.plan.name(home), vm=turn.plan.name(group.vm)),
-        msg(
-            "Automatic failback is enabled and this owner is preferred; the group is taken offline and moved as in a "
-            "planned move."
-        ),
-        msg("The VM would stay on the node it failed over to."),
-        "docs/model/failover.md; S6, S8",
-        StepKind.AUTO_FAILBACK,
-    )
-
-
-def _explain_outside_window(turn: EventContext, group: GroupState, rule: ResourceGroup) -> Narration:
-    start, end = rule.failback_start_h or 0, rule.failback_end_h or 0
-    hours: Message = msg("Failback is allowed from {start}:00 to {end}:00 only.", start=start, end=end)
-    return Narration(
-        msg("The group of {vm} waits for its failback window", vm=turn.plan.name(group.vm)),
-        hours,
-        msg("The failback would interrupt the VM while it is in use."),
-        "docs/model/failover.md; S6",
-        StepKind.FAILBACK_DEFERRED,
-    )
-
-
-def _explain_delay_failback(turn: EventContext, group: GroupState, home: str) -> Narration:
-    return Narration(
-        msg(
-            "The group of {vm} does not fail back to {node} automatically",
-            vm=turn.plan.name(group.vm),
-            node=turn.plan.name(home),
-        ),
-        msg("Delay Failback: the Cluster Enabler has moved the current node to the top of the preferred owners."),
-        msg("The group would fail back immediately and interrupt the VM a second time."),
-        "docs/model/storage.md, docs/model/failover.md; S21",
-        StepKind.FAILBACK_DEFERRED,
-    )

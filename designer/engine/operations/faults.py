@@ -5,11 +5,10 @@ The consequences for membership, storage and groups are scheduled as further eve
 
 from dataclasses import replace
 
-from designer.base.texts import msg
 from designer.engine.cluster.isolation import end_quarantine, quarantined_nodes
 from designer.engine.cluster.membership import contact, force, regroup_if_needed, start_to_join
 from designer.engine.cluster.restart_policy import fault_resources, repair_resources
-from designer.engine.kernel.event_context import EventContext, Narration
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.machines.link import FABRIC, PART, FabricTrigger, PartTrigger
@@ -17,7 +16,8 @@ from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.machines.witness import WITNESS
 from designer.engine.kernel.safety import ON_A_NODE
 from designer.engine.kernel.state import FabricState, NodeCondition, NodeState, PartState, Phase
-from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.faults import explain_fault, explain_node_crash, explain_repair
+from designer.engine.narration.quorum import explain_race
 from designer.engine.operations.administration import MANUAL_OPERATIONS, resume_pair, stop_pair
 from designer.engine.operations.degradation import degrade, evaluate_links, restore
 from designer.engine.operations.guest_crashes import crash_guests
@@ -50,13 +50,7 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
         if loss.kind is LossKind.RACE:
             _record_race(turn, loss.id, begins=True)
             continue
-        narration = Narration(
-            msg("Failure: {what}", what=describe(turn.plan.design, ((loss,),))),
-            msg("Specified by the scenario."),
-            msg("Everything would continue as before."),
-            "–",
-            StepKind.FAULT,
-        )
+        narration = explain_fault(describe(turn.plan.design, ((loss,),)))
         after = "down" if loss.quality is None else "degraded"
         turn.record(narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
     cause = turn.cause
@@ -71,13 +65,7 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
     turn.cause = cause
     for vm in lost:
         node = turn.plan.name(vm.node)
-        narration = Narration(
-            msg("{vm} goes down with {node}", vm=turn.plan.name(vm.id), node=node),
-            msg("Its memory state is lost with the node; acknowledged writes are on its disk."),
-            msg("A timely live migration would have kept it running."),
-            "docs/model/migration.md, docs/model/failures.md",
-            StepKind.VM_DOWN,
-        )
+        narration = explain_node_crash(turn.plan.name(vm.id), node)
         turn.cause = cause
         turn.record(narration, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
     turn.cause = cause
@@ -115,13 +103,7 @@ def repair(turn: EventContext, losses: tuple[Loss, ...]) -> None:
         if loss.kind is LossKind.RACE:
             _record_race(turn, loss.id, begins=False)
             continue
-        narration = Narration(
-            msg("Repaired: {what}", what=describe(turn.plan.design, ((loss,),))),
-            msg("Specified by the scenario."),
-            msg("The fault would persist."),
-            "–",
-            StepKind.REPAIR,
-        )
+        narration = explain_repair(describe(turn.plan.design, ((loss,),)))
         before_it = "down" if loss.quality is None else "degraded"
         turn.record(
             narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before=before_it, after="up"
@@ -200,16 +182,7 @@ def _change_race(turn: EventContext, down: Down, *, begins: bool) -> None:
 
 def _record_race(turn: EventContext, site_id: str, *, begins: bool) -> None:
     site = turn.plan.name(site_id)
-    text = msg("From now on, the nodes of {site} win a race for the witness", site=site)
-    if not begins:
-        text = msg("A race for the witness has its default winner again")
-    narration = Narration(
-        text,
-        msg("Which side locks it first is a matter of timing; usually it is the owner of the core cluster group."),
-        msg("The side with the core group, or the preferred site, would win."),
-        "docs/model/quorum.md; S10, S46",
-        StepKind.RACE_WINNER_SET,
-    )
+    narration = explain_race(site, begins=begins)
     turn.record(narration, phase=Phase.DETECT, subject=site_id, before="–", after="–")
 
 

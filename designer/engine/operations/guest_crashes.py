@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.engine.cluster.restart_policy import apply_restart_policy, take_down_with
-from designer.engine.kernel.event_context import EventContext, Narration
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import MoveNext
 from designer.engine.kernel.machines.resource import ResourceTrigger
@@ -23,8 +23,8 @@ from designer.engine.kernel.state import (
     Stage,
     VmState,
 )
-from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome
+from designer.engine.narration.faults import explain_guest_crash
 from designer.engine.narration.movement import explain_failed_move
 from designer.engine.operations.replication import disk_restart_stages
 
@@ -72,13 +72,7 @@ def _try_disk(turn: EventContext, vm_id: str) -> None:
 
 def _record_crash(turn: EventContext, before: VmState) -> None:
     name = turn.plan.name(before.id)
-    narration = Narration(
-        msg("The guest OS of {vm} crashes", vm=name),
-        msg("The cluster detects this from the VM's state and first restarts the resource on the same node."),
-        msg("{vm} would still be running.", vm=name),
-        "docs/model/failover.md; S5, S8",
-        StepKind.GUEST_CRASHED,
-    )
+    narration = explain_guest_crash(name)
     turn.record(narration, phase=Phase.DETECT, subject=before.id, before=before.condition.value, after="failed")
 
 

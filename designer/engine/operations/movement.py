@@ -40,10 +40,12 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome
+from designer.engine.narration.failback import explain_manual_failback
 from designer.engine.narration.group import explain_stop
 from designer.engine.narration.movement import (
     explain_all_home,
     explain_cancellation,
+    explain_drain,
     explain_not_cancelled,
     explain_not_drained,
     explain_not_moved_along,
@@ -320,13 +322,7 @@ def _drain(turn: EventContext, node_id: str) -> None:
     if not queue:
         narration = explain_nothing_to_drain(name)
     else:
-        narration = Narration(
-            msg("{node} is paused and drained: {vms}", node=name, vms=tuple(turn.plan.name(vm) for vm in queue)),
-            msg("A paused node accepts no new groups while its own are moved off in turn."),
-            msg("A VM that has just been moved off could return at the next failover."),
-            "docs/model/migration.md; S11, S60",
-            StepKind.NODE_DRAINED,
-        )
+        narration = explain_drain(name, tuple(turn.plan.name(vm) for vm in queue))
     turn.record(narration, phase=Phase.PRE_CHECK, subject=node_id, before="up", after="paused")
     cause = turn.cause
     for vm in turn.state.vms:
@@ -357,18 +353,8 @@ def _failback(turn: EventContext) -> None:
     waiting = [pending for pending in turn.state.procedures if pending.kind is ProcedureKind.FAILBACK]
     for procedure in waiting:
         turn.drop(procedure)
-    why = msg("Automatic failback is disabled, so an administrator starts it when the pairs are Synchronized again.")
-    if waiting:
-        why = msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
-    names = tuple(turn.plan.name(vm) for vm in away)
     if away:
-        narration = Narration(
-            msg("Failback: {vms}", vms=names),
-            why,
-            msg("The VMs would stay on their current nodes; automatic failback would interrupt them a second time."),
-            "docs/model/failover.md, docs/model/storage.md; S6, S21",
-            StepKind.FAILBACK_REQUESTED,
-        )
+        narration = explain_manual_failback(tuple(map(turn.plan.name, away)), skips_window=bool(waiting))
     else:
         narration = explain_all_home()
     turn.record(narration, phase=Phase.PRE_CHECK, subject="cluster", before="–", after="–")

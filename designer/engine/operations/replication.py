@@ -35,9 +35,9 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
-from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.tracking.storage import judged
 from designer.engine.narration.active_active import explain_auto_resume
+from designer.engine.narration.faults import explain_disk_response
 from designer.engine.narration.group import explain_service_back
 from designer.engine.narration.pair import (
     explain_autolink,
@@ -305,13 +305,7 @@ def _unstall(turn: EventContext) -> None:
             continue
         turn.drop(procedure)
         turn.vm_does(procedure.subject, VmTrigger.UNSTALL)
-        narration = Narration(
-            msg("The disk of {vm} responds again", vm=turn.plan.name(procedure.subject)),
-            msg("The storage recovered before the I/O timeout."),
-            msg("The disk resource would have failed and the VM gone down."),
-            "docs/model/timings.md",
-            StepKind.DISK_RESPONDS,
-        )
+        narration = explain_disk_response(turn.plan.name(procedure.subject))
         turn.record(narration, phase=Phase.DETECT, subject=procedure.subject, before="stalled", after="running")
 
 

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.engine.cluster.pausing import pause_instead, time_out
-from designer.engine.cluster.restart_policy import explain_resource_fault, fail_resource, hold, take_down_with
-from designer.engine.kernel.event_context import EventContext, Narration
+from designer.engine.cluster.restart_policy import fail_resource, hold, take_down_with
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.machines.resource import ResourceTrigger
@@ -35,6 +35,7 @@ from designer.engine.narration.group import (
     explain_stop,
     status_text,
 )
+from designer.engine.narration.restarts import explain_resource_fault, explain_resource_retry
 from designer.model.workload import RestartAction
 from designer.storage.access import reachable_arrays
 
@@ -141,21 +142,7 @@ def try_again(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if not plan.chain(vm_id).admits(kind, turn.state.groups[plan.group_index[vm_id]].online):
         return  # one of its dependencies has failed too
     turn.resource_does(vm_id, kind, ResourceTrigger.BRING_ONLINE)
-    narration = Narration(
-        msg(
-            "{resource} of {vm} is retried on {node}",
-            resource=kind.value,
-            vm=plan.name(vm_id),
-            node=plan.name(stage.node),
-        ),
-        msg(
-            "The cluster restarts on the same node first, then on another node of the same array; it does not know "
-            "that the array is the cause."
-        ),
-        msg("A transient fault would cause a failover to the other site."),
-        "docs/model/failover.md, docs/model/failures.md; S5",
-        StepKind.RESOURCE_RETRIED,
-    )
+    narration = explain_resource_retry(kind.value, plan.name(vm_id), plan.name(stage.node))
     before, after = status_text(kind, ResourceStatus.FAILED), status_text(kind, ResourceStatus.ONLINE_PENDING)
     turn.record_stage(narration, stage, subject=vm_id, before=before, after=after)
 

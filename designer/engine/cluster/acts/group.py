@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.engine.cluster.movement_endings import roll_back_or_fail, start_roll_back
-from designer.engine.cluster.restart_policy import explain_resource_fault, fail_resource
+from designer.engine.cluster.restart_policy import fail_resource
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, MoveNext
@@ -34,6 +34,7 @@ from designer.engine.narration.group import (
     explain_termination,
     status_text,
 )
+from designer.engine.narration.restarts import explain_resource_fault
 
 
 def move_resource(turn: EventContext, procedure: Procedure, stage: Stage) -> None:

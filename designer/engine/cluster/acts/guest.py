@@ -6,7 +6,6 @@ from designer.base.texts import msg
 from designer.base.units import US_PER_MS
 from designer.engine.cluster.acts.group import end_in_failure
 from designer.engine.cluster.movement_endings import cancel
-from designer.engine.cluster.restart_policy import explain_resource_fault
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
@@ -22,6 +21,7 @@ from designer.engine.narration.movement import (
     explain_setup,
     explain_shutdown,
 )
+from designer.engine.narration.restarts import explain_resource_fault
 from designer.resilience.cluster.admission import share_out
 from designer.resilience.cluster.cpu_compatibility import shows_same_cpu
 from designer.resilience.network.migration_options import saving_percent, transport_of

@@ -1,0 +1,55 @@
+"""Step explanations for failback."""
+
+from designer.base.texts import msg
+from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
+
+
+def explain_automatic_failback(node: str, vm: str) -> Narration:
+    return Narration(
+        msg("{node} is back: the group of {vm} fails back", node=node, vm=vm),
+        msg(
+            "Automatic failback is enabled and this owner is preferred; the group is taken offline and moved as in a "
+            "planned move."
+        ),
+        msg("The VM would stay on the node it failed over to."),
+        "docs/model/failover.md; S6, S8",
+        StepKind.AUTO_FAILBACK,
+    )
+
+
+def explain_closed_window(vm: str, start_h: int, end_h: int) -> Narration:
+    return Narration(
+        msg("The group of {vm} waits for its failback window", vm=vm),
+        msg("Failback is allowed from {start}:00 to {end}:00 only.", start=start_h, end=end_h),
+        msg("The failback would interrupt the VM while it is in use."),
+        "docs/model/failover.md; S6",
+        StepKind.FAILBACK_DEFERRED,
+    )
+
+
+def explain_delayed_failback(vm: str, node: str) -> Narration:
+    return Narration(
+        msg(
+            "The group of {vm} does not fail back to {node} automatically",
+            vm=vm,
+            node=node,
+        ),
+        msg("Delay Failback: the Cluster Enabler has moved the current node to the top of the preferred owners."),
+        msg("The group would fail back immediately and interrupt the VM a second time."),
+        "docs/model/storage.md, docs/model/failover.md; S21",
+        StepKind.FAILBACK_DEFERRED,
+    )
+
+
+def explain_manual_failback(vms: tuple[str, ...], *, skips_window: bool) -> Narration:
+    why = msg("Automatic failback is disabled, so an administrator starts it when replication has caught up.")
+    if skips_window:
+        why = msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
+    return Narration(
+        msg("Failback: {vms}", vms=vms),
+        why,
+        msg("The VMs would stay on their current nodes; automatic failback would interrupt them a second time."),
+        "docs/model/failover.md, docs/model/storage.md; S6, S21",
+        StepKind.FAILBACK_REQUESTED,
+    )

@@ -1,0 +1,55 @@
+"""Step explanations for faults, repairs and the VMs that they take down."""
+
+from designer.base.texts import Message, msg
+from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
+
+
+def explain_fault(what: Message) -> Narration:
+    return Narration(
+        msg("Failure: {what}", what=what),
+        msg("Specified by the scenario."),
+        msg("Everything would continue as before."),
+        "–",
+        StepKind.FAULT,
+    )
+
+
+def explain_node_crash(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("{vm} goes down with {node}", vm=vm, node=node),
+        msg("Its memory state is lost with the node; acknowledged writes are on its disk."),
+        msg("A timely live migration would have kept it running."),
+        "docs/model/migration.md, docs/model/failures.md",
+        StepKind.VM_DOWN,
+    )
+
+
+def explain_repair(what: Message) -> Narration:
+    return Narration(
+        msg("Repaired: {what}", what=what),
+        msg("Specified by the scenario."),
+        msg("The fault would persist."),
+        "–",
+        StepKind.REPAIR,
+    )
+
+
+def explain_guest_crash(vm: str) -> Narration:
+    return Narration(
+        msg("The guest OS of {vm} crashes", vm=vm),
+        msg("The cluster detects this from the VM's state and first restarts the resource on the same node."),
+        msg("{vm} would still be running.", vm=vm),
+        "docs/model/failover.md; S5, S8",
+        StepKind.GUEST_CRASHED,
+    )
+
+
+def explain_disk_response(vm: str) -> Narration:
+    return Narration(
+        msg("The disk of {vm} responds again", vm=vm),
+        msg("The storage recovered before the I/O timeout."),
+        msg("The disk resource would have failed and the VM gone down."),
+        "docs/model/timings.md",
+        StepKind.DISK_RESPONDS,
+    )

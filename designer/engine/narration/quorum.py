@@ -1,0 +1,203 @@
+"""Step explanations for heartbeats, regroup and quorum."""
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import US_PER_S, seconds_text
+from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
+from designer.model.design import Design
+from designer.resilience.cluster.votes import Quorum
+from designer.resilience.evaluation.vote_texts import tie_break_text
+
+
+def explain_forced_quorum_refusal(node: str, why: Message) -> Narration:
+    return Narration(
+        msg("Quorum is not forced on {node}", node=node),
+        why,
+        msg("Two partitions would run on diverging copies (split brain)."),
+        "docs/model/quorum.md; S42",
+        StepKind.FORCED_QUORUM_REFUSED,
+    )
+
+
+def explain_forced_quorum(node: str) -> Narration:
+    return Narration(
+        msg("An administrator forces quorum on {node}; the other nodes are started with prevent quorum", node=node),
+        msg("The administrator has verified that the other side is down, which the cluster cannot determine."),
+        msg("The VMs would stay off until a majority of votes is restored."),
+        "docs/model/quorum.md; S42, S60",
+        StepKind.QUORUM_FORCED,
+    )
+
+
+def explain_prevent_quorum(node: str) -> Narration:
+    return Narration(
+        msg("{node} is started with prevent quorum", node=node),
+        msg("It joins a running cluster or waits for one, even if the waiting nodes have a majority of votes."),
+        msg("If quorum was forced in another partition, nodes with a majority would form a second cluster."),
+        "docs/model/quorum.md; S42, S45",
+        StepKind.QUORUM_PREVENTED,
+    )
+
+
+def explain_missed_heartbeats(time_us: int) -> Narration:
+    return Narration(
+        msg(
+            "Heartbeats are missed; the heartbeat threshold is {time}",
+            time=seconds_text(time_us / US_PER_S),
+        ),
+        msg("The timeout is delay times threshold, so a single lost packet causes no failover."),
+        msg("Every transient network error would cause a failover."),
+        "docs/model/quorum.md; S47",
+        StepKind.HEARTBEATS_MISSED,
+    )
+
+
+def explain_regroup(partitions: int, groups: tuple[Message | str, ...], *, need: int, total: int) -> Narration:
+    return Narration(
+        msg_n(
+            "Regroup: {n} partition, {groups}; {need} of {total} votes are needed",
+            "Regroup: {n} partitions, {groups}; {need} of {total} votes are needed",
+            partitions,
+            groups=groups,
+            need=need,
+            total=total,
+        ),
+        msg("Only a strict majority of the configured votes keeps quorum, so two halves can never both continue."),
+        msg("Both sides would run the same VMs on diverging copies."),
+        "docs/model/quorum.md; S42, S43",
+        StepKind.REGROUP,
+    )
+
+
+def explain_wait_to_join(nodes: Message) -> Narration:
+    return Narration(
+        msg("{nodes} wait for a cluster to join, although they have a majority", nodes=nodes),
+        msg("All of them were started with prevent quorum."),
+        msg("They would form a second cluster if quorum had been forced in a partition they cannot reach."),
+        "docs/model/quorum.md; S42, S45",
+        StepKind.CLUSTER_AWAITED,
+    )
+
+
+def explain_quorum_loss(design: Design, count: Quorum) -> Narration:
+    return Narration(
+        msg("No partition has quorum: the Cluster service stops on every node (event 1177)"),
+        sentences(_no_quorum_why(count), tie_break_text(design, count)),
+        msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
+        "docs/model/quorum.md, docs/model/failures.md; S42",
+        StepKind.QUORUM_LOST,
+    )
+
+
+def explain_manual_start(vm: str) -> Narration:
+    return Narration(
+        msg("{vm} stays off: its group does not come online when the cluster starts", vm=vm),
+        msg("Its persistent state, its priority or the cluster setting requires a manual start."),
+        msg("It would come online with the others, in priority order."),
+        "docs/model/failover.md; S6, S7",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_service_stop(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("{vm} goes down: {node} must stop its Cluster service", vm=vm, node=node),
+        msg("No clustered VM may run outside the partition with quorum, because another node may start it."),
+        msg("The VM would run on both sides, on diverging copies (split brain)."),
+        "docs/model/quorum.md, docs/model/failures.md",
+        StepKind.VM_DOWN,
+    )
+
+
+def explain_manual_intervention() -> Narration:
+    return Narration(
+        msg("Manual intervention required: verify that one side is down, then force quorum on the other"),
+        msg(
+            "The cluster cannot distinguish a site failure from a link failure, so it must not start anything "
+            "automatically."
+        ),
+        msg("An automatic start on both sides would cause split brain."),
+        "docs/model/quorum.md, docs/model/failures.md; S42",
+        StepKind.ADMINISTRATOR_NEEDED,
+    )
+
+
+def explain_race(site: str, *, begins: bool) -> Narration:
+    text = msg("From now on, the nodes of {site} win a race for the witness", site=site)
+    if not begins:
+        text = msg("A race for the witness has its default winner again")
+    return Narration(
+        text,
+        msg("Which side locks it first is a matter of timing; usually it is the owner of the core cluster group."),
+        msg("The side with the core group, or the preferred site, would win."),
+        "docs/model/quorum.md; S10, S46",
+        StepKind.RACE_WINNER_SET,
+    )
+
+
+def explain_arbitration(design: Design, count: Quorum, *, is_scripted: bool) -> Narration:
+    winner = count.living[0] if count.living else ""
+    if count.is_race:
+        text = msg(
+            "Race for the witness: {first} against {second}; the lock goes to {first}",
+            first=_names(design, count.winners[0]),
+            second=_names(design, count.winners[1]),
+        )
+        why = msg("The side that owns the core cluster group, or is preferred, normally keeps the witness.")
+        if is_scripted:
+            why = msg("Which side locks it first is a matter of timing; the scenario specifies the winner.")
+        otherwise = msg(
+            "If {second} won the lock, that side would keep quorum and the VMs would fail over to it.",
+            second=_names(design, count.winners[1]),
+        )
+    else:
+        text = msg("{node} locks the witness", node=design.name_of(winner) if winner else "–")
+        why = msg("The node votes alone are not a majority; the witness vote goes to the partition that locks it.")
+        otherwise = msg("No partition would have a majority, and the cluster would stop.")
+    return Narration(text, why, otherwise, "docs/model/quorum.md; S10, S42", StepKind.WITNESS_LOCKED)
+
+
+def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool) -> Narration:
+    own = sum(standing.own for standing in count.standings if standing.nodes == count.living)
+    if is_forced:
+        why = msg(
+            "An administrator has forced quorum there; the votes alone ({own} of {total}) are not a majority.",
+            own=own,
+            total=count.total,
+        )
+    elif count.needed_witness:
+        why = msg(
+            "With the witness they have {have} of {total} votes; {need} are needed.",
+            have=count.gathered,
+            total=count.total,
+            need=count.need,
+        )
+    elif count.gathered > own:
+        why = msg(
+            "Including the witness they have {have} of {total} votes; {need} are needed.",
+            have=count.gathered,
+            total=count.total,
+            need=count.need,
+        )
+    else:
+        why = msg("They have {own} of {total} votes; {need} are needed.", own=own, total=count.total, need=count.need)
+    return Narration(
+        msg("Quorum retained by {nodes}", nodes=_names(design, count.living)),
+        why if is_forced else sentences(why, tie_break_text(design, count)),
+        msg("Without a majority every node would stop, and an administrator would have to force quorum."),
+        "docs/model/quorum.md; S42, S43",
+        StepKind.QUORUM_RETAINED,
+    )
+
+
+def _no_quorum_why(count: Quorum) -> Message:
+    return msg(
+        "{need} of {total} votes are needed; the strongest partition has {most}.",
+        need=count.need,
+        total=count.total,
+        most=count.gathered,
+    )
+
+
+def _names(design: Design, nodes: tuple[str, ...]) -> Message:
+    return msg("{nodes}", nodes=tuple(map(design.name_of, nodes)) or ("–",))

@@ -1,0 +1,103 @@
+"""Step explanations for the restart policy of resources."""
+
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import US_PER_MS, US_PER_S, seconds_text
+from designer.engine.kernel.event_context import EventContext, Narration
+from designer.engine.kernel.step_kind import StepKind
+from designer.model.workload import ResourceSettings
+
+_RULE = "docs/model/failover.md; S5, S6, S8"
+
+
+def explain_resource_retry(resource: str, vm: str, node: str) -> Narration:
+    return Narration(
+        msg(
+            "{resource} of {vm} is retried on {node}",
+            resource=resource,
+            vm=vm,
+            node=node,
+        ),
+        msg(
+            "The cluster restarts on the same node first, then on another node of the same array; it does not know "
+            "that the array is the cause."
+        ),
+        msg("A transient fault would cause a failover to the other site."),
+        "docs/model/failover.md, docs/model/failures.md; S5",
+        StepKind.RESOURCE_RETRIED,
+    )
+
+
+def explain_lost_dependency(vm: str, resource: str) -> Narration:
+    return Narration(
+        msg("{vm} goes down with {resource}", vm=vm, resource=resource),
+        msg(
+            "A resource stays online only while its dependency expression is satisfied; no other resource of the "
+            "clause is online."
+        ),
+        msg("It would run with a dependency missing."),
+        "docs/model/failover.md; S8, S60",
+        StepKind.VM_DOWN,
+    )
+
+
+def explain_resource_restart(resource: str, vm: str, node: str, *, settings: ResourceSettings, left: int) -> Narration:
+    return Narration(
+        msg(
+            "{resource} of {vm} is restarted on {node} after {delay}",
+            resource=resource,
+            vm=vm,
+            node=node,
+            delay=seconds_text(settings.restart_delay_ms * US_PER_MS / US_PER_S),
+        ),
+        msg_n(
+            "Its threshold allows {n} restart within {period}; {left} left after this one.",
+            "Its threshold allows {n} restarts within {period}; {left} left after this one.",
+            settings.restart_threshold,
+            period=seconds_text(settings.restart_period_ms * US_PER_MS / US_PER_S),
+            left=left,
+        ),
+        msg("A transient fault would cause a failover."),
+        _RULE,
+        StepKind.RESOURCE_RESTARTED,
+    )
+
+
+def explain_group_failover(resource: str, vm: str, node: str) -> Narration:
+    return Narration(
+        msg(
+            "Restart attempts of {resource} are exhausted: the group of {vm} fails over from {node}",
+            resource=resource,
+            vm=vm,
+            node=node,
+        ),
+        msg("Dependents go offline first, then providers; a running VM is saved, according to its offline action."),
+        msg("The resource would be restarted endlessly on a node that cannot bring it online."),
+        _RULE,
+        StepKind.RESTARTS_EXHAUSTED,
+    )
+
+
+def explain_failed_resource(resource: str, vm: str, *, node: str, why: Message, otherwise: Message) -> Narration:
+    return Narration(
+        msg(
+            "{resource} of {vm} stays failed on {node}",
+            resource=resource,
+            vm=vm,
+            node=node,
+        ),
+        why,
+        otherwise,
+        _RULE,
+        StepKind.RESOURCE_LEFT_FAILED,
+    )
+
+
+def explain_resource_fault(turn: EventContext, vm_id: str, key: str) -> Narration:
+    """Explain that a poll or an online attempt has found a resource faulty."""
+    return Narration(
+        msg("{resource} of {vm} has failed", resource=turn.plan.resource_name(vm_id, key), vm=turn.plan.name(vm_id)),
+        msg("The resource does not respond to the cluster's health check, or reports failure."),
+        msg("It would still be considered online, and no recovery would start."),
+        "docs/model/failover.md; S5",
+        StepKind.RESOURCE_FAILED,
+    )

@@ -1,0 +1,137 @@
+"""Step explanations for groups that cannot be placed."""
+
+from designer.base.texts import Message, msg
+from designer.base.units import US_PER_S, seconds_text
+from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
+
+
+def explain_restart_in_place(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("The group of {vm} comes online on {node} again", vm=vm, node=node),
+        msg("No other node has enough memory left, and the VM does not depend on the failed resource."),
+        msg("The VM would stay off because of a resource that it does not need."),
+        "docs/model/failover.md; S5",
+        StepKind.GROUP_RESTARTED,
+    )
+
+
+def explain_storage_claim(vm: str, other: str, storage: str) -> Narration:
+    return Narration(
+        msg(
+            "{vm} stays off: {other} holds {storage} on a side where no node can host it",
+            vm=vm,
+            other=other,
+            storage=storage,
+        ),
+        msg("Both VMs use that storage, which is writable on one side only. It is assumed that the first VM keeps it."),
+        msg("With dedicated storage it could start on the other side."),
+        "ST06, ST10; assumed",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_local_disks(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("{vm} stays off: its disks are local to {node}", vm=vm, node=node),
+        msg("It has no LUN, so no other node has its data."),
+        msg("With a LUN of its own it would restart on another node."),
+        "docs/model/migration.md; S8",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_memory_shortage(vm: str, memory: Message, rooms: tuple[Message | str, ...]) -> Narration:
+    return Narration(
+        msg(
+            "{vm} stays off: no surviving node has {memory} for it ({rooms})",
+            vm=vm,
+            memory=memory,
+            rooms=rooms,
+        ),
+        msg("A VM starts only on a node that has its startup memory plus overhead free and is below its VM limit."),
+        msg("With more memory on a surviving node, or less startup memory, it would start."),
+        "docs/model/memory.md; S51",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_decision(vm: str, node: str, *, why: Message, source: str) -> Narration:
+    return Narration(
+        msg(
+            "An administrator must decide whether to bring {vm} online on {node}",
+            vm=vm,
+            node=node,
+        ),
+        why,
+        msg("An automatic start could bring a stale copy online or violate the group's policy."),
+        source,
+        StepKind.DECISION_NEEDED,
+    )
+
+
+def explain_resync_wait(vm: str, why: Message, source: str) -> Narration:
+    return Narration(
+        msg("{vm} waits for the resync of its disk", vm=vm),
+        why,
+        msg("It would start on incomplete data."),
+        source,
+        StepKind.VM_AWAITS_RESYNC,
+    )
+
+
+def explain_missing_enabler(vm: str) -> Narration:
+    return Narration(
+        msg(
+            "{vm} stays off: no surviving node with access to its storage runs the Cluster Enabler service",
+            vm=vm,
+        ),
+        msg("Its disk depends on the Cluster Enabler resource, which needs the service on the node."),
+        msg("With the service started the VM would come online."),
+        "docs/model/storage.md; S1",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_failover_threshold(vm: str, time_us: int) -> Narration:
+    return Narration(
+        msg("{vm} stays off: its group has reached its failover threshold", vm=vm),
+        msg(
+            "The threshold limits how often a group can fail over within its failover period; the cluster "
+            "retries every {time}.",
+            time=seconds_text(time_us / US_PER_S),
+        ),
+        msg("A group that fails on every node would fail over endlessly."),
+        "docs/model/failover.md; S5, S6",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_missing_owners(vm: str) -> Narration:
+    return Narration(
+        msg("{vm} stays off: none of its possible owners is currently a cluster member", vm=vm),
+        msg("A group comes online only on a node that is a possible owner of all its resources."),
+        msg("It would start if one of them rejoined, or with more possible owners."),
+        "docs/model/failover.md; S8, S60",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_missing_copy(vm: str) -> Narration:
+    return Narration(
+        msg("{vm} stays off: no surviving node can access a usable copy of its disk", vm=vm),
+        msg("Each node either has no path to a copy or can access only an unusable one."),
+        msg("If the surviving nodes had a usable copy, it would restart there."),
+        "docs/model/failures.md",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_start_priority(vm: str) -> Narration:
+    return Narration(
+        msg("{vm} stays off: it is set not to start automatically", vm=vm),
+        msg("A surviving node now owns its group, but it must be brought online manually."),
+        msg("With a start priority, it would start after the VMs of higher priority."),
+        "docs/model/failover.md; S7, S67",
+        StepKind.VM_STAYS_OFF,
+    )
