@@ -17,8 +17,8 @@ from designer.model.storage.product import StorageProduct
 from designer.planning import storage_plans
 from designer.planning.advice import advised, check_fit, products_for, usual_witness, witnesses_for
 from designer.planning.blueprint import Blueprint
-from designer.planning.sizing.volumes import Stores
 from designer.planning.storage_choice import usual_choice
+from designer.storage.lookup import kind_for
 
 
 @record
@@ -34,8 +34,7 @@ class Plan:
     @property
     def runs_at_one_site(self) -> bool:
         """Whether all VMs share one volume that only the primary site can write."""
-        stores = Stores(self.product, {})
-        return self.target.volumes == 1 and self.product.uses_csv and stores.is_one_sided
+        return self.target.volumes == 1 and self.product.uses_csv and kind_for(self.product).has_one_source
 
     def blueprint(self, sized: Sized) -> Blueprint:
         """Return the variant without VMs. Raises ``DesignerError`` if product, version and witness do not fit."""
