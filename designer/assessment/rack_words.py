@@ -3,7 +3,7 @@
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.design import Design
-from designer.storage.lookup import kinds_of
+from designer.storage.lookup import spans_racks
 
 
 @record
@@ -18,5 +18,5 @@ def worded_for(text: Message | SiteText, *designs: Design) -> Message:
     """Choose the wording for racks if all these designs are campus clusters; a plain message fits both."""
     if isinstance(text, Message):
         return text
-    in_racks = bool(designs) and all(any(kind.spans_racks for kind in kinds_of(design)) for design in designs)
+    in_racks = bool(designs) and all(map(spans_racks, designs))
     return text.for_racks if in_racks else text.for_sites

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text
 from designer.engine.kernel.state import ClusterState, NodeCondition, ProcedureKind, ResourceKind, VmCondition
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, separation_caption
@@ -145,11 +146,11 @@ def _subjects(passage: Passage) -> tuple[str, ...]:
     return tuple(dict.fromkeys(step.subject for step in passage.steps))
 
 
-def _vms(passage: Passage, *, becoming: VmCondition | None = None) -> tuple[str, ...]:
-    """Return the VMs that the passage is about, or those that it brings into a condition."""
+def _vms(passage: Passage, *kinds: StepKind) -> tuple[str, ...]:
+    """Return the VMs that the passage is about, or those of its steps of these kinds."""
     known = {vm.id for vm in passage.after.vms}
     steps = (step for step in passage.steps if step.subject in known)
-    return tuple(dict.fromkeys(step.subject for step in steps if becoming is None or step.after == becoming))
+    return tuple(dict.fromkeys(step.subject for step in steps if not kinds or step.kind in kinds))
 
 
 def _hosts(design: Design, state: ClusterState, vms: Iterable[str]) -> tuple[str | Message, ...]:
@@ -251,7 +252,7 @@ def _move_ends(design: Design, passage: Passage) -> Caption:
     first, subjects = passage.steps[0], _subjects(passage)
     if isinstance(design.find(first.subject), LunPair):
         return first.text, first.why
-    if len(subjects) > 1 or len(passage.after.moved) > 1 or passage.after.queue:
+    if len(subjects) > 1 or len(passage.after.moved) != 1 or passage.after.queue:
         return msg_n("{n} VM does not move", "{n} VMs do not move", len(subjects)), first.text
     return _ending(set(), passage.after.moved[0].outcome), first.text
 
@@ -379,7 +380,7 @@ def _takeover(design: Design, passage: Passage) -> Caption:
 
 
 def _boot(design: Design, passage: Passage) -> Caption:
-    vms = _vms(passage, becoming=VmCondition.STARTING)
+    vms = _vms(passage, StepKind.VM_BOOTING)
     if not vms:
         return _own_words(passage)
     title = msg("VMs boot on {nodes}", nodes=_hosts(design, passage.after, vms))
@@ -389,7 +390,7 @@ def _boot(design: Design, passage: Passage) -> Caption:
 
 
 def _running_again(design: Design, passage: Passage) -> Caption:
-    vms = _vms(passage, becoming=VmCondition.RUNNING)
+    vms = _vms(passage, StepKind.VM_RUNNING, StepKind.VM_CONTINUED, StepKind.DISK_RESPONDS)
     if not vms:
         return _own_words(passage)
     longest = duration_text(max(passage.after.vm(vm).outage_us for vm in vms))

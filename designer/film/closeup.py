@@ -21,7 +21,7 @@ from designer.film.closeup_stack import Stack, online_directions, resources_of
 from designer.film.closeup_storage import Storage, rows_for_replication
 from designer.film.closeup_surroundings import NODE_FAULTS, card_marks, surroundings
 from designer.model.design import Design
-from designer.storage.pool_repair import uses_pool
+from designer.storage.lookup import kind_of
 
 _NO_CLOSEUP = "a close-up needs a run that migrates a single VM"
 
@@ -66,7 +66,7 @@ class CloseUp:
         self._layout = layout = lay_out(design, migration, max(len(resources), rows_for_replication(design, migration)))
         self._stack = Stack(resources, layout, lettering)
         self._upwards = tuple(online_directions(timeline, migration))
-        pooled = uses_pool(design, design.vm(migration.vm))
+        pooled = any(kind_of(design, design.lun(lun)).spans_racks for lun in design.vm(migration.vm).luns)
         self._storage = (PoolStorage if pooled else Storage)(design, migration, layout, lettering)
         self._volumes = round_volumes(timeline, migration)
         self._legend = legend_item(migration, layout, lettering, has_luns=bool(self._storage.luns) and not pooled)

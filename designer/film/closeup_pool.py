@@ -16,6 +16,7 @@ from designer.film.closeup_layout import MAX_LUNS, Layout, Migration, item
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH, LunLook, lun_box, lun_marks
 from designer.film.closeup_surroundings import card_marks
 from designer.model.design import Design
+from designer.storage.lookup import pool_of
 
 
 class PoolStorage:
@@ -23,8 +24,9 @@ class PoolStorage:
 
     def __init__(self, design: Design, migration: Migration, layout: Layout, lettering: Lettering) -> None:
         self._design, self._migration, self._layout, self._lettering = design, migration, layout, lettering
-        self._pool = design.pools[0]
-        self.luns = tuple(filter(design.is_pooled, map(design.lun, design.vm(migration.vm).luns)))[:MAX_LUNS]
+        luns = map(design.lun, design.vm(migration.vm).luns)
+        pools = {lun: pool for lun in luns if (pool := pool_of(design, lun)) is not None}
+        self._pool, self.luns = next(iter(pools.values())), tuple(pools)[:MAX_LUNS]
 
     def items(self, state: ClusterState, _before: ClusterState, _progress: float) -> Iterator[SceneItem]:
         pool, sites = self._pool, self._layout.sites

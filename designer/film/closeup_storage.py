@@ -3,16 +3,16 @@
 from collections.abc import Iterator, Sequence
 
 from designer.base.texts import Message, msg, msg_in, msg_n
-from designer.drawing.diagram.storage_cards import leading_array
 from designer.drawing.graphics.geometry import Point, Rect, rounded_polyline, towards
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, Path
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.overlays.storage_state import pair_look
-from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import LinkKind, cross, directed, stroke_of
 from designer.drawing.symbols.pill import label
+from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.state import (
@@ -39,9 +39,7 @@ from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH, LunLook, lun_box,
 from designer.film.closeup_surroundings import FAILED, card_marks
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
-from designer.model.products import product_of, switching_of, words_of
-from designer.model.storage.product import Switching
-from designer.resilience.storage.active_active import is_active_active
+from designer.model.products import product_of, words_of
 from designer.storage.access import reachable_arrays
 from designer.storage.arbitration import lacks_preference
 
@@ -61,14 +59,13 @@ _ABOVE_BOTTOM = 14.0
 
 def rows_for_replication(design: Design, migration: Migration) -> int:
     """Return the resource rows that the node cards need for lines to the other site to clear the stopwatch, or 0."""
-    products = [product_of(design, design.lun(lun)) for lun in design.vm(migration.vm).luns]
-    has_standby = any(product.arbitration and not product.arbitration.serves_both for product in products)
+    has_standby = any(look_of(design, design.lun(lun)).has_standby for lun in design.vm(migration.vm).luns)
     return _ROWS_WITH_REPLICATION if has_standby or _runs_between_nodes(design, migration) else 0
 
 
 def _runs_between_nodes(design: Design, migration: Migration) -> bool:
     """Whether the nodes replicate the VM's volume, and the close-up shows one at each site."""
-    by_hosts = any(switching_of(design.lun(lun)) is Switching.CLUSTER for lun in design.vm(migration.vm).luns)
+    by_hosts = any(look_of(design, design.lun(lun)).is_between_hosts for lun in design.vm(migration.vm).luns)
     return by_hosts and design.node(migration.source).site != design.node(migration.target).site
 
 
@@ -130,18 +127,17 @@ class Storage:
         if lun.r2 is None or lacks_preference(lun):
             return ""
         words = product_of(self._design, lun).words
-        leading = leading_array(lun, Condition(pairs={lun.id: pair_look(self._design, pair)}))
+        leading = look_of(self._design, lun).leading_store(pair_look(self._design, pair))
         return words.source if array_id == leading else words.target
 
     def _access_name(self, lun: LunPair, pair: PairCondition, array_id: str, access: Access) -> Message:
         if access is Access.READ_WRITE:
             return msg_in("host paths", "standby") if self._stands_by(lun, pair, array_id) else _ACCESS[access]
-        return msg("not mounted") if switching_of(lun) is Switching.CLUSTER else _ACCESS[access]
+        return look_of(self._design, lun).closed_copy or _ACCESS[access]
 
     def _stands_by(self, lun: LunPair, pair: PairCondition, array_id: str) -> bool:
         """Whether the array's paths only stand by, and hosts write through the other one."""
-        arbitration = product_of(self._design, lun).arbitration
-        return arbitration is not None and not arbitration.serves_both and array_id != (pair.writable or pair.source)
+        return look_of(self._design, lun).has_standby and array_id != (pair.writable or pair.source)
 
     def _redirected_items(self, state: ClusterState) -> Iterator[SceneItem]:
         """Draw the VM's I/O if it goes to the other site's storage: through a node there, or on a host path."""
@@ -226,7 +222,7 @@ class Storage:
             tip = towards(start, end, max(round(abs(end.x - start.x) * share), _SHORTEST_ARROW))
             pair = state.pair(lun.id)
             serving = [array for array in pair.arrays_writable if not self._stands_by(lun, pair, array)]
-            both = len(serving) > 1 and is_active_active(lun)
+            both = len(serving) > 1 and look_of(self._design, lun).is_two_way
             marks = directed((start, tip), stroke_of(LinkKind.REPLICATION), forward=True, backward=both)
         return item(f"{lun.id}:replication", lun.id, marks, LINE_Z)
 
@@ -235,7 +231,6 @@ class Storage:
         return Point((left.storage.right + right.storage.x) / 2, y)
 
     def _pair_label(self, luns: Sequence[LunPair], state: ClusterState) -> SceneItem:
-        products = [product_of(self._design, lun) for lun in luns]
         names = {words_of(self._design, lun).state(state.pair(lun.id).state) for lun in luns}
         words = names.pop() if len(names) == 1 else PairState.MIXED.value
         top = (
@@ -245,10 +240,10 @@ class Storage:
         )
         role = Role.FAILED if any(self._is_cut(lun, state) for lun in luns) else Role.REPLICATION
         marks = list(label(self._lettering, words, self._between(top + LUN_TOP - 8), role=role).marks)
-        by_enabler = all(product.switching is Switching.ENABLER for product in products)
-        note: Message | str = "" if by_enabler else products[0].label
+        named = [lun for lun in luns if look_of(self._design, lun).names_product]
+        note: Message | str = product_of(self._design, named[0]).label if named else ""
         if _is_swapping(state.procedure_of(self._migration.vm)):
-            note = msg("swapping R1 and R2") if by_enabler else msg("reversing replication")
+            note = look_of(self._design, (named or luns)[0]).reversal
         if note:
             marks.append(self._lettering.line(note, self._between(top + 2), _NOTE, anchor="middle"))
         return item("pair-state", luns[0].id, marks, LABEL_Z)

@@ -5,12 +5,10 @@ from collections.abc import Callable
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import Phase
+from designer.engine.kernel.step_kind import StepKind
 from designer.film.topics import Passage, Topic
 from designer.model.design import Design
-from designer.model.products import switching_of
-from designer.model.storage.product import Switching
-from designer.resilience.storage.active_active import is_active_active
+from designer.storage.lookup import kind_of
 
 _Caption = tuple[Message, Message | None]
 
@@ -42,7 +40,7 @@ def _volume_pause(_design: Design, passage: Passage) -> _Caption:
 
 
 def _volume_switch(design: Design, passage: Passage) -> _Caption:
-    told = next((step for step in passage.steps if step.phase is Phase.ONLINE), passage.steps[0])
+    told = next((step for step in passage.steps if step.kind is StepKind.VOLUME_OWNER_CHANGED), passage.steps[0])
     return told.text, new_source_text(design, passage) or told.why
 
 
@@ -50,7 +48,7 @@ def new_source_text(design: Design, passage: Passage) -> Message | None:
     """Name the storage that becomes the source of volumes which the nodes replicate; None if none does."""
     pairs = zip(passage.before.pairs, passage.after.pairs, strict=True)
     for old, new in pairs:
-        if new.writable not in {None, old.writable} and switching_of(design.lun(new.id)) is Switching.CLUSTER:
+        if new.writable not in {None, old.writable} and kind_of(design, design.lun(new.id)).replicates_by_nodes:
             return msg(
                 "The copy on {array} is mounted and becomes the source.", array=design.name_of(new.writable or "")
             )
@@ -59,11 +57,11 @@ def new_source_text(design: Design, passage: Passage) -> Message | None:
 
 def separation_caption(design: Design, passage: Passage) -> _Caption | None:
     """Tell which of two active arrays continues when replication stops; None for other storage."""
-    luns = [design.lun(step.subject) for step in passage.steps]
-    if not all(map(is_active_active, luns)):
+    if any(step.kind is not StepKind.ARRAYS_SEPARATED for step in passage.steps):
         return None
     failed = down_of(passage.after).arrays
-    sides = (array for lun in luns for array in passage.after.pair(lun.id).arrays_writable if array not in failed)
+    pairs = (passage.after.pair(step.subject) for step in passage.steps)
+    sides = (array for pair in pairs for array in pair.arrays_writable if array not in failed)
     serving = tuple(map(design.name_of, dict.fromkeys(sides)))
     if not serving:
         return msg("Replication stops"), msg("No array may continue automatically, so the volumes are offline.")

@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from designer.drawing.graphics.geometry import Rect, around
 from designer.model.design import Design
 from designer.model.layout import Layout, Place
-from designer.model.site import SiteRole
+from designer.model.pool import StoragePool
+from designer.model.site import Site, SiteRole
 from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
@@ -62,8 +63,8 @@ def places_of(design: Design) -> Placing:
     order = [element_id for element_id, _, _ in _cards(design)]
     cards = {element_id: cards[element_id] for element_id in order if element_id in cards}
     sites = _sites(design, automatic, cards)
-    if design.pool is not None:
-        cards[design.pool.id] = _free(_pool_band(design, sites, cards), tuple(cards.values()))
+    for pool in design.pools:
+        cards[pool.id] = _free(_pool_band(design, pool, sites, cards), tuple(cards.values()))
     return Placing(sites, cards)
 
 
@@ -74,9 +75,14 @@ def members_of(design: Design, site_id: str) -> list[str]:
     return [*inside, design.witness.id] if design.witness is not None and home_of_witness(design) == site_id else inside
 
 
-def _pool_band(design: Design, sites: dict[str, Rect], cards: dict[str, Rect]) -> Rect:
-    """Return the pool's rectangle: across both racks, below their nodes."""
-    racks = around([sites[site.id] for site in design.sites if site.role is not SiteRole.THIRD] or [_EMPTY])
+def sites_of_pool(design: Design, pool: StoragePool) -> list[Site]:
+    """Return the sites whose nodes hold the pool's drives: its own, or both racks."""
+    return [site for site in design.sites if site.role is not SiteRole.THIRD and pool.site in {None, site.id}]
+
+
+def _pool_band(design: Design, pool: StoragePool, sites: dict[str, Rect], cards: dict[str, Rect]) -> Rect:
+    """Return the pool's rectangle: across its sites, below their nodes."""
+    racks = around([sites[site.id] for site in sites_of_pool(design, pool)] or [_EMPTY])
     top = max((cards[node.id].bottom for node in design.nodes), default=racks.y + SITE_HEAD) + POOL_GAP
     return Rect(racks.x + SITE_PADDING, top, max(racks.width - 2 * SITE_PADDING, 2 * NODE_WIDTH), POOL_HEIGHT)
 

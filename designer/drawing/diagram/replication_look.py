@@ -6,12 +6,12 @@ from functools import cached_property
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import percent_text
 from designer.drawing.symbols.display_state import Condition
+from designer.drawing.symbols.volume_look import look_of
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.products import product_of, words_of
-from designer.model.storage.product import StorageProduct, Switching
-from designer.resilience.storage.active_active import is_active_active
+from designer.model.storage.product import StorageProduct
 
 _IN_SYNC = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 
@@ -33,18 +33,16 @@ class ReplicationLook:
         """The product that is named at the link: that of all its pairs, unless Cluster Enabler switches them."""
         if len({lun.technology for lun in self.luns}) != 1:
             return None
-        product = product_of(self.design, self.luns[0])
-        return None if product.switching is Switching.ENABLER else product
+        return product_of(self.design, self.luns[0]) if look_of(self.design, self.luns[0]).names_product else None
 
     @property
     def is_between_hosts(self) -> bool:
-        return self.product is not None and self.product.switching is Switching.CLUSTER
+        return self.product is not None and look_of(self.design, self.luns[0]).is_between_hosts
 
     @property
     def is_two_way(self) -> bool:
         """Whether hosts write to the same volumes at both ends."""
-        arbitration = None if self.product is None else self.product.arbitration
-        return arbitration is not None and arbitration.serves_both and all(map(is_active_active, self.luns))
+        return self.product is not None and all(look_of(self.design, lun).is_two_way for lun in self.luns)
 
     @property
     def title(self) -> Message | str:
@@ -70,7 +68,7 @@ class ReplicationLook:
             return ()
         found = []
         for source, arrow in ((self.link.a, forward), (self.link.b, backward)):
-            luns = [lun for lun in self.luns if source in self.condition.written_at(lun)]
+            luns = [lun for lun in self.luns if source in self._written_at(lun)]
             if luns:
                 kind = "CSV" if all(lun.csv for lun in luns) else "LUN"
                 forms = (", ".join(lun.name for lun in luns), f"{len(luns)}\u00a0×\u00a0{kind}")
@@ -82,9 +80,12 @@ class ReplicationLook:
         now = self.condition.pairs
         luns = {(lun.make, now.get(lun.id)): lun for lun in self.luns}.values()
         pairs = [self.condition.pair_of(lun) for lun in luns]
-        writable = frozenset[str | None]().union(*map(self.condition.written_at, luns))
+        writable = frozenset[str | None]().union(*map(self._written_at, luns))
         replicating = not pairs or any(pair.is_replicating for pair in pairs)
         return self.link.a in writable, self.link.b in writable, replicating
+
+    def _written_at(self, lun: LunPair) -> frozenset[str | None]:
+        return look_of(self.design, lun).written_at(self.condition.pair_of(lun))
 
     def state_texts(self) -> tuple[Message | str, ...]:
         """Return the label candidates with pair state and resync progress, longest first; none if all are in sync."""

@@ -6,7 +6,7 @@ from functools import cached_property, lru_cache
 
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import percent_text
-from designer.drawing.diagram.placement import Placing
+from designer.drawing.diagram.placement import Placing, sites_of_pool
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
@@ -14,14 +14,13 @@ from designer.drawing.graphics.scene import SceneItem, placed
 from designer.drawing.symbols import array as arrays
 from designer.drawing.symbols import pool as pools
 from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.symbols.volume_look import look_of
 from designer.drawing.symbols.witness import mediator_card, mediator_facts
 from designer.model.array import Array, LunPair
 from designer.model.design import Design
 from designer.model.pool import StoragePool
-from designer.model.products import product_for, product_of
-from designer.model.site import Site, SiteRole
-from designer.model.storage.product import Switching
-from designer.resilience.storage.active_active import is_active_active
+from designer.model.products import product_of
+from designer.model.site import Site
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import pool_capacity
@@ -97,23 +96,27 @@ class StorageCards:
                 array.id,
                 slot.moved(rect.x, rect.y),
                 health,
-                writable=array.id in self.condition.written_at(lun),
+                writable=self._is_written_at(lun, array.id),
                 copied=self.condition.pair_of(lun).is_replicating,
                 fill=self._fills.get(lun.id),
             )
 
+    def _is_written_at(self, lun: LunPair, store_id: str) -> bool:
+        return store_id in look_of(self.design, lun).written_at(self.condition.pair_of(lun))
+
     def _halt(self, array_id: str, luns: Sequence[LunPair]) -> Message | None:
         """Say that an array serves no I/O although it runs: for the moment, or because it lost the arbitration."""
-        serving = [lun for lun in luns if array_id in self.condition.written_at(lun)]
+        serving = [lun for lun in luns if self._is_written_at(lun, array_id)]
         if any(lun.id in self.condition.paused for lun in serving):
             return msg("I/O paused")
-        has_lost = all(is_active_active(lun) and not self.condition.pair_of(lun).is_replicating for lun in luns)
+        has_lost = all(
+            look_of(self.design, lun).can_stop and not self.condition.pair_of(lun).is_replicating for lun in luns
+        )
         return msg("I/O stopped") if luns and has_lost and not serving else None
 
     def _pool(self, pool: StoragePool) -> Iterator[SceneItem]:
         rect, volumes = self.placing.cards[pool.id], self.design.luns_on(pool.id)
-        lanes = (site for site in self.design.sites if site.role is not SiteRole.THIRD)
-        racks = sorted(lanes, key=lambda site: self.placing.sites[site.id].x)[:2]
+        racks = sorted(sites_of_pool(self.design, pool), key=lambda site: self.placing.sites[site.id].x)[:2]
         health = self.condition.health_of(pool.id)
         facts = pool_facts(self.design, pool)
         captions = tuple(self._rack_caption(pool, rack) for rack in racks)
@@ -145,7 +148,7 @@ class StorageCards:
 
     def _rack_caption(self, pool: StoragePool, rack: Site) -> Message:
         drives = msg_n("{n} drive", "{n} drives", sum(node.drives for node in self.design.nodes_in(rack.id)))
-        return msg("{name} · {facts}", name=_copies(pool.copies // 2), facts=drives)
+        return msg("{name} · {facts}", name=_copies(pool.copies // (1 if pool.site else 2)), facts=drives)
 
 
 def pool_facts(design: Design, pool: StoragePool) -> Message:
@@ -167,22 +170,12 @@ def role_label(design: Design, array_id: str, condition: Condition) -> Message |
     if not luns:
         return ""
     words = product_of(design, luns[0]).words
-    leading = sum(leading_array(lun, condition) == array_id for lun in luns)
+    leading = sum(look_of(design, lun).leading_store(condition.pair_of(lun)) == array_id for lun in luns)
     if leading in {0, len(luns)}:
         return words.source if leading else words.target
     if isinstance(words.source, str):
         return f"{leading} {words.source} · {len(luns) - leading} {words.target}"
     return msg("{role} {n}/{total}", role=words.source, n=leading, total=len(luns))
-
-
-def leading_array(lun: LunPair, condition: Condition) -> str:
-    """Return the id of the array that is the LUN's source or, if both are active, its preferred side."""
-    pair, product = condition.pair_of(lun), product_for(lun.technology)
-    if product.arbitration is not None and product.arbitration.keeps_preference:
-        return lun.writable_array
-    if product.arbitration is not None or product.switching is Switching.CLUSTER:
-        return pair.writable or pair.source
-    return pair.source
 
 
 def _size(gib: int) -> Message:

@@ -14,6 +14,7 @@ from designer.drawing.symbols.legend import kind_name
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, line_marks
 from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.model.link import SanLink
+from designer.model.pool import StoragePool
 
 _FABRIC_RISE = 26.0
 _FABRIC_WIDTH = 152.0
@@ -28,7 +29,8 @@ def wire_storage(wiring: Wiring) -> None:
         _wire_trunk(wiring, local, remote, links)
     _wire_mediator(wiring)
     _wire_mirrored_witness(wiring)
-    _wire_drives(wiring)
+    for pool in wiring.design.pools:
+        _wire_drives(wiring, pool)
 
 
 def path_key(owner_id: str, end_id: str) -> str:
@@ -111,12 +113,10 @@ def _wire_mirrored_witness(wiring: Wiring) -> None:
         _add(wiring, LinkKind.WITNESS, (witness.id, array_id), points, hint=msg("Copy of the witness disk"))
 
 
-def _wire_drives(wiring: Wiring) -> None:
-    pool = wiring.design.pool
-    if pool is None:
-        return
+def _wire_drives(wiring: Wiring, pool: StoragePool) -> None:
     band = wiring.placing.cards[pool.id]
-    for node in (node for node in wiring.design.nodes if node.drives and node.id in wiring.placing.cards):
+    members = (node for node in wiring.design.nodes if node.drives and pool.site in {None, node.site})
+    for node in (node for node in members if node.id in wiring.placing.cards):
         card = wiring.placing.cards[node.id]
         x = card.centre.x
         start = port(card, "bottom")

@@ -10,6 +10,7 @@ from designer.drawing.symbols.site import ROLE_OF
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import SiteRole
+from designer.storage.lookup import spans_racks
 
 HEIGHT = 72.0
 _SITE_GAP, _INSET = 18.0, 6.0
@@ -36,9 +37,9 @@ def thumbnail(design: Design, lettering: Lettering, width: float) -> tuple[Mark,
             )
         )
         marks += _nodes(design.nodes_in(site.id), lettering, frame, role)
-        if design.pool is not None or design.arrays_in(site.id):
+        if design.arrays_in(site.id) or any(pool.site in {None, site.id} for pool in design.pools):
             storage.append(Rect(left + wide / 4, _STORAGE_Y - _STORAGE_HEIGHT / 2, wide / 2, _STORAGE_HEIGHT))
-    if len(storage) > 1 and design.pool is not None:
+    if len(storage) > 1 and spans_racks(design):
         storage = [storage[0].united(storage[1])]
     elif len(storage) > 1 and design.replication_links:
         marks.append(line(polyline([box.centre for box in storage]), Role.REPLICATION, 2.0))

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from designer.base.texts import msg_n
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.symbols.display_state import Flow, Health, PairLook
+from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import Act, ClusterState, PairCondition, VmCondition
 from designer.model.design import Design
-from designer.resilience.storage.active_active import is_active_active
 from designer.storage.arbitration import reaches_mediator
 from designer.storage.pool_quorum import complete_racks
 
@@ -39,7 +39,7 @@ def storage_healths(design: Design, state: ClusterState) -> Iterator[tuple[str, 
 
 def pair_look(design: Design, pair: PairCondition) -> PairLook:
     """Return a pair's look; active-active arrays that have both stopped have no writable side."""
-    is_stopped = not pair.arrays_writable and is_active_active(design.lun(pair.id))
+    is_stopped = not pair.arrays_writable and look_of(design, design.lun(pair.id)).can_stop
     return PairLook(pair.state, pair.source, None if is_stopped else pair.writable)
 
 

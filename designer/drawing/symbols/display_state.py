@@ -10,8 +10,6 @@ from designer.base.record import record
 from designer.base.texts import Message, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.model.array import LunPair, PairState
-from designer.model.products import product_for
-from designer.resilience.storage.active_active import is_active_active
 
 _REPLICATING = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT, PairState.SYNC_IN_PROGRESS})
 
@@ -139,14 +137,6 @@ class Condition:
     def pair_of(self, lun: LunPair) -> PairLook:
         """Return the pair's current state, else its designed state."""
         return self.pairs.get(lun.id) or _look(lun.state, lun.r1.array, lun.writable_array)
-
-    def written_at(self, lun: LunPair) -> frozenset[str | None]:
-        """Return the writable arrays: both for a synchronized pair that serves both sides, else one or None."""
-        pair = self.pair_of(lun)
-        arbitration = product_for(lun.technology).arbitration
-        if arbitration and arbitration.serves_both and is_active_active(lun) and pair.state is PairState.SYNCHRONIZED:
-            return lun.arrays
-        return frozenset((pair.writable,))
 
 
 AS_DESIGNED = Condition()

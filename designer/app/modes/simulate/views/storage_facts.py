@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from designer.app.modes.simulate.views.number_strip import Figure
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
-from designer.drawing.diagram.storage_cards import leading_array
 from designer.drawing.graphics.ink import Role
 from designer.drawing.overlays.storage_state import pair_look, paused_volumes, storage_healths
 from designer.drawing.symbols import display_state
+from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.state import (
     ClusterState,
     FabricCondition,
@@ -121,9 +121,7 @@ class StorageFacts:
         writable: str | tuple[str, ...] = self.design.name_of(pair.writable) if pair.writable else _NONE
         if len(pair.arrays_writable) > 1 or not kind_for(product).has_one_source:
             writable = tuple(map(self.design.name_of, pair.arrays_writable)) or _NONE
-        source = self.design.name_of(
-            leading_array(lun, display_state.Condition(pairs={lun.id: pair_look(self.design, pair)}))
-        )
+        source = self.design.name_of(look_of(self.design, lun).leading_store(pair_look(self.design, pair)))
         detail = msg(
             "{role} {source} · writable: {writable}", role=product.words.source, source=source, writable=writable
         )

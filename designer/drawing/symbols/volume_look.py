@@ -1,0 +1,98 @@
+"""How a volume is drawn, by its kind of storage. The diagram, its overlays and the film's close-up all ask here."""
+
+from typing import ClassVar
+
+from designer.base.texts import Message, msg
+from designer.drawing.symbols.display_state import PairLook
+from designer.model.array import LunPair, PairState
+from designer.model.design import Design
+from designer.storage.arbitration import arbitration_of
+from designer.storage.kind import StorageKind
+from designer.storage.kinds.active_active import ActiveActive
+from designer.storage.kinds.cluster_enabler import ClusterEnabler
+from designer.storage.kinds.storage_replica import StorageReplica
+from designer.storage.lookup import kind_of
+
+
+class VolumeLook:
+    """The defaults draw a volume that is written at one store, with an arrow from that store to the other."""
+
+    names_product: ClassVar[bool] = True
+    """The replication link is labelled with the product."""
+
+    is_between_hosts: ClassVar[bool] = False
+    """The replication link joins the nodes rather than the stores."""
+
+    can_stop: ClassVar[bool] = False
+    """A store that runs is marked as stopped when it has lost the arbitration."""
+
+    closed_copy: ClassVar[Message | None] = None
+    """The state of the copy that is not writable, if the arrays' access states do not apply."""
+
+    reversal: ClassVar[Message] = msg("reversing replication")
+
+    def __init__(self, design: Design, lun: LunPair) -> None:
+        self._design, self._lun = design, lun
+
+    @property
+    def is_two_way(self) -> bool:
+        """Whether hosts write to the volume at both ends."""
+        return False
+
+    @property
+    def has_standby(self) -> bool:
+        """Whether one store's paths only stand by, so that its hosts write through the other."""
+        return False
+
+    def written_at(self, pair: PairLook) -> frozenset[str | None]:
+        """Return the stores to draw as writable; None stands for neither."""
+        if self.is_two_way and pair.state is PairState.SYNCHRONIZED:
+            return self._lun.arrays
+        return frozenset((pair.writable,))
+
+    def leading_store(self, pair: PairLook) -> str:
+        """Return the store that is labelled as the source or, if both are active, as the preferred side."""
+        return pair.source
+
+
+class _ClusterEnablerLook(VolumeLook):
+    names_product = False
+    reversal = msg("swapping R1 and R2")
+
+
+class _StorageReplicaLook(VolumeLook):
+    is_between_hosts = True
+    closed_copy = msg("not mounted")
+
+    def leading_store(self, pair: PairLook) -> str:
+        return pair.writable or pair.source
+
+
+class _ActiveActiveLook(VolumeLook):
+    can_stop = True
+
+    @property
+    def is_two_way(self) -> bool:
+        return arbitration_of(self._design, self._lun).serves_both
+
+    @property
+    def has_standby(self) -> bool:
+        return not self.is_two_way
+
+    def leading_store(self, pair: PairLook) -> str:
+        if arbitration_of(self._design, self._lun).keeps_preference:
+            return self._lun.writable_array
+        return pair.writable or pair.source
+
+
+_LOOKS: dict[type[StorageKind], type[VolumeLook]] = {
+    ClusterEnabler: _ClusterEnablerLook,
+    StorageReplica: _StorageReplicaLook,
+    ActiveActive: _ActiveActiveLook,
+}
+
+
+def look_of(design: Design, lun: LunPair) -> VolumeLook:
+    """Return the look of the volume's kind, or of the kind that it is derived from."""
+    kind = kind_of(design, lun)
+    return next((look for base, look in _LOOKS.items() if isinstance(kind, base)), VolumeLook)(design, lun)
