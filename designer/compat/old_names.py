@@ -289,6 +289,7 @@ MOVED_MODULES: dict[str, str] = {
     "runbook.script": "runbook.writers.script",
     "runbook.sources": "runbook.writers.sources",
     "runbook.storage": "runbook.products.storage",
+    "topology.graph": "compat.ip_graph",
 }
 """Where each released module is now."""
 
@@ -305,7 +306,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "Strikes": "analysis.availability.logic.components:FailureScope",
     },
     "analysis.availability.logic.connectivity": {
-        "Company": "analysis.availability.logic.connectivity:NodeClass",
+        "Company": "topology.reach:NodeClass",
         "Net": "analysis.availability.logic.connectivity:Connectivity",
     },
     "analysis.availability.logic.frequencies": {
@@ -979,6 +980,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     },
     "topology.reach": {
         "arrays_at_paths": "storage.access:arrays_at_paths",
+        "connected_sites": "topology.links:connected_sites",
         "reachable_arrays": "storage.access:reachable_arrays",
         "reaches_witness": "storage.access:reaches_witness",
         "replication_up": "storage.access:replication_up",

@@ -1,117 +1,125 @@
-"""What nodes reach given what is down: arrays, pools, the witness, and whether replication runs."""
+"""What nodes reach: the stores (arrays and pools) and the witness; and whether replication runs between two stores."""
 
+from functools import cached_property
+from typing import Generic
+
+from designer.base.memoize import memoize_last
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.products import switching_of
-from designer.model.storage.product import Switching
 from designer.model.witness import Witness, WitnessKind
-from designer.storage.arbitration import is_remote, mediator_site, witness_arrays
-from designer.storage.pool_quorum import serves_pool
+from designer.storage.arbitration import Mediation, is_remote, mediation_in, mediator_site
+from designer.storage.lookup import kind_of
+from designer.storage.pool_quorum import PoolQuorum
+from designer.topology.algebra import Truth
 from designer.topology.down import Down
-from designer.topology.graph import networks_of
-from designer.topology.links import arrays_connected, connected_sites, has_witness_path
-from designer.topology.reach import partitions
+from designer.topology.reach import Reach, reach_in
+
+
+class Access(Generic[Truth]):
+    """Access to storage and witness, in the algebra of ``reach``. Cluster quorum is not checked."""
+
+    def __init__(self, reach: Reach[Truth], mediation: Mediation[Truth]) -> None:
+        self.reach = reach
+        self.mediation = mediation
+        self._design, self._logic, self._up = reach.design, reach.logic, reach.up
+        self._shares: dict[str, Truth] = {}
+        self._nodes_replicate: dict[frozenset[str], Truth] = {}
+
+    @cached_property
+    def pools(self) -> dict[str, dict[str, Truth]]:
+        """By pool and node id, whether the node's partition can keep the pool online."""
+        quorums = {pool.id: PoolQuorum(self.reach, pool) for pool in self._design.pools}
+        return {pool_id: self.reach.in_partition_that(quorum.is_online) for pool_id, quorum in quorums.items()}
+
+    def stores(self, node: Node) -> dict[str, Truth]:
+        """Return, for each store that the node could use, whether the way to it works. For arrays, it may be down."""
+        return self.reach.host_paths(node) | {pool_id: nodes[node.id] for pool_id, nodes in self.pools.items()}
+
+    def reaches(self, node: Node, store: str) -> Truth:
+        """Whether the node is up and can use the array or pool."""
+        return self._logic.both(self._up("nodes", node.id), self.stores(node).get(store, self._logic.false))
+
+    def reaches_witness(self, node: Node) -> Truth:
+        """Whether the node is up and reaches the file share, disk or cloud witness."""
+        logic, witness = self._logic, self._design.witness
+        if witness is None:
+            return logic.false
+        if witness.kind is WitnessKind.DISK:
+            arrays = self.mediation.witness_arrays.items()
+            way = logic.some(logic.both(presents, self.reaches(node, array)) for array, presents in arrays)
+            return logic.every((self._up("witness"), self._up("sites", node.site), way))
+        if node.site not in self._shares:
+            self._shares[node.site] = logic.both(self._up("witness"), self._reaches_share(node.site, witness))
+        return logic.both(self._shares[node.site], self.reach.connected[node.id])
+
+    def _reaches_share(self, site_id: str, witness: Witness) -> Truth:
+        """Whether a witness path or the IP links lead from the site to the file share or cloud witness.
+
+        Paths to a remote mediator do not lead to a share at a data site.
+        """
+        design, logic, mediator = self._design, self._logic, self._design.mediator
+        way = self.reach.has_witness_path(site_id)
+        if witness.site is None:
+            return way
+        if mediator and is_remote(design, mediator_site(design, mediator)) and not is_remote(design, witness.site):
+            way = logic.false
+        routed = self.reach.sites_connected(site_id, witness.site)
+        return logic.both(self._up("sites", witness.site), logic.either(way, routed))
+
+    def replication_up(self, pair: LunPair) -> Truth:
+        """Whether the two stores are connected and, where the nodes replicate, those are able to."""
+        connected = self.reach.arrays_connected(pair)
+        if not kind_of(self._design, pair).replicates_by_nodes:
+            return connected
+        if pair.arrays not in self._nodes_replicate:
+            self._nodes_replicate[pair.arrays] = self._can_nodes_replicate(pair)
+        return self._logic.both(connected, self._nodes_replicate[pair.arrays])
+
+    def _can_nodes_replicate(self, pair: LunPair) -> Truth:
+        """Whether each store has a connected node at its own site that reaches it, and IP links join the sites (S56).
+
+        Without those links one site's nodes leave the cluster and lose their disks.
+        """
+        logic, reach = self._logic, self.reach
+        sites = {copy.array: self._design.store(copy.array).site or "" for copy in pair.copies}
+        served = (
+            logic.some(
+                logic.both(reach.is_connected(node), self.reaches(node, store)) for node in self._design.nodes_in(site)
+            )
+            for store, site in sites.items()
+        )
+        return logic.both(logic.every(served), reach.sites_connected(*sites.values()))
+
+
+@memoize_last
+def access_in(design: Design, down: Down) -> Access[bool]:
+    """Return the access for one set of failures."""
+    return Access(reach_in(design, down), mediation_in(design, down))
 
 
 def reachable_arrays(design: Design, down: Down, node: Node) -> tuple[str, ...]:
-    """Return the ids of working arrays that the node has a working host path to; none if the node is down."""
+    """Return the ids of the arrays and pools that the node can use, in design order; none if the node is down."""
     return () if node.id in down.nodes else arrays_at_paths(design, down, node)
 
 
 def arrays_at_paths(design: Design, down: Down, node: Node) -> tuple[str, ...]:
-    """Return the ids of working arrays on the node's working host paths, even if the node is down.
-
-    The storage pool counts as one of them while the node's partition can keep it online.
-    """
-    arrays = _arrays_on_fabrics(design, down, node)
-    return (*arrays, design.pools[0].id) if design.pools and node.id in nodes_with_pool(design, down) else arrays
+    """Like :func:`reachable_arrays`, but a node that is down keeps the arrays on its working host paths."""
+    works = access_in(design, down).stores(node)
+    return tuple(store.id for store in design.arrays + design.pools if works.get(store.id))
 
 
 def nodes_with_pool(design: Design, down: Down) -> frozenset[str]:
-    """Return the nodes whose partition has pool quorum and a complete copy. Cluster quorum is not checked."""
-    if down.pool:
-        return frozenset()
-    key = (id(design), down)
-    known = _POOL_CACHE.get(key)
-    if known is None:
-        if len(_POOL_CACHE) >= _POOL_CACHE_SIZE:
-            _POOL_CACHE.clear()
-        serving = (group for group in partitions(design, down) if serves_pool(design, down, group))
-        known = _POOL_CACHE[key] = (design, frozenset[str]().union(*serving))
-    return known[1]
-
-
-_POOL_CACHE: dict[tuple[int, Down], tuple[Design, frozenset[str]]] = {}
-"""Entries hold the design so that its ``id()`` cannot be reused."""
-
-_POOL_CACHE_SIZE = 256
-
-
-def _arrays_on_fabrics(design: Design, down: Down, node: Node) -> tuple[str, ...]:
-    if node.site in down.fabrics:
-        return ()
-    found = []
-    for link in design.san_links_of(node.id):
-        if link.id in down.links or link.carried_by in down.links or link.array in down.arrays:
-            continue
-        # One fabric or storage processor of the site has failed: assume that a single path depended on it.
-        if node.site in down.paths and (link.paths < 2 or node.hbas < 2):
-            continue
-        found.append(link.array)
-    return tuple(array.id for array in design.arrays if array.id in found)
+    """Return the nodes whose partition can keep a pool online."""
+    pools = access_in(design, down).pools.values()
+    return frozenset(node_id for nodes in pools for node_id, is_online in nodes.items() if is_online)
 
 
 def reaches_witness(design: Design, down: Down, node: Node) -> bool:
-    """Whether a running node can reach the file share, disk or cloud witness."""
-    witness = design.witness
-    if witness is None or down.witness or node.id in down.nodes or node.site in down.sites:
-        return False
-    if witness.kind is WitnessKind.DISK:
-        return not set(witness_arrays(design, down)).isdisjoint(reachable_arrays(design, down, node))
-    if not networks_of(node, down) or (witness.site is not None and witness.site in down.sites):
-        return False
-    return (
-        witness.site == node.site
-        or _has_own_path(design, down, node, witness)
-        or _has_routed_path(design, down, node, witness)
-    )
-
-
-def _has_own_path(design: Design, down: Down, node: Node, witness: Witness) -> bool:
-    """Whether a witness path leads to the witness. Paths to a remote mediator do not lead to a share at a data site."""
-    mediator = design.mediator
-    if mediator and is_remote(design, mediator_site(design, mediator)) and not is_remote(design, witness.site):
-        return False
-    return has_witness_path(design, down, node.site)
-
-
-def _has_routed_path(design: Design, down: Down, node: Node, witness: Witness) -> bool:
-    """Whether inter-site IP links connect the node's site to the file share's site."""
-    return witness.site is not None and connected_sites(design, down, node.site, witness.site)
+    """:meth:`Access.reaches_witness` for one set of failures."""
+    return access_in(design, down).reaches_witness(node)
 
 
 def replication_up(design: Design, down: Down, pair: LunPair) -> bool:
-    """Whether both arrays of the pair are up and a replication link between them works.
-
-    Where the nodes replicate, as in Storage Replica, they must also be able to (:func:`nodes_replicate`).
-    """
-    if pair.r2 is None or not arrays_connected(design, down, pair):
-        return False
-    return switching_of(pair) is not Switching.CLUSTER or nodes_replicate(design, down, pair.r1.array, pair.r2.array)
-
-
-def nodes_replicate(design: Design, down: Down, first: str, second: str) -> bool:
-    """Whether nodes of one cluster can replicate between two arrays (S56).
-
-    Each array needs a running node at its own site, with a host path to it and a working network adapter. IP links must
-    connect the sites: otherwise one site's nodes leave the cluster and lose their disks.
-    """
-    sites = []
-    for array in map(design.array, (first, second)):
-        nodes = (node for node in design.nodes_in(array.site) if networks_of(node, down))
-        if not any(array.id in reachable_arrays(design, down, node) for node in nodes):
-            return False
-        sites.append(array.site)
-    is_direct = any({link.a, link.b} == {*sites} and link.id not in down.links for link in design.network_links)
-    return is_direct or connected_sites(design, down, *sites)
+    """:meth:`Access.replication_up` for one set of failures."""
+    return access_in(design, down).replication_up(pair)

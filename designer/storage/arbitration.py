@@ -1,7 +1,10 @@
 """Arbitration between two active-active arrays that have lost contact (docs/storage/active-active.md)."""
 
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from enum import StrEnum
+from functools import cached_property
+from typing import Generic
 
 from designer.base.record import record
 from designer.model.array import LunPair, ReplicationMode
@@ -11,8 +14,9 @@ from designer.model.products import mediator_of, product_for, product_of, switch
 from designer.model.site import SiteRole
 from designer.model.storage.product import Arbitration, Switching
 from designer.model.witness import WitnessKind
+from designer.topology.algebra import BOOLEANS, Truth, first_match
 from designer.topology.down import Down
-from designer.topology.links import arrays_connected, connected_sites, has_witness_path
+from designer.topology.links import Links, arrays_connected
 
 
 class Ground(StrEnum):
@@ -64,41 +68,102 @@ def lacks_preference(lun: LunPair) -> bool:
     return arbitration is not None and arbitration.races
 
 
-def other_side(lun: LunPair, array_id: str) -> str:
-    return next((copy.array for copy in lun.copies if copy.array != array_id), array_id)
+class Mediation(Generic[Truth]):
+    """What active-active arrays decide, in the algebra of ``links``.
+
+    ``missed`` and ``witness_side`` are what they remember from before, as in :class:`Down`.
+    """
+
+    def __init__(self, links: Links[Truth], witness_side: Mapping[str, Truth], *, missed: bool = False) -> None:
+        self._links = links
+        self._design, self._logic, self._up = links.design, links.logic, links.up
+        self._witness_side = witness_side
+        self._missed = missed
+
+    def rulings(self, lun: LunPair, preferred: str) -> Iterator[tuple[Ruling, Truth]]:
+        """Yield the rules for a synchronized LUN whose arrays lose contact. The first that holds decides.
+
+        An array decides only by what it observes: its peer, the mediator, and what the two agreed while connected.
+        """
+        design, logic, other = self._design, self._logic, lun.other_store(preferred)
+        can_ask = not self._missed and not is_frozen(design)
+        heard, other_heard = (self.reaches_mediator(array) if can_ask else logic.false for array in (preferred, other))
+        yield Ruling(other, Ground.MEDIATOR), logic.both(other_heard, logic.negation(heard))
+        yield Ruling(preferred, Ground.UNCONFIRMED), logic.negation(self._up("arrays", preferred))
+        if arbitration_of(design, lun).races:
+            yield Ruling(preferred, Ground.RACE), logic.both(heard, other_heard)
+        yield Ruling(preferred, Ground.PREFERENCE), heard
+        agreed = self._missed or not is_mediated(design, Down(), lun)
+        yield (Ruling(preferred, Ground.PREFERENCE) if agreed else Ruling(None, Ground.DEADLOCK)), logic.true
+
+    def winners(self, lun: LunPair, preferred: str) -> dict[str | None, Truth]:
+        """Return when each array wins the arbitration; None stands for a deadlock."""
+        return first_match(self._logic, ((ruling.winner, holds) for ruling, holds in self.rulings(lun, preferred)))
+
+    def reaches_mediator(self, array_id: str) -> Truth:
+        """Whether a working array reaches a working mediator: by its witness path, or over the LAN."""
+        design, logic, up = self._design, self._logic, self._up
+        if mediator_of(design) is None:
+            return logic.false
+        here = design.array(array_id).site
+        needs = [up("mediator"), up("arrays", array_id), up("sites", here)]
+        if design.mediator is not None:  # the setting alone says nothing about paths
+            needs += [self._has_host(design.mediator), self._leads_to(here, mediator_site(design, design.mediator))]
+        return logic.every(needs)
+
+    def _has_host(self, mediator: Mediator) -> Truth:
+        """Whether the mediator's VM, if it is one, has kept its node and storage. It is assumed not to move."""
+        if mediator.hosted_by is None:
+            return self._logic.true
+        vm = self._design.vm(mediator.hosted_by)
+        disks = (self._up("arrays", self._design.lun(lun_id).writable_array) for lun_id in vm.luns)
+        return self._logic.every((self._up("vms", vm.id), self._up("nodes", vm.node), *disks))
+
+    def _leads_to(self, here: str, there: str | None) -> Truth:
+        logic, links = self._logic, self._links
+        path = links.has_witness_path(here) if is_remote(self._design, there) else logic.false
+        if there is None:
+            return path
+        return logic.both(self._up("sites", there), logic.either(path, links.sites_connected(here, there)))
+
+    @cached_property
+    def witness_arrays(self) -> dict[str, Truth]:
+        """Whether each array presents the witness disk, though it may have failed.
+
+        Both present a mirrored disk while they are connected. After that it is the side that they remember, or else the
+        winner of the arbitration.
+        """
+        logic, witness, lun = self._logic, self._design.witness, witness_mirror(self._design)
+        if witness is None or witness.array is None:
+            return {}
+        if lun is None:
+            return {witness.array: logic.true}
+        connected, winners = self._links.arrays_connected(lun), self.winners(lun, witness.array)
+        undecided = logic.negation(logic.some(self._witness_side.values()))
+        return {
+            array: logic.some((
+                connected,
+                self._witness_side.get(array, logic.false),
+                logic.both(undecided, winners.get(array, logic.false)),
+            ))
+            for array in (witness.array, lun.other_store(witness.array))
+        }  # fmt: skip
+
+
+def mediation_in(design: Design, down: Down) -> Mediation[bool]:
+    """Return the arrays' decisions for one set of failures."""
+    links = Links(design, BOOLEANS, down.is_up)
+    return Mediation(links, dict.fromkeys(down.witness_side, True), missed=down.mediator_missed)
 
 
 def arbitrate(design: Design, down: Down, lun: LunPair, preferred: str) -> Ruling:
-    """Decide which array continues to serve a LUN that was synchronized until its arrays lost contact.
-
-    An array decides only by what it observes: its peer, the mediator, and what the two agreed while connected.
-    """
-    rules, other = arbitration_of(design, lun), other_side(lun, preferred)
-    asking = () if down.mediator_missed or is_frozen(design) else (preferred, other)
-    heard = [array_id for array_id in asking if reaches_mediator(design, down, array_id)]
-    if heard == [other]:
-        return Ruling(other, Ground.MEDIATOR)
-    if preferred in down.arrays:
-        return Ruling(preferred, Ground.UNCONFIRMED)
-    if heard:
-        return Ruling(preferred, Ground.RACE if rules.races and other in heard else Ground.PREFERENCE)
-    agreed = down.mediator_missed or not is_mediated(design, Down(), lun)
-    return Ruling(preferred, Ground.PREFERENCE) if agreed else Ruling(None, Ground.DEADLOCK)
+    """Decide which array continues to serve a LUN that was synchronized until its arrays lost contact."""
+    return next(ruling for ruling, holds in mediation_in(design, down).rulings(lun, preferred) if holds)
 
 
 def reaches_mediator(design: Design, down: Down, array_id: str) -> bool:
-    """Whether a working array reaches a working mediator: at its site, by its witness path, or over the LAN."""
-    mediator, here = mediator_of(design), design.array(array_id).site
-    if mediator is None or down.mediator or array_id in down.arrays or here in down.sites:
-        return False
-    if design.mediator is None:
-        return True  # the setting alone says nothing about paths
-    there = mediator_site(design, mediator)
-    if there in down.sites or _has_lost_host(design, down, mediator):
-        return False
-    if there == here or (is_remote(design, there) and has_witness_path(design, down, here)):
-        return True
-    return there is not None and connected_sites(design, down, here, there)
+    """:meth:`Mediation.reaches_mediator` for one set of failures."""
+    return mediation_in(design, down).reaches_mediator(array_id)
 
 
 def mediator_site(design: Design, mediator: Mediator) -> str | None:
@@ -109,15 +174,6 @@ def mediator_site(design: Design, mediator: Mediator) -> str | None:
 def is_remote(design: Design, site_id: str | None) -> bool:
     """Whether the place is the cloud or a third site, which is where witness paths lead."""
     return site_id is None or design.site(site_id).role is SiteRole.THIRD
-
-
-def _has_lost_host(design: Design, down: Down, mediator: Mediator) -> bool:
-    """Whether the mediator's VM has crashed, or lost its node or storage. It is assumed not to move."""
-    if mediator.hosted_by is None:
-        return False
-    vm = design.vm(mediator.hosted_by)
-    no_disk = any(design.lun(lun_id).writable_array in down.arrays for lun_id in vm.luns)
-    return vm.id in down.vms or vm.node in down.nodes or no_disk
 
 
 def is_frozen(design: Design) -> bool:
@@ -147,18 +203,7 @@ def mirror_on(design: Design, array_id: str | None) -> LunPair | None:
 
 def witness_arrays(design: Design, down: Down) -> tuple[str, ...]:
     """Return the arrays that present the witness disk. They may have failed."""
-    preferred = None if design.witness is None else design.witness.array
-    if preferred is None:
-        return ()
-    lun = witness_mirror(design)
-    if lun is None:
-        return (preferred,)
-    if arrays_connected(design, down, lun):
-        return preferred, other_side(lun, preferred)
-    if down.witness_side:
-        return tuple(sorted(down.witness_side))
-    winner = arbitrate(design, down, lun, preferred).winner
-    return () if winner is None else (winner,)
+    return tuple(array for array, presents in mediation_in(design, down).witness_arrays.items() if presents)
 
 
 def remembered(design: Design, down: Down) -> Down:

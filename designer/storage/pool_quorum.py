@@ -5,77 +5,143 @@ rack lacks some slab as soon as it misses as many nodes as it has copies. If eve
 one slab is missing from all of them. On 1+1, four copies are a nested mirror, with two in each node (S110).
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
+from typing import Generic
 
 from designer.model.design import Design
+from designer.model.pool import StoragePool
 from designer.storage.capacity.pool_capacity import racks_of
+from designer.topology.algebra import BOOLEANS, Truth
 from designer.topology.down import Down
+from designer.topology.links import Links
+
+
+class PoolLayout:
+    """How a pool spreads its copies over the nodes that have drives, by rack."""
+
+    def __init__(self, design: Design, pool: StoragePool | None) -> None:
+        home = None if pool is None else pool.site
+        self.racks = {site: nodes for site, nodes in racks_of(design).items() if home in {None, site}}
+        self.copies = 0 if pool is None else pool.copies
+
+    def copies_in(self, site_id: str) -> int:
+        """Return the number of nodes over which the rack spreads the copies of one slab."""
+        return min(max(self.copies // len(self.racks), 1), len(self.racks[site_id]))
+
+    @property
+    def has_four_copies(self) -> bool:
+        """Whether two equal racks hold two copies each, which Microsoft states to survive a rack and one more fault."""
+        sizes = [(len(nodes), sum(node.drives for node in nodes)) for nodes in self.racks.values()]
+        return self.copies == 4 and len(sizes) == 2 and sizes[0] == sizes[1]
+
+    @property
+    def copies_per_node(self) -> int:
+        """The most copies of one slab that a node holds, on different drives."""
+        return 2 if all(len(nodes) == 1 for nodes in self.racks.values()) and self.has_four_copies else 1
+
+
+class PoolQuorum(Generic[Truth]):
+    """What a partition can do with a pool, provided that it has cluster quorum, in the algebra of ``links``.
+
+    ``members`` tells by node id whether the node is in the partition; a node that it lacks is not.
+    """
+
+    def __init__(self, links: Links[Truth], pool: StoragePool | None) -> None:
+        self._logic, self._up = links.logic, links.up
+        self._layout = PoolLayout(links.design, pool)
+
+    def is_online(self, members: Mapping[str, Truth]) -> Truth:
+        """Whether the partition serves the pool, and the cluster has not taken that offline."""
+        return self._logic.both(self._up("pool"), self.serves(members))
+
+    def serves(self, members: Mapping[str, Truth]) -> Truth:
+        """Whether the partition has a complete copy and pool quorum."""
+        return self._logic.both(self._logic.some(self.complete_racks(members).values()), self.has_quorum(members))
+
+    def complete_racks(self, members: Mapping[str, Truth]) -> dict[str, Truth]:
+        """Return, by site, whether the members hold a current copy of every slab there."""
+        logic, layout = self._logic, self._layout
+        is_nested = layout.copies_per_node > 1
+
+        def is_current(node_id: str) -> Truth:
+            has_all_slabs = logic.true if is_nested else self._up("unrebuilt", node_id)
+            return logic.every((members.get(node_id, logic.false), self._up("stale", node_id), has_all_slabs))
+
+        return {
+            site: logic.at_least(len(nodes) - layout.copies_in(site) + 1, [(is_current(node.id), 1) for node in nodes])
+            for site, nodes in layout.racks.items()
+        }
+
+    def has_quorum(self, members: Mapping[str, Truth]) -> Truth:
+        """Whether the partition has half of the drives or, with four copies, a rack that lacks one node or one drive.
+
+        No source extends the second rule (S87, S88) to further faults, so a failed drive counts until it is replaced,
+        even if its copies have been rebuilt.
+        """
+        logic, ways = self._logic, [self.has_half_of_drives(members)]
+        for nodes in self._layout.racks.values() if self._layout.has_four_copies else ():
+            present = {node.id: members.get(node.id, logic.false) for node in nodes}
+            whole = [(logic.both(here, self._up("drives", node_id)), 1) for node_id, here in present.items()]
+            ways.append(logic.both(logic.some(present.values()), logic.at_least(len(nodes) - 1, whole)))
+        return logic.some(ways)
+
+    def has_half_of_drives(self, members: Mapping[str, Truth]) -> Truth:
+        """Whether the partition meets the general rule of pool quorum (S101).
+
+        Half of the drives is enough: the pool's owner breaks the tie, and ownership follows cluster quorum.
+        """
+        votes = self.drive_votes(members)
+        total = sum(drives for _, drives in votes)
+        return self._logic.at_least(max((total + 1) // 2, 1), votes)
+
+    def drive_votes(self, members: Mapping[str, Truth]) -> list[tuple[Truth, int]]:
+        """Return all drives of the pool as (whether they work in the partition, how many). One per node can fail."""
+        logic, votes = self._logic, list[tuple[Truth, int]]()
+        for nodes in self._layout.racks.values():
+            for node in nodes:
+                here = members.get(node.id, logic.false)
+                votes += [(here, node.drives - 1), (logic.both(here, self._up("drives", node.id)), 1)]
+        return votes
 
 
 def copies_per_rack(design: Design) -> dict[str, int]:
-    """Return, by site, the number of nodes over which the rack spreads the copies of one slab."""
-    racks = racks_of(design)
-    copies = 0 if design.pool is None else design.pool.copies
-    return {site: min(max(copies // len(racks), 1), len(nodes)) for site, nodes in racks.items()}
+    """:meth:`PoolLayout.copies_in` by site, for the design's pool."""
+    layout = PoolLayout(design, design.pool)
+    return {site: layout.copies_in(site) for site in layout.racks}
 
 
 def has_four_copies(design: Design) -> bool:
-    """Whether two equal racks hold two copies each, which Microsoft states to survive a rack and one more fault."""
-    racks = [(len(nodes), sum(node.drives for node in nodes)) for nodes in racks_of(design).values()]
-    return design.pool is not None and design.pool.copies == 4 and len(racks) == 2 and racks[0] == racks[1]
+    return PoolLayout(design, design.pool).has_four_copies
 
 
 def copies_per_node(design: Design) -> int:
-    """Return the most copies of one slab that a node holds, on different drives."""
-    return 2 if has_four_copies(design) and set(copies_per_rack(design).values()) == {1} else 1
+    return PoolLayout(design, design.pool).copies_per_node
 
 
 def drive_votes(design: Design, down: Down, node_ids: Collection[str]) -> tuple[int, int]:
     """Return the working drives in these nodes, and all drives of the pool. Failed drives stay in the total."""
-    holders = [node for node in design.nodes if node.drives]
-    held = sum(node.drives - (node.id in down.drives) for node in holders if node.id in node_ids)
-    return held, sum(node.drives for node in holders)
+    votes = _quorum_in(design, down).drive_votes(dict.fromkeys(node_ids, True))
+    return sum(drives for works, drives in votes if works), sum(drives for _, drives in votes)
 
 
 def has_half_of_drives(design: Design, down: Down, node_ids: Collection[str]) -> bool:
-    """Whether these nodes meet the general rule of pool quorum (S101).
-
-    Half of the drives is enough: the pool's owner breaks the tie, and ownership follows cluster quorum.
-    """
-    held, total = drive_votes(design, down, node_ids)
-    return 0 < total <= 2 * held
+    return _quorum_in(design, down).has_half_of_drives(dict.fromkeys(node_ids, True))
 
 
 def has_pool_quorum(design: Design, down: Down, node_ids: Collection[str]) -> bool:
-    """Whether these nodes have pool quorum, provided that they have cluster quorum.
-
-    With four copies, one rack that lacks one node or one drive is enough (S87, S88). No source extends that to further
-    faults, so a failed drive counts until it is replaced, even if its copies have been rebuilt.
-    """
-    if has_half_of_drives(design, down, node_ids):
-        return True
-    return has_four_copies(design) and any(
-        any(node.id in node_ids for node in nodes)
-        and sum(node.id not in node_ids or node.id in down.drives for node in nodes) <= 1
-        for nodes in racks_of(design).values()
-    )
+    return _quorum_in(design, down).has_quorum(dict.fromkeys(node_ids, True))
 
 
 def complete_racks(design: Design, down: Down, node_ids: Collection[str]) -> tuple[str, ...]:
     """Return the sites at which these nodes hold a current copy of every slab."""
-    current = frozenset(node_ids) - down.stale
-    if down.unrebuilt and copies_per_node(design) == 1:
-        current -= down.unrebuilt
-    copies = copies_per_rack(design)
-    return tuple(
-        site for site, nodes in racks_of(design).items() if sum(node.id not in current for node in nodes) < copies[site]
-    )
+    racks = _quorum_in(design, down).complete_racks(dict.fromkeys(node_ids, True))
+    return tuple(site for site, is_complete in racks.items() if is_complete)
 
 
 def serves_pool(design: Design, down: Down, node_ids: Collection[str]) -> bool:
     """Whether these connected nodes can keep the volumes online, provided that they have cluster quorum."""
-    return (
-        design.pool is not None
-        and has_pool_quorum(design, down, node_ids)
-        and bool(complete_racks(design, down, node_ids))
-    )
+    return design.pool is not None and _quorum_in(design, down).serves(dict.fromkeys(node_ids, True))
+
+
+def _quorum_in(design: Design, down: Down) -> PoolQuorum[bool]:
+    return PoolQuorum(Links(design, BOOLEANS, down.is_up), design.pool)

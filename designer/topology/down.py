@@ -1,10 +1,18 @@
 """The set of components that are down at an instant, as an immutable value."""
 
+from collections.abc import Hashable
 from dataclasses import fields
+from typing import Literal
 
 from designer.base.record import record
 
 _NONE: frozenset[str] = frozenset()
+
+Failure = Literal[
+    "nodes", "arrays", "sites", "links", "fabrics", "paths", "nics", "vms",
+    "witness", "mediator", "drives", "unrebuilt", "stale", "pool",
+]  # fmt: skip
+"""The fields of :class:`Down` on which reachability depends."""
 
 
 @record
@@ -44,6 +52,11 @@ class Down:
     unrebuilt: frozenset[str] = _NONE
     stale: frozenset[str] = _NONE
     pool: bool = False
+
+    def is_up(self, failure: Failure, element: Hashable = None) -> bool:
+        """Whether the element is free of this failure. The witness, the mediator and the pool need no element."""
+        failed = getattr(self, failure)
+        return not failed if element is None else element not in failed
 
     def plus(self, other: "Down") -> "Down":
         """Return the union of both."""

@@ -1,22 +1,138 @@
-"""The network partitions, given what is down."""
+"""Which nodes exchange heartbeats. Every cluster network carries them (docs/model/quorum.md)."""
 
+from collections.abc import Callable, Mapping
+from functools import cached_property
+from operator import and_
+
+from designer.base.memoize import memoize_last
+from designer.base.record import record
 from designer.model.design import Design
+from designer.model.node import Node
+from designer.topology.algebra import BOOLEANS, Truth, reachable_from
 from designer.topology.down import Down
-from designer.topology.graph import ip_graph, segments_by_node
-from designer.topology.links import connected_sites as connected_sites  # noqa: PLC0414 - also public here
+from designer.topology.links import Links
+
+_Vertex = int | tuple[str, str]
+"""A node class by its index, or the segment of a cluster network inside one site as (network id, site id)."""
+
+
+@record
+class NodeClass:
+    """Nodes of one site on the same networks. Those that are connected exchange heartbeats."""
+
+    site: str
+    networks: tuple[str, ...]
+    nodes: tuple[Node, ...]
+
+
+class Reach(Links[Truth]):
+    """The network partitions, worked out by node class so that the graph does not grow with the number of nodes.
+
+    An adapter that is certainly down puts its node into another class. Those that may be up must fail together.
+    """
+
+    def is_connected(self, node: Node) -> Truth:
+        """Whether the node is up and on some network."""
+        logic, up = self.logic, self.up
+        return logic.every((up("nodes", node.id), up("sites", node.site), logic.some(self._adapters(node).values())))
+
+    def is_isolated(self, node: Node) -> Truth:
+        """Whether the node is up but on no network, and so a partition of its own."""
+        return self.logic.both(self.up("nodes", node.id), self.logic.negation(self.connected[node.id]))
+
+    @cached_property
+    def connected(self) -> dict[str, Truth]:
+        """:meth:`is_connected` by node id, in design order."""
+        return {node.id: self.is_connected(node) for node in self.design.nodes}
+
+    @cached_property
+    def classes(self) -> tuple[NodeClass, ...]:
+        found: dict[tuple[str, tuple[str, ...]], list[Node]] = {}
+        for node in self.design.nodes:
+            networks = [network for network, works in self._adapters(node).items() if works != self.logic.false]
+            found.setdefault((node.site, tuple(sorted(networks))), []).append(node)
+        return tuple(NodeClass(site, networks, tuple(nodes)) for (site, networks), nodes in found.items())
+
+    @cached_property
+    def class_of(self) -> dict[str, int]:
+        """The index of each node's class."""
+        return {node.id: at for at, node_class in enumerate(self.classes) for node in node_class.nodes}
+
+    @cached_property
+    def any_connected(self) -> list[Truth]:
+        """For each class, whether one of its nodes is connected."""
+        return [self.logic.some(self.connected[node.id] for node in one.nodes) for one in self.classes]
+
+    @cached_property
+    def hears(self) -> list[list[Truth]]:
+        """For each two classes, whether their connected nodes exchange heartbeats, directly or through others."""
+        indices, found = range(len(self.classes)), []
+        edges = self._edges()
+        for source in indices:
+            # The source is taken to have a connected node; other classes relay only if they have one.
+            own = [(segment, self.logic.true) for segment, _ in edges.get(source, ())]
+            reached = reachable_from(self.logic, source, edges | {source: own})
+            found.append([reached.get(other, self.logic.false) for other in indices])
+        return found
+
+    def partition(self, node_class: int) -> dict[str, Truth]:
+        """Return, by node id, whether the node is in the partition of this class's connected nodes."""
+        heard, both = self.hears[node_class], self.logic.both
+        return {node_id: both(heard[self.class_of[node_id]], here) for node_id, here in self.connected.items()}
+
+    def in_partition_that(self, holds: Callable[[Mapping[str, Truth]], Truth]) -> dict[str, Truth]:
+        """Return, by node id, whether the node is in a partition whose members satisfy ``holds``."""
+        logic, found = self.logic, {}
+        for at, node_class in enumerate(self.classes):
+            together = holds(self.partition(at))
+            for node in node_class.nodes:
+                alone = self.is_isolated(node)
+                if alone != logic.false:
+                    alone = logic.both(alone, holds({node.id: logic.true}))
+                found[node.id] = logic.either(logic.both(self.connected[node.id], together), alone)
+        return found
+
+    def _adapters(self, node: Node) -> dict[str, Truth]:
+        """Return whether the node's adapter works, by network. A node with none entered is on every network."""
+        if not node.nics:
+            return dict.fromkeys(self._networks, self.logic.true)
+        return {nic.network: self.up("nics", (node.id, nic.network)) for nic in node.nics}
+
+    def _edges(self) -> dict[_Vertex, list[tuple[_Vertex, Truth]]]:
+        """Join each class to its segments, and segments by inter-site links. One with no networks entered has all."""
+        edges: dict[_Vertex, list[tuple[_Vertex, Truth]]] = {}
+        for at, node_class in enumerate(self.classes):
+            for network in node_class.networks:
+                edges.setdefault(at, []).append(((network, node_class.site), self.any_connected[at]))
+                edges.setdefault((network, node_class.site), []).append((at, self.logic.true))
+        for link in self.design.network_links:
+            works = self.ip_link_works(link)
+            for network in link.networks or self._networks:
+                edges.setdefault((network, link.a), []).append(((network, link.b), works))
+                edges.setdefault((network, link.b), []).append(((network, link.a), works))
+        return edges
+
+    @cached_property
+    def _networks(self) -> tuple[str, ...]:
+        """The ids of the cluster networks; a design without any has one that is nameless."""
+        return tuple(network.id for network in self.design.networks) or ("",)
+
+
+@memoize_last
+def reach_in(design: Design, down: Down) -> Reach[bool]:
+    """Return the reachability for one set of failures."""
+    return Reach(design, BOOLEANS, down.is_up)
 
 
 def partitions(design: Design, down: Down) -> tuple[tuple[str, ...], ...]:
-    """Return the groups of running nodes that can exchange heartbeats (connected components).
+    """Return the groups of running nodes that can exchange heartbeats.
 
     Nodes within a group, and groups by their first node, are in design order.
     """
-    import networkx as nx  # noqa: PLC0415 - takes 0.2 s, and diagrams do not need it
-
-    segments = segments_by_node(design, down)
-    parts = enumerate(nx.connected_components(ip_graph(design, down, segments)))
-    part_of = {segment: number for number, part in parts for segment in part}
-    found: dict[str | int, list[str]] = {}
-    for node_id, own in segments.items():
-        found.setdefault(part_of[own[0]] if own else node_id, []).append(node_id)
-    return tuple(tuple(group) for group in found.values())
+    reach = reach_in(design, down)
+    heard = [tuple(map(and_, row, reach.any_connected)) for row in reach.hears]  # equal within a partition
+    found: dict[str | tuple[bool, ...], list[str]] = {}
+    for node_id, is_connected in reach.connected.items():
+        if node_id not in down.nodes:
+            found.setdefault(heard[reach.class_of[node_id]] if is_connected else node_id, []).append(node_id)
+    return tuple(map(tuple, found.values()))

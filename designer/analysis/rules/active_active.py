@@ -18,7 +18,7 @@ from designer.resilience.evaluation.name_lists import named
 from designer.storage.arbitration import lacks_preference, witness_mirror
 from designer.storage.selection import arbitrated_volumes
 from designer.topology.down import Down
-from designer.topology.reach import connected_sites
+from designer.topology.links import connected_sites
 
 
 def preferences_differ(design: Design) -> Iterator[Observation]:

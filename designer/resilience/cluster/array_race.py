@@ -4,7 +4,9 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.storage.arbitration import Ruling, arbitrate, lacks_preference
+from designer.topology.algebra import BOOLEANS, Truth
 from designer.topology.down import Down
+from designer.topology.links import Links
 
 
 def ruling_on(design: Design, down: Down, lun: LunPair, preferred: str) -> Ruling:
@@ -13,15 +15,23 @@ def ruling_on(design: Design, down: Down, lun: LunPair, preferred: str) -> Rulin
 
 
 def favoured_array(design: Design, down: Down, lun: LunPair, preferred: str) -> str:
-    """Return the array that wins a tie: the preferred one or, without a preference, the one that does more harm.
+    """:func:`favoured_arrays` for one set of failures."""
+    favoured = favoured_arrays(Links(design, BOOLEANS, down.is_up), lun, preferred)
+    return next(array for array, holds in favoured.items() if holds)
+
+
+def favoured_arrays(links: Links[Truth], lun: LunPair, preferred: str) -> dict[str, Truth]:
+    """Return when each array wins a tie: the preferred one or, without a preference, the one that does more harm.
 
     That is a failed array, or else the one away from the site that keeps quorum when the sites lose contact.
     """
     if not lacks_preference(lun):
-        return preferred
+        return {preferred: links.logic.true}
+    design = links.design
     site = site_with_quorum_after_split(design, {design.array(array).site for array in lun.arrays})
     near = next((copy.array for copy in lun.copies if design.array(copy.array).site == site), lun.writable_array)
-    return near if near in down.arrays else lun.other_store(near)
+    works = links.up("arrays", near)
+    return {near: links.logic.negation(works), lun.other_store(near): works}
 
 
 def site_with_quorum_after_split(design: Design, sites: set[str]) -> str | None:

@@ -5,15 +5,15 @@ from itertools import combinations
 
 import pytest
 
-from designer.analysis.availability.logic.bdd import FALSE, Bdd
+from designer.analysis.availability.logic.bdd import Bdd
+from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ElementStates
-from designer.analysis.availability.logic.mediation import Mediation
-from designer.analysis.availability.logic.site_links import SiteLinks
 from designer.analysis.caveats import caveats
 from designer.analysis.rules.active_active import preferences_differ
 from designer.model.design import Design
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.storage_change import MediatorPlace
+from designer.resilience.cluster.array_race import favoured_arrays
 from designer.resilience.cluster.fault_syntax import down_by, parse_target
 from designer.resilience.evaluation.matrix import events_of, row
 from designer.storage.arbitration import reaches_mediator
@@ -60,8 +60,13 @@ def by_engine(design: Design, event: str) -> set[str]:
 def by_bdd(design: Design, event: str) -> set[str]:
     diagram, lun, (losses,) = Bdd(), design.luns[0], parse_target(event, design)
     lost = ElementStates(design, diagram, [(diagram.down(at), (loss,)) for at, loss in enumerate(losses)])
-    winners = Mediation(lost, SiteLinks(lost)).winners(lun, lun.writable_array)
-    return {array for array in lun.arrays if diagram.value(winners.get(array, FALSE), lambda _: True)}
+    access = Connectivity(design, diagram, lost).access
+
+    def holding(conditions):
+        return {key for key, when in conditions.items() if diagram.value(when, lambda _: True)}
+
+    (favoured,) = holding(favoured_arrays(access.reach, lun, lun.writable_array))
+    return holding(access.mediation.winners(lun, favoured)) - {None}
 
 
 @pytest.mark.parametrize("product", ACTIVE_ACTIVE)

@@ -16,21 +16,27 @@ class _Winners:
     ``by_node`` lists the winners per node where two classes could otherwise win at once.
     """
 
-    companies: tuple[int, ...]
-    lonely: dict[str, int]
+    classes: tuple[int, ...]
+    isolated: dict[str, int]
     by_node: dict[str, int] | None = None
 
 
 class Arbitration:
-    """BDDs for which nodes keep quorum under fixed votes. Mirrors ``count_votes``."""
+    """BDDs for which nodes keep quorum under fixed votes (docs/model/quorum.md).
+
+    A partition wins with a majority of its own, or else with the witness. The count goes by node class, which keeps the
+    BDDs of a large cluster small; ``count_votes`` lists the partitions of one state instead.
+    """
 
     def __init__(self, net: Connectivity, votes: Votes) -> None:
         self.design = net.design
         self.diagram = net.diagram
         self.net = net
+        self.reach = net.reach
         self.votes = votes
+        self._isolated = {node.id: net.reach.is_isolated(node) for node in self.design.nodes}
         own = {node.id: int(votes.of((node.id,)) >= votes.need) for node in self.design.nodes}
-        majority = tuple(self.net.has_votes(at, votes.need, votes) for at in range(len(self.net.companies)))
+        majority = tuple(self.net.has_votes(at, votes.need, votes) for at in range(len(self.reach.classes)))
         self._ways = [(TRUE, _Winners(majority, own))]
         if votes.witness:
             first = self.some_living(dict.fromkeys(own, TRUE))
@@ -45,22 +51,22 @@ class Arbitration:
 
     def some_living(self, conditions: dict[str, int]) -> int:
         """Return the BDD for "some node has quorum and its condition holds"."""
-        net, diagram, found = self.net, self.diagram, FALSE
+        reach, diagram, found = self.reach, self.diagram, FALSE
         apart: dict[int, list[int]] = {}
         for node_id, condition in conditions.items():
-            here = diagram.both(net.present[node_id], condition)
-            apart.setdefault(net.company_of[node_id], []).append(here)
-        by_company = {at: diagram.some(ways) for at, ways in apart.items()}
+            here = diagram.both(reach.connected[node_id], condition)
+            apart.setdefault(reach.class_of[node_id], []).append(here)
+        by_class = {at: diagram.some(ways) for at, ways in apart.items()}
         for when, winners in self._ways:
             if winners.by_node is not None:
                 won = diagram.some(diagram.both(winners.by_node[member], way) for member, way in conditions.items())
             else:
-                won = diagram.some(diagram.both(winners.companies[at], way) for at, way in by_company.items())
+                won = diagram.some(diagram.both(winners.classes[at], way) for at, way in by_class.items())
                 won = diagram.either(
                     diagram.some(
-                        diagram.every((winners.lonely[member], net.alone[member], way))
+                        diagram.every((winners.isolated[member], self._isolated[member], way))
                         for member, way in conditions.items()
-                        if winners.lonely[member] != FALSE
+                        if winners.isolated[member] != FALSE
                     ),
                     won,
                 )
@@ -72,56 +78,62 @@ class Arbitration:
         net, diagram, votes = self.net, self.diagram, self.votes
         lacking = votes.need - votes.witness
         members = frozenset(votes.members)
+        at_witness = {node.id: net.access.reaches_witness(node) for node in self.design.nodes}
         rivals = []
-        for at in range(len(net.companies)):
-            rival = diagram.both(net.has_votes(at, lacking, votes), net.witness_for(at))
+        for at in range(len(self.reach.classes)):
+            rival = diagram.both(net.has_votes(at, lacking, votes), self._contains(at, at_witness))
             rivals.append(diagram.both(rival, self._contains_any(at, members)))
-        lonely = {
-            node.id: net.witness_disk(node) if votes.of((node.id,)) >= lacking and node.id in members else FALSE
-            for node in self.design.nodes
-        }
+        isolated = {
+            node_id: diagram.both(self._isolated[node_id], way) if votes.of((node_id,)) >= lacking else FALSE
+            for node_id, way in at_witness.items()
+        } | dict.fromkeys(self.design.node_ids - members, FALSE)
         site = favoured_site(self.design)
         at_site = frozenset(node.id for node in self.design.nodes if node.site == site)
         favoured = [diagram.both(rival, self._contains_any(at, at_site)) for at, rival in enumerate(rivals)]
-        lonely_favoured = {node_id: way if node_id in at_site else FALSE for node_id, way in lonely.items()}
-        none_favoured = diagram.negation(self._some_win(favoured, lonely_favoured))
+        isolated_favoured = {node_id: way if node_id in at_site else FALSE for node_id, way in isolated.items()}
+        none_favoured = diagram.negation(self._some_win(favoured, isolated_favoured))
         others = [diagram.both(rival, none_favoured) for rival in rivals]
-        lonely_others = {node_id: diagram.both(way, none_favoured) for node_id, way in lonely.items()}
-        return self._break_tie(favoured, lonely_favoured), self._break_tie(others, lonely_others)
+        isolated_others = {node_id: diagram.both(way, none_favoured) for node_id, way in isolated.items()}
+        return self._break_tie(favoured, isolated_favoured), self._break_tie(others, isolated_others)
 
-    def _some_win(self, of_company: Sequence[int], of_lonely: dict[str, int]) -> int:
+    def _some_win(self, of_class: Sequence[int], of_isolated: dict[str, int]) -> int:
         """Return the BDD for "some partition or isolated node wins"."""
-        net, diagram = self.net, self.diagram
-        together = (diagram.both(here, wins) for here, wins in zip(net.any_present, of_company, strict=True))
-        alone = (diagram.both(net.alone[node_id], wins) for node_id, wins in of_lonely.items() if wins != FALSE)
+        reach, diagram = self.reach, self.diagram
+        together = (diagram.both(here, wins) for here, wins in zip(reach.any_connected, of_class, strict=True))
+        alone = (diagram.both(self._isolated[node_id], wins) for node_id, wins in of_isolated.items() if wins != FALSE)
         return diagram.either(diagram.some(together), diagram.some(alone))
 
-    def _wins_by_node(self, of_company: Sequence[int], of_lonely: dict[str, int]) -> dict[str, int]:
+    def _wins_by_node(self, of_class: Sequence[int], of_isolated: dict[str, int]) -> dict[str, int]:
         """Return, per node, the BDD for "it wins, with its partition or in isolation"."""
-        net, diagram = self.net, self.diagram
+        reach, diagram = self.reach, self.diagram
         return {
             node.id: diagram.either(
-                diagram.both(net.present[node.id], of_company[net.company_of[node.id]]),
-                diagram.both(net.alone[node.id], of_lonely[node.id]),
+                diagram.both(reach.connected[node.id], of_class[reach.class_of[node.id]]),
+                diagram.both(self._isolated[node.id], of_isolated[node.id]),
             )
             for node in self.design.nodes
         }
 
-    def _contains_any(self, company: int, nodes: frozenset[str]) -> int:
+    def _contains_any(self, node_class: int, nodes: frozenset[str]) -> int:
         """Return the BDD for "this class's partition contains one of the nodes"."""
-        net, diagram = self.net, self.diagram
-        if all(node.id in nodes for node in net.companies[company].nodes):
+        if all(node.id in nodes for node in self.reach.classes[node_class].nodes):
             return TRUE
-        return diagram.some(
-            diagram.both(net.hears[company, net.company_of[node_id]], net.present[node_id]) for node_id in sorted(nodes)
-        )
+        return self._contains(node_class, dict.fromkeys(nodes, TRUE))
 
-    def _break_tie(self, companies: list[int], lonely: dict[str, int]) -> _Winners:
+    def _contains(self, node_class: int, conditions: dict[str, int]) -> int:
+        """Return the BDD for "this class's partition contains a node whose condition holds"."""
+        reach, diagram, found = self.reach, self.diagram, FALSE
+        for heard, other in zip(reach.hears[node_class], reach.classes, strict=True):
+            ways = (diagram.both(reach.connected[node.id], conditions.get(node.id, FALSE)) for node in other.nodes)
+            found = diagram.either(diagram.both(heard, diagram.some(ways)), found)
+        return found
+
+    def _break_tie(self, classes: list[int], isolated: dict[str, int]) -> _Winners:
         """Break ties in favour of the candidate that contains the first node in design order."""
         diagram = self.diagram
-        if not self._can_clash(companies, lonely):
-            return _Winners(tuple(companies), lonely)
-        wins = self._wins_by_node(companies, lonely)
+        if not self._can_clash(classes, isolated):
+            return _Winners(tuple(classes), isolated)
+        wins = self._wins_by_node(classes, isolated)
         found = dict.fromkeys(wins, FALSE)
         open_yet = TRUE
         for node_id, win in wins.items():
@@ -132,17 +144,17 @@ class Arbitration:
                     found[other] = diagram.either(
                         diagram.both(chosen, self.stand_together(node_id, other)), found[other]
                     )
-        return _Winners(tuple(companies), lonely, found)
+        return _Winners(tuple(classes), isolated, found)
 
-    def _can_clash(self, companies: list[int], lonely: dict[str, int]) -> bool:
-        net, diagram = self.net, self.diagram
-        if any(way != FALSE for way in lonely.values()):
+    def _can_clash(self, classes: list[int], isolated: dict[str, int]) -> bool:
+        reach, diagram = self.reach, self.diagram
+        if any(way != FALSE for way in isolated.values()):
             return True
-        pairs = combinations(range(len(companies)), 2)
+        pairs = combinations(range(len(classes)), 2)
         return any(
             diagram.every((
-                companies[first], companies[other], net.any_present[first], net.any_present[other],
-                diagram.negation(net.hears[first, other]),
+                classes[first], classes[other], reach.any_connected[first], reach.any_connected[other],
+                diagram.negation(reach.hears[first][other]),
             )) != FALSE
             for first, other in pairs
         )  # fmt: skip
@@ -151,6 +163,6 @@ class Arbitration:
         """Return the BDD for "both nodes are in one partition", given that the first is in one."""
         if one == other:
             return TRUE
-        net, diagram = self.net, self.diagram
-        heard = net.hears[net.company_of[one], net.company_of[other]]
-        return diagram.every((net.present[one], net.present[other], heard))
+        reach, diagram = self.reach, self.diagram
+        heard = reach.hears[reach.class_of[one]][reach.class_of[other]]
+        return diagram.every((reach.connected[one], reach.connected[other], heard))

@@ -5,6 +5,7 @@ have smaller indices than their parents, so traversals are plain loops. A true v
 """
 
 from collections.abc import Callable, Iterable, Sequence
+from functools import cache
 
 TERMINALS = 6
 FALSE, TRUE = 0, 1
@@ -13,7 +14,12 @@ _NO_SET = range(0)
 
 
 class Bdd:
-    """A BDD manager with a unique table and operation caches. The variable order is 0, 1, 2, … from the root."""
+    """A BDD manager with a unique table and operation caches. The variable order is 0, 1, 2, … from the root.
+
+    It is an :class:`~designer.topology.algebra.Algebra`.
+    """
+
+    true, false = TRUE, FALSE
 
     def __init__(self) -> None:
         self.variable: list[int] = [_LAST] * TERMINALS
@@ -131,6 +137,23 @@ class Bdd:
         for function in reversed(tuple(functions)):
             found = self.either(function, found)
         return found
+
+    def at_least(self, need: int, weighted: Sequence[tuple[int, int]]) -> int:
+        """Return the BDD for "the weights of the true functions add up to ``need``". Pass them in variable order."""
+        weights: dict[int, int] = {}
+        for function, weight in weighted:
+            weights[function] = weights.get(function, 0) + weight
+        terms = list(weights.items())
+
+        @cache
+        def from_term(at: int, lacking: int, left: int) -> int:
+            if not 0 < lacking <= left:
+                return TRUE if lacking <= 0 else FALSE
+            function, weight = terms[at]
+            counted = from_term(at + 1, lacking - weight, left - weight)
+            return self.choose(function, counted, from_term(at + 1, lacking, left - weight))
+
+        return from_term(0, need, sum(weights.values()))
 
     def crossed(self, first: int, second: int, pairs: frozenset[tuple[int, int]]) -> int:
         """Return the BDD for "the terminals of the two functions form one of ``pairs``"."""

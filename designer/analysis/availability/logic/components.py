@@ -21,6 +21,7 @@ from designer.model.reliability import Grade, PartFigures, PartKind, Reliability
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
+from designer.storage.lookup import spans_racks
 
 
 class FailureScope(Enum):
@@ -167,7 +168,7 @@ def wire(
 
 def graded_for(design: Design, figures: PartFigures) -> PartFigures:
     """The catalogue's site figures are those of data centres; for the racks of a campus they are only an estimate."""
-    if design.pool is None or figures.is_typed or figures.kind not in {PartKind.SITE, PartKind.DISASTER}:
+    if not spans_racks(design) or figures.is_typed or figures.kind not in {PartKind.SITE, PartKind.DISASTER}:
         return figures
     return replace(figures, grade=Grade.JUDGEMENT)
 

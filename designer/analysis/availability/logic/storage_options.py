@@ -5,19 +5,19 @@ from dataclasses import dataclass, field
 from itertools import combinations, product
 
 from designer.analysis.availability.logic.bdd import FALSE, TRUE
+from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ArrayPair, array_pairs
-from designer.analysis.availability.logic.storage_access import StorageAccess
 from designer.model.array import LunPair, PairState
 from designer.model.node import Node
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.resilience.cluster.array_race import favoured_arrays
 from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.failover_kind import FailoverKind
 from designer.resilience.failover.options import has_direct_access, has_enabler, is_configured, options
 from designer.resilience.failover.storage_plan import moved_together
-from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.storage_replica import is_replica
 from designer.storage.io_pause import exceeds_disk_timeout
 from designer.storage.lookup import kind_of
+from designer.topology.algebra import first_match
 
 
 @dataclass(frozen=True)
@@ -48,14 +48,15 @@ _Fate = tuple[bool, tuple[str | None, ...]]
 class StorageOptions:
     """The storage options after replication between the array pairs ``cut`` has failed, which led to ``before``."""
 
-    def __init__(self, access: StorageAccess, before: Condition, cut: frozenset[ArrayPair]) -> None:
-        self.design = access.design
-        self.diagram = access.diagram
-        self._access = access
+    def __init__(self, net: Connectivity, before: Condition, cut: frozenset[ArrayPair]) -> None:
+        self.design = net.design
+        self.diagram = net.diagram
+        self._access = net.access
         self._before = before
         self._linked = frozenset(array_pairs(self.design)) - cut
         self._options: dict[object, StorageOption] = {}
         self._at: dict[object, list[tuple[StorageOption, int]]] = {}
+        self._fates_by_kind: dict[object, dict[_Fate, int]] = {}
         self._keys: dict[tuple[str, bool], object] = {}
 
     def at(self, vm: VirtualMachine, group: ResourceGroup | None, node: Node) -> list[tuple[StorageOption, int]]:
@@ -64,7 +65,7 @@ class StorageOptions:
         if key not in self._at:
             diagram, found = self.diagram, dict[StorageOption, int]()
             luns = [self.design.lun(lun_id) for lun_id in moved_together(self.design, vm)]
-            wired = sorted(self._access.stores_of(node) & {array for lun in luns for array in lun.arrays})
+            wired = sorted(self._access.stores(node).keys() & {array for lun in luns for array in lun.arrays})
             for fates, then in self._fates_of(luns):
                 for stores, reached in self._reached(node, wired):
                     if (when := diagram.both(then, reached)) != FALSE:
@@ -79,7 +80,7 @@ class StorageOptions:
     def long_pause(self, vm: VirtualMachine) -> int:
         """Return the BDD for "the arrays arbitrate, and the VM's I/O stops for longer than the disk timeout"."""
         design = self.design
-        luns = (lun for lun in map(design.lun, vm.luns) if is_active_active(lun) and not lun.domino)
+        luns = (lun for lun in map(design.lun, vm.luns) if kind_of(design, lun).has_mediator and not lun.domino)
         slow = (lun for lun in luns if exceeds_disk_timeout(design, kind_of(design, lun).io_pause_us(design, lun)))
         return self.diagram.some(when for lun in slow for (_, winner), when in self._fates(lun).items() if winner)
 
@@ -111,17 +112,20 @@ class StorageOptions:
             yield fates, self.diagram.every(when for _, when in chosen)
 
     def _fates(self, lun: LunPair) -> dict[_Fate, int]:
-        diagram, net, pair = self.diagram, self._access.net, self._before.pair(lun.id)
-        if lun.arrays not in self._linked:
-            return {(False, ()): TRUE}
-        works = net.lost.replicates(lun.arrays)
-        if is_replica(lun):
-            works = diagram.both(works, self._access.nodes_replicate(lun.arrays))
-        broken = diagram.negation(works)
-        if not is_active_active(lun) or pair.state is not PairState.SYNCHRONIZED:
-            return {(True, ()): works, (False, ()): broken}
-        winners = net.mediation.winners(lun, pair.writable)
-        return {(True, ()): works, **{(False, (one,)): diagram.both(broken, when) for one, when in winners.items()}}
+        kind = self._kind(lun)
+        if kind not in self._fates_by_kind:
+            self._fates_by_kind[kind] = first_match(self.diagram, self._fate_rules(lun))
+        return self._fates_by_kind[kind]
+
+    def _fate_rules(self, lun: LunPair) -> Iterator[tuple[_Fate, int]]:
+        access, pair = self._access, self._before.pair(lun.id)
+        if lun.arrays in self._linked:
+            yield (True, ()), access.replication_up(lun)
+            if kind_of(self.design, lun).has_mediator and pair.state is PairState.SYNCHRONIZED:
+                for favoured, then in favoured_arrays(access.reach, lun, pair.writable).items():
+                    for winner, when in access.mediation.winners(lun, favoured).items():
+                        yield (False, (winner,)), self.diagram.both(then, when)
+        yield (False, ()), TRUE
 
     def _evaluate(
         self, vm: VirtualMachine, node: Node, *, stores: tuple[str, ...], fates: Mapping[object, _Fate]

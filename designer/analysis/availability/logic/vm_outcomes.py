@@ -13,7 +13,6 @@ from designer.analysis.availability.logic.components import Gate, Wiring
 from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ArrayPair, ElementStates, array_pairs
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator
-from designer.analysis.availability.logic.storage_access import StorageAccess
 from designer.analysis.availability.logic.storage_options import StorageOptions
 from designer.model.design import Design
 from designer.model.era import facts
@@ -29,7 +28,7 @@ from designer.resilience.evaluation.verdict import evaluate
 from designer.resilience.failover.options import (
     failovers_of,
 )
-from designer.storage.pool_repair import uses_pool
+from designer.storage.lookup import kind_of
 from designer.storage.volumes import leaves_volumes_behind
 
 MOST_JUDGED = 40_000
@@ -50,7 +49,6 @@ class SharedBdds:
         gates = [(self._gate(effect.gate, number), effect.losses) for effect in wiring.effects]
         self.lost = ElementStates(self.design, self.diagram, gates)
         self.net = Connectivity(self.design, self.diagram, self.lost, abridged=abridged)
-        self.access = StorageAccess(self.net)
         self._arbitrations: dict[Votes, Arbitration] = {}
         self.takes_limits_lightly = False
 
@@ -132,7 +130,7 @@ class ReplicationCase:
         self.before, self.earlier = self._condition()
         self.arbitration = ground.arbitration(self.before.votes)
         self.pairs = array_pairs(design)
-        self.storage = StorageOptions(ground.access, self.before, cut)
+        self.storage = StorageOptions(ground.net, self.before, cut)
         self._start_cache: dict[object, _StartConditions] = {}
         self._unaffected_cache: dict[object, int] = {}
         self._redirect_cache: dict[object, int] = {}
@@ -290,7 +288,7 @@ class ReplicationCase:
         if vm.luns:
             node = self.design.node(home)
             keeps = self.diagram.some(when for way, when in self.storage.at(vm, group, node) if way.keeps)
-        if group is None and not uses_pool(self.design, vm):
+        if group is None and all(kind_of(self.design, self.design.lun(lun)).has_arrays for lun in vm.luns):
             return self.diagram.both(self.lost.up("nodes", home), keeps)
         itself = self.arbitration.some_living({home: keeps})
         if not on_shared_volumes(self.design, vm):
@@ -337,8 +335,7 @@ class ReplicationCase:
                 living = self.lost.up("nodes", node.id)
                 features.append(living)
             features += [
-                diagram.both(living, self.ground.access.reaches(node, store))
-                for store in sorted(self.ground.access.stores_of(node))
+                diagram.both(living, works) for _, works in sorted(self.ground.net.access.stores(node).items())
             ]
         if self._shows_too_many_cells(cells[0], features):
             return None
