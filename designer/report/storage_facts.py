@@ -45,7 +45,7 @@ def arbitration_text(design: Design, arbitration: Arbitration) -> Message:
     return sentences(
         link,
         msg("After an array failure, the mediator lets the other array continue."),
-        msg("{title}.", title=graded(both, arbitration.needs_mediator)),
+        msg("{title}.", title=_assumed(both)),
     )
 
 
@@ -98,10 +98,14 @@ def capacity_facts(design: Design, pool: StoragePool) -> Iterator[Fact]:
     yield msg("Allocated to volumes"), _size(capacity.volumes_gib)
 
 
-def graded(value: Text, limit: Limit[int] | Limit[bool]) -> Message:
+def graded(value: Text, limit: Limit[int]) -> Message:
     """Add the vendor's documents for the figure, or say that it is assumed."""
     if limit.standing is Standing.PUBLISHED:
         return sentences(msg("{value}", value=value), *citations(limit.references))
+    return _assumed(value)
+
+
+def _assumed(value: Text) -> Message:
     return msg("{value} ({origin})", value=value, origin=msg("assumed"))
 
 

@@ -76,8 +76,6 @@ def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) ->
                 product=product_of(design, lun).label,
                 mediator=arbiter,
             )
-            if arbitration_of(design, lun).needs_mediator.standing is Standing.PUBLISHED:
-                return text
             return msg("{what} The vendor should confirm this.", what=text)
 
 

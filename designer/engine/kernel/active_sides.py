@@ -46,6 +46,8 @@ def with_open_sides(
         winner = sides[0]
     else:
         return after
+    if winner != before.source and not arbitration_of(plan.design, lun).resumes_after_failover:
+        after = replace(after, by_hand=True)
     return served_by(lun, after, winner)
 
 

@@ -206,7 +206,7 @@ class PairCondition:
     ``source`` is the array that currently has the R1 personality, ``target`` the one with R2. ``writable`` is the array
     that the cluster's hosts use; ``source_access`` and ``target_access`` give host access at each side. ``copy`` is the
     age of the passive copy, and ``stale_since_us`` the time at which replication to it stopped (None while it is
-    replicated). ``by_hand`` means that an administrator has suspended the pair.
+    replicated). ``by_hand`` means that only an administrator can resume the pair.
 
     See docs/model/storage.md.
     """

@@ -101,9 +101,7 @@ SRDF_METRO = StorageProduct(
     sources=("S28", "S36"),
     families=frozenset({ArrayFamily.VMAX, ArrayFamily.POWERMAX}),
     array=(ArrayFamily.POWERMAX, "PowerMax 2500"),
-    arbitration=Arbitration(
-        "Witness", io_pause_s=Limit(15, (), _ASSUMED), needs_mediator=Limit(value=True, standing=_VERIFY)
-    ),
+    arbitration=Arbitration("Witness", io_pause_s=Limit(15, (), _ASSUMED)),
     max_rtt_us=limits.SRDF_METRO_RTT_US,
     licences=_SRDF_LICENCES,
 )
@@ -118,9 +116,7 @@ VPLEX_METRO = StorageProduct(
     ),
     sources=("S41",),
     array=(ArrayFamily.OTHER, "VPLEX"),
-    arbitration=Arbitration(
-        "VPLEX Witness", io_pause_s=Limit(15, (), _ASSUMED), needs_mediator=Limit(value=True, standing=_VERIFY)
-    ),
+    arbitration=Arbitration("VPLEX Witness", io_pause_s=Limit(15, (), _ASSUMED)),
     max_rtt_us=limits.VPLEX_RTT_US,
     resumes=True,
 )
@@ -137,7 +133,6 @@ ACTIVECLUSTER = StorageProduct(
     arbitration=Arbitration(
         "Mediator",
         io_pause_s=Limit(30, (), _VERIFY),
-        needs_mediator=Limit(value=True, standing=_VERIFY),
         races=True,
         keeps_preference=True,
         in_cloud=True,
@@ -163,8 +158,8 @@ PEER_PERSISTENCE = StorageProduct(
     arbitration=Arbitration(
         "Quorum Witness",
         io_pause_s=Limit(30, (), _VERIFY),
-        needs_mediator=Limit(value=True, standing=_VERIFY),
         serves_both=False,
+        resumes_after_failover=False,  # S182
         host_paths=(HostPaths.UNIFORM,),
     ),
     max_rtt_us=Limit(10_000, (), _VERIFY),
@@ -190,7 +185,6 @@ SNAPMIRROR_ACTIVE_SYNC = StorageProduct(
     arbitration=Arbitration(
         "ONTAP Mediator",
         io_pause_s=Limit(15, ("S85",)),
-        needs_mediator=Limit(value=True, references=("S84", "S85"), standing=_VERIFY),  # the two disagree
         in_cloud=True,
         max_mediator_rtt_us=Limit(125_000, ("S84",)),
         mediator_port=31784,
@@ -213,9 +207,7 @@ POWERSTORE_METRO = StorageProduct(
     sources=("S86",),
     families=frozenset({ArrayFamily.POWERSTORE}),
     array=(ArrayFamily.POWERSTORE, "PowerStore 1200T"),
-    arbitration=Arbitration(
-        "Witness", io_pause_s=Limit(15, (), _ASSUMED), needs_mediator=Limit(value=True, standing=_VERIFY)
-    ),
+    arbitration=Arbitration("Witness", io_pause_s=Limit(15, (), _ASSUMED)),
     max_rtt_us=Limit(5000, (), _VERIFY),
     resumes=True,
 )

@@ -43,13 +43,14 @@ class Arbitration:
     ``serves_both`` is false where the paths to the other array only stand by. ``io_pause_s`` is how long I/O stops
     during the arbitration, and ``mediator_port`` the mediator's TCP port, if known.
 
-    ``needs_mediator`` gives the sources for a rule that holds for every product: an array that loses its peer and the
-    mediator at the same instant stops, because the peer may have taken over.
+    Without ``resumes_after_failover``, an administrator must restart replication once the other array has taken over.
+
+    With every product, an array stops if it loses its peer and the mediator at once, because the peer may have taken
+    over. No vendor confirms this without contradiction, so it is presented as an assumption.
     """
 
     mediator: str
     io_pause_s: Limit[int]
-    needs_mediator: Limit[bool]
     races: bool = False
     serves_both: bool = True
     in_cloud: bool = False
@@ -57,6 +58,7 @@ class Arbitration:
     max_mediator_rtt_us: Limit[int] | None = None
     keeps_preference: bool = False
     mediator_port: int | None = None
+    resumes_after_failover: bool = True
 
 
 @record

@@ -59,6 +59,7 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
     )
     stopped = ends.other if loss.site.id == ends.home.id else ends.home
     moved = [lun for move in back.moves.each for lun in shared_volumes(design, move.vm)]
+    failed_over = dict.fromkeys((*loss.promoted, *(pair.lun for pair in back.pairs if pair.needs_recovery)))
     steps = (
         _confirm_partition(design, ends, loss),
         *_force(design, dialect, loss),
@@ -67,7 +68,7 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
         _verify_running(design, loss),
         repaired,
         *catch_up(design, dialect, back),
-        *(step for kind in kinds for step in kind.recover(design, map(design.lun, loss.promoted))),
+        *(step for kind in kinds for step in kind.recover(design, map(design.lun, failed_over))),
         *(step for kind in kinds for step in kind.before_return(design, moved, stopped)),
         *return_steps(design, dialect, stopped, back),
         health_check_step(design),

@@ -294,12 +294,13 @@ def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> Step:
 
 def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[Step]:
     """Yield the manual resync steps for pairs that have stopped replicating, if any."""
-    if not back.pairs:
+    pairs = [pair for pair in back.pairs if not pair.needs_recovery]
+    if not pairs:
         return
-    written = {pair.lun: pair.writable for pair in back.pairs}
+    written = {pair.lun: pair.writable for pair in pairs}
     instructions = []
-    for state in dict.fromkeys(pair.state for pair in back.pairs):
-        mirrors = storage.mirrors_of(design, (pair.lun for pair in back.pairs if pair.state is state), written)
+    for state in dict.fromkeys(pair.state for pair in pairs):
+        mirrors = storage.mirrors_of(design, (pair.lun for pair in pairs if pair.state is state), written)
         instructions.append(storage.catch_up(mirrors, dialect, state))
     behind = storage.mirrors_of(design, written, written)
     every = storage.show(behind, dialect)
@@ -309,7 +310,7 @@ def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[Step]:
     if expected.time_us is not None:
         notes.append(msg("The time assumes an outage of {hours}\u00a0hours.", hours=AWAY_MS // 3_600_000))
     notes += expected.notes
-    if any(pair.state is PairState.SPLIT for pair in back.pairs):
+    if any(pair.state is PairState.SPLIT for pair in pairs):
         notes.append(
             msg("Both copies have been written to. First decide which one to keep; the other will be overwritten.")
         )

@@ -11,9 +11,10 @@ from designer.base.units import US_PER_MS
 from designer.engine.kernel.state import Waiting
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.run import iterate, run
-from designer.model.array import PairState
+from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.products import product_of
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.site import Site, SiteRole
 from designer.model.workload import VirtualMachine
@@ -23,6 +24,7 @@ from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.failover.options import owners_of
 from designer.runbook.timing.stopwatch import Stopwatch
+from designer.storage.lookup import kind_of
 
 
 @record
@@ -77,6 +79,8 @@ class StalePair:
     lun: str
     state: PairState
     writable: str
+    needs_recovery: bool = False
+    """The pair has failed over, and its product has steps of its own for that instead of a plain resume."""
 
 
 @record
@@ -155,7 +159,7 @@ def simulate_failback(design: Design, loss: Loss) -> Return:
     )
     before = run(design, _scenario(actions))
     behind = tuple(
-        StalePair(pair.id, pair.state, pair.writable or pair.source)
+        _stale_pair(design, design.lun(pair.id), pair.state, pair.writable or pair.source)
         for pair in before.end.pairs
         if design.lun(pair.id).r2 is not None and pair.state not in {PairState.SYNCHRONIZED, PairState.CONSISTENT}
     )
@@ -169,6 +173,12 @@ def simulate_failback(design: Design, loss: Loss) -> Return:
     watch = Stopwatch(steps, frozenset(pair.lun for pair in behind), resumed_ms * US_PER_MS)
     homes = {group.vm: (*group.preferred_owners, design.vm(group.vm).node)[0] for group in design.groups}
     return Return(loss, behind, watch.resync_us, _moves(design, watch, homes))
+
+
+def _stale_pair(design: Design, lun: LunPair, state: PairState, writable: str) -> StalePair:
+    rules = product_of(design, lun).arbitration
+    has_failed_over = kind_of(design, lun).has_mediator and writable != lun.writable_array
+    return StalePair(lun.id, state, writable, has_failed_over and not (rules is None or rules.resumes_after_failover))
 
 
 def _scenario(actions: tuple[Action, ...], kind: MovementKind | None = None) -> Scenario:

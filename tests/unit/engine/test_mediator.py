@@ -199,6 +199,29 @@ def test_a_mirrored_witness_disk_votes_on_the_side_that_serves(event, outcome, v
     assert not differences(design, event)
 
 
+@pytest.mark.parametrize(
+    ("product", "failed", "state"),
+    [
+        (HPE, "array:array-p", "Suspended"),
+        (HPE, "array:array-s", "Synchronized"),
+        (HPE, LINK, "Synchronized"),
+        (PURE, "array:array-p", "Synchronized"),
+    ],
+)
+def test_hpe_resumes_by_itself_unless_it_has_failed_over(product, failed, state):
+    (pair,) = ran(metro(product), None, fails(failed), repairs(failed, 600)).end.pairs
+
+    assert pair.state == state
+
+
+def test_an_administrator_recovers_hpe_after_a_failover():
+    design, array = metro(HPE), "array:array-p"
+
+    end = ran(design, None, fails(array), repairs(array, 600), repairs(f"pair:{design.luns[0].id}", 900)).end
+
+    assert [(pair.state, pair.by_hand) for pair in end.pairs] == [("Synchronized", False)]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("product", [*FOUR, "srdf-metro", "vplex-metro"])
 def test_exploration_finds_no_violation(product):

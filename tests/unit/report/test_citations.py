@@ -43,7 +43,7 @@ def test_a_document_that_cites_nothing_has_no_list():
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_a_published_limit_of_a_product_has_a_vendor_document(product):
     rules = product.arbitration
-    own = (rules.io_pause_s, rules.needs_mediator, rules.max_mediator_rtt_us) if rules else ()
+    own = (rules.io_pause_s, rules.max_mediator_rtt_us) if rules else ()
     for limit in (product.max_rtt_us, product.max_async_rtt_us, *own):
         assert limit is None or limit.standing is not Standing.PUBLISHED or vendor_documents(limit.references)
 
