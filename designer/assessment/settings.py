@@ -45,9 +45,9 @@ def _resiliency(design: Design) -> Iterator[ChangedSetting]:
     if longer_us := default.period_s * US_PER_S - isolation_us(design):
         time = duration_text(abs(longer_us))
         restart = (
-            msg("The VMs of a failed node or site would restart {time} later.", time=time)
+            msg("The VMs of failed nodes would restart {time} later.", time=time)
             if longer_us > 0
-            else msg("The VMs of a failed node or site would restart {time} sooner.", time=time)
+            else msg("The VMs of failed nodes would restart {time} sooner.", time=time)
         )
         if actual.isolation is Isolation.ALWAYS:
             yield ChangedSetting(

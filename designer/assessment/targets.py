@@ -9,6 +9,7 @@ from designer.analysis.figures.replication_link import write_budget
 from designer.analysis.headroom import Headroom
 from designer.assessment.blackout import Blackout
 from designer.assessment.effects import Effect, FailureKind, SingleEffects, worst_effect
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import duration_text, microseconds, milliseconds_text, percent_text
@@ -132,7 +133,9 @@ def _blackout(design: Design, blackout: Blackout) -> TargetCheck:
     target_ms, time_s = design.cluster.targets.blackout_ms, blackout.time_s
     return TargetCheck(
         "blackout",
-        msg("Cross-site live migration blackout"),
+        worded_for(
+            SiteText(msg("Cross-site live migration blackout"), msg("Cross-rack live migration blackout")), design
+        ),
         None if target_ms is None else _time_text(target_ms / 1000),
         blackout.reason if time_s is None else _time_text(time_s),
         None if target_ms is None else time_s is not None and time_s <= target_ms / 1000,
@@ -150,7 +153,7 @@ def _headroom(design: Design, room: Headroom | None) -> Iterator[TargetCheck]:
             None if target is None else msg("at least {share}", share=percent_text(target)),
             percent_text(room.percent, 1) if room.percent > 0 else msg_in("headroom", "none"),
             None if target is None else room.meets(target),
-            msg("any node or site failure"),
+            worded_for(SiteText(msg("any node or site failure"), msg("any node or rack failure")), design),
             is_target_assumed=target == Targets().headroom_percent,
         )
 

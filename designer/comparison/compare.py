@@ -6,6 +6,7 @@ from dataclasses import replace
 from designer.assessment.assess import Assessment, assess
 from designer.assessment.downtime import SHIPPED
 from designer.assessment.effects import site_then_node
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.comparison import metrics
@@ -99,7 +100,7 @@ def with_priorities(comparison: Comparison, priorities: Priorities) -> Compariso
 
 def criterion_title(criterion_id: str) -> Message:
     """Return a criterion's title, or its id if unknown."""
-    titles = {measure[0]: measure[1] for measure in _MEASURES}
+    titles = {measure[0]: worded_for(measure[1]) for measure in _MEASURES}
     return titles.get(criterion_id, msg("{id}", id=criterion_id))
 
 
@@ -146,12 +147,13 @@ class _ProgressSlice:
         self.progress((self.before + share * self.own) / self.whole)
 
 
-_Measure = tuple[str, Message, str, Better, Callable[[Column], Cell]]
+_Measure = tuple[str, Message | SiteText, str, Better, Callable[[Column], Cell]]
 
 
 def _criterion(measure: _Measure, columns: tuple[Column, ...]) -> Criterion:
     identifier, title, unit, better, figure = measure
-    return Criterion(identifier, title, unit, better, tuple(figure(column) for column in columns))
+    designs = (column.design for column in columns)
+    return Criterion(identifier, worded_for(title, *designs), unit, better, tuple(figure(column) for column in columns))
 
 
 def _with_advice(criterion: Criterion, columns: tuple[Column, ...]) -> Criterion:
@@ -225,42 +227,42 @@ _MEASURES: tuple[_Measure, ...] = (
     ),
     (
         "site-loss",
-        msg("Site failure (worst case)"),
+        SiteText(msg("Site failure (worst case)"), msg("Rack failure (worst case)")),
         "",
         "lower",
         lambda column: metrics.outcome_cell(site_loss(column), column.design),
     ),
     (
         "lan-cut",
-        msg("Inter-site LAN failure"),
+        SiteText(msg("Inter-site LAN failure"), msg("Inter-rack LAN failure")),
         "",
         "lower",
         lambda column: metrics.outcome_cell(lan_cut(column), column.design),
     ),
     (
         "votes-left-after-site-loss",
-        msg("Votes left after site failure"),
+        SiteText(msg("Votes left after site failure"), msg("Votes left after rack failure")),
         "",
         "higher",
         lambda column: metrics.votes_left(column.design, metrics.fewest_votes(_site_losses(column))),
     ),
     (
         "memory-after-site-loss",
-        msg("Memory needed after site failure"),
+        SiteText(msg("Memory needed after site failure"), msg("Memory needed after rack failure")),
         "%",
         "lower",
         lambda column: metrics.worst_pressure(column.design, _site_losses(column)),
     ),
     (
         "not-started-after-site-loss",
-        msg("VMs not placed after site failure"),
+        SiteText(msg("VMs not placed after site failure"), msg("VMs not placed after rack failure")),
         "",
         "lower",
         lambda column: metrics.not_started(column.design, metrics.least_memory(column.design, _site_losses(column))),
     ),
     (
         "not-started-after-site-and-node",
-        msg("VMs off after a site and then a node"),
+        SiteText(msg("VMs off after a site and then a node"), msg("VMs off after a rack and then a node")),
         "",
         "lower",
         lambda column: metrics.left_off(site_then_node(column.design)),
@@ -274,7 +276,7 @@ _MEASURES: tuple[_Measure, ...] = (
     ),
     (
         "blackout-s",
-        msg("Cross-site live migration blackout"),
+        SiteText(msg("Cross-site live migration blackout"), msg("Cross-rack live migration blackout")),
         "s",
         "lower",
         lambda column: metrics.with_target(metrics.blackout(column.design), metrics.blackout_target_s(column.design)),
@@ -290,7 +292,7 @@ _MEASURES: tuple[_Measure, ...] = (
     ),
     (
         "rto-site-s",
-        msg("RTO after site failure"),
+        SiteText(msg("RTO after site failure"), msg("RTO after rack failure")),
         "s",
         "lower",
         lambda column: metrics.worst_recovery(

@@ -106,7 +106,7 @@ def outcome_cell(row: Row | None, design: Design | None = None) -> Cell:
     """Return the outcome code, explained by its event; with the ``design``, also in words and rated."""
     if row is None:
         return Cell(None, msg("This event does not apply to the design."))
-    cell = Cell(row.verdict.outcome.value, msg("Failure of {event}: {why}", event=row.title, why=row.verdict.reason))
+    cell = Cell(row.verdict.outcome.value, msg("Failure: {event}. {why}", event=row.title, why=row.verdict.reason))
     if design is None:
         return cell
     impact = impact_of(design, row.verdict)
@@ -120,7 +120,7 @@ def recovery_time(row: Row | None) -> Cell:
     time = longest_outage_us(row.verdict)
     return Cell(
         None if time is None else seconds(time),
-        msg("Failure of {event}: {why}", event=row.title, why=row.verdict.reason),
+        msg("Failure: {event}. {why}", event=row.title, why=row.verdict.reason),
     )
 
 
@@ -171,14 +171,14 @@ def votes_left(design: Design, row: Row | None) -> Cell:
     quorum = row.verdict.quorum
     strongest = max(quorum.standings, key=lambda standing: standing.own + int(standing.reaches_witness), default=None)
     if strongest is None:
-        return Cell(0, msg("Failure of {event}: no node is left.", event=row.title), counted=0)
+        return Cell(0, msg("Failure: {event}. No node is left.", event=row.title), counted=0)
     left = strongest.own + int(strongest.reaches_witness)
     voters = [msg("{node}", node=design.name_of(node_id)) for node_id in strongest.nodes]
     if strongest.reaches_witness:
         voters.append(msg("the witness"))
     text = msg_n(
-        "Failure of {event}: {voters} has {left} of {total} votes; quorum needs {need}.",
-        "Failure of {event}: {voters} have {left} of {total} votes; quorum needs {need}.",
+        "Failure: {event}. {voters} has {left} of {total} votes; quorum needs {need}.",
+        "Failure: {event}. {voters} have {left} of {total} votes; quorum needs {need}.",
         len(voters),
         event=row.title,
         voters=tuple(voters),
@@ -206,10 +206,10 @@ def pressure(design: Design, row: Row | None) -> Cell:
     left = memory_left(design, row.verdict)
     pool = left.pool
     if not left.nodes or pool is None:
-        return Cell(None, msg("Failure of {event}: no VM is running.", event=row.title))
+        return Cell(None, msg("Failure: {event}. No VM is running.", event=row.title))
     use, node = use_text(pool.needed_mib, pool.available_mib), fullest(left)
     text = msg(
-        "Failure of {event}: the VMs on {node} need {use}.", event=row.title, node=named(design, pool.nodes), use=use
+        "Failure: {event}. The VMs on {node} need {use}.", event=row.title, node=named(design, pool.nodes), use=use
     )
     most = msg("The fullest node is {node}, with {use}.", node=design.name_of(node.node), use=node.use)
     target = design.cluster.targets.headroom_percent
@@ -284,21 +284,21 @@ def not_started(design: Design, row: Row | None) -> Cell:
         return Cell(None, row.verdict.reason)
     off = row.verdict.not_started
     if not off:
-        return Cell(0, msg("Failure of {event}: all VMs fit into the memory of the surviving nodes.", event=row.title))
+        return Cell(0, msg("Failure: {event}. All VMs fit into the memory of the surviving nodes.", event=row.title))
     names = tuple(design.name_of(vm_id) for vm_id in off)
     return Cell(
         len(off),
         msg_n(
-            "Failure of {event}: {n} VM stays off: {vms}.",
-            "Failure of {event}: {n} VMs stay off: {vms}.",
+            "Failure: {event}. {n} VM stays off: {vms}.",
+            "Failure: {event}. {n} VMs stay off: {vms}.",
             len(off),
             event=row.title,
             vms=names,
         )
         if has_only_vms(design)
         else msg_n(
-            "Failure of {event}: {n} role stays off: {roles}.",
-            "Failure of {event}: {n} roles stay off: {roles}.",
+            "Failure: {event}. {n} role stays off: {roles}.",
+            "Failure: {event}. {n} roles stay off: {roles}.",
             len(off),
             event=row.title,
             roles=names,
@@ -312,7 +312,7 @@ def left_off(effect: Effect | None) -> Cell:
         return Cell(None, msg("This event does not apply to the design."))
     if all(vm.never_ran for vm in effect.verdict.vms):
         return Cell(None, effect.verdict.reason)
-    reason = msg("Failure of {event}: {why}", event=effect.title, why=effect.verdict.reason)
+    reason = msg("Failure: {event}. {why}", event=effect.title, why=effect.verdict.reason)
     return Cell(len(effect.left_off), reason)
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from math import fsum
 
 from designer.analysis.figures.migration_estimate import moves_of
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_S, duration_text
@@ -37,14 +38,20 @@ def outline(design: Design) -> Iterator[ProcedureOutline]:
         msg("about {time}, one VM at a time", time=moving) if moving_us else None,
     )
     yield ProcedureOutline(
-        msg("Failure of {site}", site=home),
-        msg("When the whole site is lost."),
+        msg("{site} fails", site=home),
+        worded_for(SiteText(msg("When the whole site is lost."), msg("When the whole rack is lost.")), design),
         _outage(design, f"site:{ends.home.id}"),
     )
     if cut := cut_of(design):
         yield ProcedureOutline(
             msg("Link failure between {home} and {other}", home=home, other=other),
-            msg("When both sites run but cannot reach each other."),
+            worded_for(
+                SiteText(
+                    msg("When both sites run but cannot reach each other."),
+                    msg("When both racks run but cannot reach each other."),
+                ),
+                design,
+            ),
             _outage(design, cut),
         )
     yield ProcedureOutline(

@@ -63,8 +63,8 @@ class Cause:
     @property
     def sentence(self) -> Message:
         if len(self.ids) == 1:
-            return msg("Failure of {what} alone: {why}", what=self.title, why=self.reason)
-        return msg("Failure of {what}: {why}", what=self.title, why=self.reason)
+            return msg("Single failure: {what}. {why}", what=self.title, why=self.reason)
+        return msg("Failure: {what}. {why}", what=self.title, why=self.reason)
 
 
 def single_points(structure: Structure, down: dict[str, float]) -> tuple[Cause, ...]:

@@ -28,12 +28,11 @@ def paragraph(
     labels = tuple(card.design.label for card in close)
     nearest = rivals[:_MOST_RIVALS]
     rival = next((card for card in nearest if _wins_despite_targets(first, card, dismissed)), None)
-    condition = worded_for(SiteText(msg("If a site fails"), msg("If a rack fails")), first.design)
     decision = None if rival is None else _decision_sentence(first, rival)
     return sentences(
         introduction(first),
         decision,
-        never_running_text(first.idle) if first.idle else failure_sentence(condition, first.site),
+        never_running_text(first.idle) if first.idle else failure_sentence(first),
         memory_sentence(first),
         *(_lead_sentence(first, card, dismissed) for card in nearest if card is not rival),
         msg("It is a close call with {others}.", others=labels) if close else None,
@@ -57,11 +56,13 @@ def introduction(card: Scorecard) -> Message:
     return msg("{label} has {layout}.", label=label, layout=layout)
 
 
-def failure_sentence(condition: Message, failure: Failure | None) -> Message | None:
-    """Complete a condition such as "If a site fails" with what happens."""
+def failure_sentence(card: Scorecard) -> Message | None:
+    """Say what happens if a site fails."""
+    failure = card.site
     if failure is None:
         return None
-    what = _consequence(failure)
+    condition = worded_for(SiteText(msg("If a site fails"), msg("If a rack fails")), card.design)
+    what = worded_for(_consequence(failure), card.design)
     if failure.recovery in {Recovery.UNAFFECTED, Recovery.OUTAGE}:
         return msg("{condition}, {what}.", condition=condition, what=what)
     if failure.effect.rpo_s:
@@ -164,7 +165,7 @@ def _layout(card: Scorecard) -> Message:
     return worded_for(SiteText(at_sites, in_racks), card.design)
 
 
-def _consequence(failure: Failure) -> Message:
+def _consequence(failure: Failure) -> Message | SiteText:
     if failure.recovery is Recovery.UNAFFECTED:
         return msg("all VMs keep running")
     if failure.recovery is Recovery.OUTAGE:
@@ -175,5 +176,8 @@ def _consequence(failure: Failure) -> Message:
     if failure.recovery is Recovery.MANUAL:
         return msg("an administrator has to restart the VMs, which takes about {time}", time=time)
     if failure.recovery is Recovery.ON_SITE:
-        return msg("the VMs restart on site in about {time}", time=time)
+        return SiteText(
+            msg("the VMs restart on site in about {time}", time=time),
+            msg("the VMs restart in their rack in about {time}", time=time),
+        )
     return msg("the VMs fail over automatically in about {time}", time=time)

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from designer.assessment.outcome_words import impact_of
+from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.metrics import worst
@@ -104,7 +105,8 @@ def _classify(design: Design, event: str) -> tuple[tuple[int, int], Message | No
     if kinds == {LossKind.LINK}:
         return (_SINGLE_ORDER.index(LossKind.LINK), 0), None
     if len(losses) > 1:
-        return ((_DOUBLE, 0), msg("one node at each site")) if kinds == {LossKind.NODE} else ((_DOUBLE, 1), None)
+        title = worded_for(SiteText(msg("one node at each site"), msg("one node in each rack")), design)
+        return ((_DOUBLE, 0), title) if kinds == {LossKind.NODE} else ((_DOUBLE, 1), None)
     kind = losses[0].kind
     rank = _SINGLE_ORDER.index(kind) if kind in _SINGLE_ORDER else _OTHER
     if kind is LossKind.DRIVE:

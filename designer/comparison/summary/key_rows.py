@@ -103,7 +103,7 @@ def failure_answer(design: Design, kind: FailureKind, failure: Failure | None) -
         tone = Judgement.BAD
     elif tone is Judgement.GOOD and (effect.rpo_s or (kind is FailureKind.LINK and failure.stopped)):
         tone = Judgement.DOUBTFUL
-    return Answer(text, _explanation(failure), note, tone, effect.event)
+    return Answer(text, _explanation(design, failure), note, tone, effect.event)
 
 
 def _answers(comparison: Comparison, answer: Callable[[Scorecard], Answer], criterion_id: str | None) -> list[Answer]:
@@ -176,10 +176,12 @@ def _site_then_node(card: Scorecard) -> Answer:
         return _blank(msg("This event does not apply to the design."))
     effect = failure.effect
     if failure.off:
-        return Answer(_off_text(failure.off), _explanation(failure), None, Judgement.DOUBTFUL, effect.event)
+        return Answer(
+            _off_text(failure.off), _explanation(card.design, failure), None, Judgement.DOUBTFUL, effect.event
+        )
     note = None if effect.is_automatic else msg("manual intervention")
     tone = Judgement.GOOD if effect.is_automatic else Judgement.DOUBTFUL
-    return Answer(msg("All VMs run again"), _explanation(failure), note, tone, effect.event)
+    return Answer(msg("All VMs run again"), _explanation(card.design, failure), note, tone, effect.event)
 
 
 def _headroom(card: Scorecard) -> Answer:
@@ -221,10 +223,20 @@ def _off_text(count: int) -> Message:
     return msg_n("{n} VM stays off", "{n} VMs stay off", count)
 
 
-def _explanation(failure: Failure) -> Message:
+def _explanation(design: Design, failure: Failure) -> Message:
     effect = failure.effect
-    race = msg("The sites race for the witness; this is the worse ending.") if effect.is_race else None
-    return sentences(msg("Failure of {event}: {why}", event=effect.title, why=effect.verdict.reason), race)
+    race = (
+        worded_for(
+            SiteText(
+                msg("The sites race for the witness; this is the worse ending."),
+                msg("The racks race for the witness; this is the worse ending."),
+            ),
+            design,
+        )
+        if effect.is_race
+        else None
+    )
+    return sentences(msg("Failure: {event}. {why}", event=effect.title, why=effect.verdict.reason), race)
 
 
 def _blank(reason: Message) -> Answer:

@@ -33,7 +33,7 @@ def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) -> P
     steps = (_declare(design, ends, loss), *manual) if manual and not _is_unrecoverable(design, loss) else ()
     return Procedure(
         "Loss",
-        msg("Failure of {site}", site=ends.home.name),
+        msg("{site} fails", site=ends.home.name),
         (loss.verdict.reason,),
         (
             *steps,

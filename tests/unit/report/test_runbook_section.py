@@ -68,7 +68,7 @@ def test_a_move_and_a_loss_name_the_way_back(evidence: Evidence) -> None:
     }
 
     assert back["Move the VMs to Secondary site"] == ["Failback to Primary site"]
-    assert back["Failure of Primary site"] == ["Failback to Primary site"]
+    assert back["Primary site fails"] == ["Failback to Primary site"]
     assert back["Failback to Primary site"] == []
 
 

@@ -251,7 +251,7 @@ def test_single_points_and_pairs_in_plain_words():
     found = assess(build(Blueprint(2, 1)), reliability())
 
     assert [cause.ids for cause in found.single_points] == [("site-p",)]
-    assert str(found.single_points[0].sentence).startswith("Failure of Primary site alone: No partition has quorum")
+    assert str(found.single_points[0].sentence).startswith("Single failure: Primary site. No partition has quorum")
     assert ("p1", "p2") in {cause.ids for cause in found.pairs}
     assert all("site-p" not in cause.ids for cause in found.pairs)
 
