@@ -861,9 +861,9 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "usual_names": "report.user_texts:default_name_translations",
     },
     "resilience.cluster.condition": {
-        "Ground": "resilience.cluster.condition:CaseCache",
+        "Ground": "compat.retired:no_ground",
         "R2_WRITABLE": "storage.pair:R2_WRITABLE",
-        "Tenants": "resilience.cluster.condition:NodeVms",
+        "Tenants": "resilience.evaluation.staying:NodeVms",
         "as_groups": "storage.pair:apply_consistency_groups",
         "by_hand": "storage.pair:after_manual_change",
         "halts": "storage.pair:halts",

@@ -95,3 +95,7 @@ def shift_between(before: Scene, after: Scene) -> tuple[float, float]:
     if not common:
         return 0.0, 0.0
     return median(new.x - old.x for old, new in common), median(new.y - old.y for old, new in common)
+
+
+def no_ground() -> None:
+    """Return the ``ground`` of a case that shares no answers."""

@@ -4,7 +4,7 @@ from enum import StrEnum
 
 from designer.model.array import LunPair
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import Case
+from designer.resilience.cluster.condition import Case, per_case
 from designer.storage.pair import halts
 
 
@@ -39,12 +39,10 @@ def redirected_through(case: Case, vm: VirtualMachine, node_id: str) -> str:
     return "" if case.reaches_disks(vm, node_id) else case.carrier_of(vm, node_id) or ""
 
 
+@per_case(lambda vm: vm.luns)
 def has_halted_lun(case: Case, vm: VirtualMachine) -> bool:
     """Whether domino mode blocks any LUN of the VM."""
-    known = case.halted.get(vm.luns)
-    if known is None:
-        known = case.halted[vm.luns] = any(is_halted(case, case.design.lun(lun_id)) for lun_id in vm.luns)
-    return known
+    return any(is_halted(case, case.design.lun(lun_id)) for lun_id in vm.luns)
 
 
 def is_halted(case: Case, lun: LunPair) -> bool:

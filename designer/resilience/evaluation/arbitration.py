@@ -8,7 +8,7 @@ from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.array_race import ruling_on
-from designer.resilience.cluster.condition import Case, Condition
+from designer.resilience.cluster.condition import Case, Condition, per_case
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
@@ -26,16 +26,15 @@ def rulings(case: Case) -> dict[str, Ruling]:
     """Return the ruling for each LUN whose arrays lose contact in this case, unless both have failed."""
     return {
         lun.id: ruling_on(case.design, case.down, lun, pair.writable)
-        for lun in _active_luns(case)
+        for lun in _active_luns(case.base)
         if (pair := case.before.pair(lun.id)).state is PairState.SYNCHRONIZED
         and not (case.replicates(lun) or lun.domino or lun.arrays <= case.down.arrays)
     }
 
 
+@per_case()
 def _active_luns(case: Case) -> tuple[LunPair, ...]:
-    if case.ground.active is None:
-        case.ground.active = tuple(lun for lun in case.design.luns if kind_of(case.design, lun).has_mediator)
-    return case.ground.active
+    return tuple(lun for lun in case.design.luns if kind_of(case.design, lun).has_mediator)
 
 
 def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
@@ -73,7 +72,7 @@ def outlasts(design: Design, vm: VirtualMachine, time_us: int) -> bool:
 def arbitration_text(case: Case, vms: tuple[VmVerdict, ...], after: Condition) -> Message | None:
     """Explain what active-active arrays do in this case; None if there is nothing to say."""
     design = case.design
-    if not _active_luns(case):
+    if not _active_luns(case.base):
         return None
     alike = {
         (case.before.pair(lun_id).writable, ruling, design.lun(lun_id).no_preference): lun_id

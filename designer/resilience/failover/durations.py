@@ -10,7 +10,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import Timings
 from designer.model.workload import ResourceSettings, RestartAction, VirtualMachine
-from designer.resilience.cluster.condition import Case
+from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.outcome import MANUAL, Outcome
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.dependencies import VM, group_chain
@@ -105,12 +105,11 @@ def notice_us(case: Case, quorum: Quorum, vm: VirtualMachine) -> int:
     return _missed_us(case, quorum) + (timings.regroup_ms + arbitration) * US_PER_MS
 
 
+@per_case(lambda quorum: quorum.living)
 def _missed_us(case: Case, quorum: Quorum) -> int:
-    """Return the microseconds of missed heartbeats, computed once for all VMs of a case."""
-    if quorum.living not in case.missed_us:
-        lost = [member for member in case.before.votes.members if not quorum.lives(member)]
-        case.missed_us[quorum.living] = detection_us(case.design, lost, quorum.living)
-    return case.missed_us[quorum.living]
+    """Return the microseconds of missed heartbeats."""
+    lost = [member for member in case.before.votes.members if not quorum.lives(member)]
+    return detection_us(case.design, lost, quorum.living)
 
 
 def _settings(design: Design, vm: VirtualMachine, name: str) -> ResourceSettings:

@@ -1,6 +1,6 @@
 """Failover options: the nodes on which a VM could start, and what its storage needs there first."""
 
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping
 from dataclasses import replace
 
 from designer.base.texts import msg
@@ -10,7 +10,7 @@ from designer.model.node import Node
 from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 from designer.resilience.cluster.access import VolumeAccess, has_halted_lun, vm_access
-from designer.resilience.cluster.condition import Attachment, Case, VmClass
+from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
 from designer.resilience.failover.storage_plan import storage_plan
@@ -34,27 +34,18 @@ def options(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> tuple[
     if not vm.luns:
         is_there = vm.node in node_ids and vm.node not in case.down.nodes
         return (Option(vm.node, FailoverKind.LOCAL, DataLoss.NONE, None),) if is_there else ()
-    key = (_class_of(case.design, vm, group), node_ids)
-    found = case.options.get(key)
-    if found is None:
-        found = case.options[key] = _options_among(case, vm, group, node_ids)
-    return found
+    return _options_among(case, vm, group, node_ids)
 
 
-def _class_of(design: Design, vm: VirtualMachine, group: ResourceGroup) -> VmClass:
-    return vm.luns, design.node(vm.node).site, group.make
-
-
+@per_case(lambda vm, group, node_ids: (vm.luns, vm.node, group.make, node_ids))
 def _options_among(
     case: Case, vm: VirtualMachine, group: ResourceGroup, node_ids: tuple[str, ...]
 ) -> tuple[Option, ...]:
     design, unusable = case.design, case.down.nodes
     if case.down.enablers and has_enabler(design, group):
         unusable |= case.down.enablers
-    key = (_class_of(design, vm, group), case.outside(node_ids))
-    if key not in case.ground.options:
-        case.ground.options[key] = _options(case, vm, group, outside=key[1])
-    found = tuple([option for option in case.ground.options[key] if option.node not in unusable])
+    direct = _direct_options(case.base, vm, group, case.outside(node_ids))
+    found = tuple([option for option in direct if option.node not in unusable])
     if leaves_volumes_behind(design, vm.luns):
         found = tuple(option for option in found if not option.changes or case.carrier_of(vm, option.node) is None)
     if not on_shared_volumes(design, vm) or has_halted_lun(case, vm):
@@ -68,7 +59,7 @@ def _redirected_options(case: Case, vm: VirtualMachine, group: ResourceGroup, no
     """Return the nodes that could start the VM through CSV redirected access."""
     return [
         Option(owner, FailoverKind.LOCAL, DataLoss.NONE, None)
-        for owner, _ in (_attached_owners(case, group) if node_ids else ())
+        for owner in (_owners(case.base, group) if node_ids else ())
         if owner in node_ids and case.carrier_of(vm, owner) is not None
     ]
 
@@ -83,34 +74,47 @@ def _redirected_after_resync(
     others = node_ids.difference((option.node for option in found), case.down.nodes)
     return [
         replace(waiting[0], node=owner)
-        for owner, _ in _attached_owners(case, group)
+        for owner in _owners(case.base, group)
         if owner in others and any(carries(case.design, option.node, owner) for option in waiting)
     ]
 
 
-def _options(case: Case, vm: VirtualMachine, group: ResourceGroup, *, outside: frozenset[str]) -> tuple[Option, ...]:
+@per_case(lambda vm, group, outside: (vm.luns, vm.node, group.make, outside))
+def _direct_options(case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]) -> list[Option]:
     """Return the options in order, whether or not their nodes are up. Nodes in ``outside`` have no quorum."""
-    plans, found = case.ground.plans.setdefault((vm.luns, outside), {}), []
-    for node_id, attachment in _attached_owners(case, group):
-        if node_id in outside:
-            continue
-        if attachment not in plans:
-            arrays, policy = attachment
-            plans[attachment] = storage_plan(case, vm, policy, arrays, outside)
-        way = plans[attachment]
-        if way is not None:
-            found.append(Option(node_id, way.effort, way.data_loss, way.decision, way.changes, way.beside))
-    return tuple(sorted(found, key=_order(case, vm, group)))
+    by_node = _option_by_node(case, vm, group, outside)
+    return sorted([by_node[owner] for owner in _owners(case, group) if owner in by_node], key=_order(case, vm, group))
 
 
-def _attached_owners(case: Case, group: ResourceGroup) -> tuple[tuple[str, Attachment], ...]:
-    known = case.ground.owners.get(group.make)
-    if known is None:
-        known = case.ground.owners[group.make] = tuple(
-            (node_id, (case.arrays_at_paths(node_id), policy_at(case.design, group, node_id)))
-            for node_id in owners_of(case.design, group)
-        )
-    return known
+def _policy_key(group: ResourceGroup) -> Hashable:
+    """Return the group's settings that :func:`policy_at` reads."""
+    return group.policy, group.cluster_enabler_resource, group.disk_depends_on_enabler
+
+
+@per_case(lambda vm, group, outside: (vm.luns, _policy_key(group), outside))
+def _option_by_node(case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]) -> dict[str, Option]:
+    """Return how the VM's storage would come online on each node with paths to it, possible owner or not."""
+    found = {}
+    for (arrays, policy), node_ids in _nodes_by_access(case, group).items():
+        plan = storage_plan(case, vm, policy, arrays, outside)
+        if plan is not None:
+            steps = plan.effort, plan.data_loss, plan.decision, plan.changes, plan.beside
+            found |= {node_id: Option(node_id, *steps) for node_id in node_ids if node_id not in outside}
+    return found
+
+
+@per_case(_policy_key)
+def _nodes_by_access(case: Case, group: ResourceGroup) -> dict[tuple[tuple[str, ...], FailoverPolicy], list[str]]:
+    """Group the nodes by the arrays that they reach and the policy in effect on them."""
+    found: dict[tuple[tuple[str, ...], FailoverPolicy], list[str]] = {}
+    for node in case.design.nodes:
+        found.setdefault((case.arrays_at_paths(node.id), policy_at(case.design, group, node.id)), []).append(node.id)
+    return found
+
+
+@per_case(lambda group: group.make)
+def _owners(case: Case, group: ResourceGroup) -> tuple[str, ...]:
+    return owners_of(case.design, group)
 
 
 def _order(case: Case, vm: VirtualMachine, group: ResourceGroup) -> Callable[[Option], tuple[int, int]]:
@@ -203,10 +207,10 @@ def confined_to(case: Case, vm: VirtualMachine, living: Iterable[str]) -> str | 
 def neighbour_of(case: Case, vm: VirtualMachine, node_id: str, members: Collection[str]) -> str | None:
     """Return the member at the same site on which the VM's group is tried first, or None."""
     design, group = case.design, case.design.group_of(vm.id)
-    owners = () if group is None else _attached_owners(case, group)
+    owners = () if group is None else _owners(case.base, group)
     site = design.node(node_id).site
     return next(
-        (owner for owner, _ in owners if owner in members and owner != node_id and design.node(owner).site == site),
+        (owner for owner in owners if owner in members and owner != node_id and design.node(owner).site == site),
         None,
     )
 

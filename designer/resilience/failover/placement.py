@@ -17,7 +17,7 @@ from designer.resilience.failover.durations import fails_over, is_passed_on
 from designer.resilience.failover.failed_resources import keeps_down
 from designer.resilience.failover.options import as_manual, choose_with_anti_affinity, confined_to, options
 from designer.resilience.failover.pending_timeout import never_online
-from designer.resilience.failover.stand_ins import stand_in
+from designer.resilience.failover.representatives import representatives
 from designer.storage.failover_table import RoleAction
 
 _AT_ONCE, _AFTER_COPY, _MANUAL_START = range(3)
@@ -31,7 +31,8 @@ def surviving_nodes(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tu
     """
 
     def cost(nodes: tuple[str, ...]) -> tuple[int, int]:
-        best = [(options(case, stand_in(case, vm), nodes), counts.get(vm.id, 1)) for vm in case.design.vms]
+        firsts = representatives(case, case.design.vms).items()
+        best = [(options(case, first, nodes), counts.get(vm_id, 1)) for vm_id, first in firsts]
         return sum(n for found, n in best if not found), sum(n * found[0].effort for found, n in best if found)
 
     if quorum.living:
@@ -40,14 +41,9 @@ def surviving_nodes(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tu
     return partitions[0] if len(partitions) == 1 else min(partitions, key=cost, default=())
 
 
-def open_options(
-    case: Case, vm: VirtualMachine, nodes: tuple[str, ...], *, source: VirtualMachine | None = None
-) -> tuple[Option, ...]:
-    """Return the VM's options on these nodes, in order, except a node that its group must leave.
-
-    With a stand-in as ``source``, the options name the LUNs of that VM.
-    """
-    found = options(case, source or vm, nodes)
+def open_options(case: Case, vm: VirtualMachine, nodes: tuple[str, ...]) -> tuple[Option, ...]:
+    """Return the VM's options on these nodes, in order, except a node that its group must leave."""
+    found = options(case, vm, nodes)
     if is_passed_on(case, vm):
         found = tuple(option for option in found if option.node != case.before.node_of(vm.id))
     return found
@@ -165,8 +161,8 @@ def placed(
     ``specimens`` maps the id of each VM, in design order, to the id of the representative VM whose prospect it shares.
     """
     staying, waiting, off = defaultdict[str, list[str]](list), {}, []
-    for vm_id, specimen in specimens.items():
-        ahead = prospects[specimen]
+    for vm_id, first in specimens.items():
+        ahead = prospects[first]
         if ahead.stays is None:
             waiting[vm_id] = ahead
         else:

@@ -30,9 +30,17 @@ class StorageOption:
 
 @dataclass(frozen=True)
 class _AssumedCase(Case):
-    """A case in which the winner of each arbitration is given, by LUN id, instead of following from ``down``."""
+    """A case with given facts: by LUN id, arbitration winners and replication, and by node id, the stores reached."""
 
     winners: Mapping[str, str | None] = field(default_factory=dict)
+    replicating: Mapping[str, bool] = field(default_factory=dict)
+    reached: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+
+    def arrays_at_paths(self, node_id: str) -> tuple[str, ...]:
+        return self.reached.get(node_id, ())
+
+    def replicates(self, lun: LunPair) -> bool:
+        return self.replicating[lun.id]
 
     def sides(self, lun: LunPair) -> tuple[str, ...]:
         if lun.id not in self.winners:
@@ -133,9 +141,15 @@ class StorageOptions:
         """Ask the evaluator about one case. Other nodes reach nothing: redirected access is added separately."""
         by_lun = {one: fates[self._kind(self.design.lun(one))] for one in moved_together(self.design, vm)}
         winners = {lun_id: winner[0] for lun_id, (_, winner) in by_lun.items() if winner}
-        case = _AssumedCase(self.design, self._before, self._before.down, winners=winners)
-        case.ground.replicates.update({lun_id: works for lun_id, (works, _) in by_lun.items()})
-        case.ground.reached.update(dict.fromkeys(self.design.node_ids, ()) | {node.id: stores})
+        replicating = {lun_id: works for lun_id, (works, _) in by_lun.items()}
+        case = _AssumedCase(
+            self.design,
+            self._before,
+            self._before.down,
+            winners=winners,
+            replicating=replicating,
+            reached={node.id: stores},
+        )
         found = options(case, vm, (node.id,))
         return StorageOption(found[0].effort if found else None, has_direct_access(case, vm, node))
 

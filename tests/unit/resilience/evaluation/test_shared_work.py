@@ -4,30 +4,21 @@ from pathlib import Path
 
 import pytest
 
-from designer.model.era import Era
 from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.resilience.cluster.condition import Case
-from designer.resilience.evaluation import verdict
+from designer.resilience.cluster.condition import Case, at_start
+from designer.resilience.cluster.fault_syntax import parse_target
+from designer.resilience.evaluation import restarts, verdict
 from designer.resilience.evaluation.matrix import events_of, matrix, row
-from designer.resilience.failover import options, placement
+from designer.resilience.evaluation.verdict import apply_instant
+from designer.resilience.failover import placement
+from designer.resilience.failover.representatives import representatives
 
 ROOT = Path(__file__).resolve().parents[4]
 
 
 def _sample(name):
     return load(ROOT / "samples" / f"{name}.geocluster", name=name).designs[0]
-
-
-def _calls(monkeypatch, module, name):
-    calls, real = [], getattr(module, name)
-
-    def counted(*values, **named):
-        calls.append(values)
-        return real(*values, **named)
-
-    monkeypatch.setattr(module, name, counted)
-    return calls
 
 
 @pytest.mark.parametrize("name", ["article", "active-active", "storage-replica", "s2d-campus"])
@@ -38,30 +29,37 @@ def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, mo
     shared = [*matrix(design), *(row(design, event) for event in later)]
 
     monkeypatch.setattr(verdict, "case_of_loss", Case)
-    for module in (verdict, placement):
-        monkeypatch.setattr(module, "stand_in", lambda _case, vm: vm)
-    monkeypatch.setattr(verdict, "leaders", lambda _case, vms, _sources: {vm.id: vm for vm in vms})
-    monkeypatch.setattr(options, "_class_of", lambda _design, vm, _group: vm.id)
+    for module in (restarts, placement):
+        monkeypatch.setattr(module, "representatives", lambda _case, vms: {vm.id: vm for vm in vms})
 
     assert shared == [row(design, event) for event in (*events_of(design), *later)]
 
 
-def test_more_vms_of_the_same_kind_need_no_more_storage_plans(monkeypatch):
-    plans, counts = _calls(monkeypatch, options, "storage_plan"), []
-    for vms in (8, 40):
-        plans.clear()
-        matrix(build(Blueprint(2, 2, WitnessPlace.THIRD, vms=vms, era=Era.W2022)))
-        counts.append(len(plans))
+def _case(design, event, before=None):
+    (instant,) = parse_target(event, design)
+    return apply_instant(design, before or at_start(design), instant)[0]
 
-    assert counts[0] == counts[1] > 0
+
+def test_equal_vms_on_one_node_have_one_representative():
+    design = build(Blueprint(1, 1, WitnessPlace.THIRD, vms=40))
+
+    found = representatives(_case(design, "node:p1"), design.vms)
+
+    assert {vm.id for vm in found.values()} == {"vm-01"}
+
+
+def test_a_vm_whose_pair_is_in_another_state_represents_itself():
+    design = build(Blueprint(1, 1, WitnessPlace.THIRD, vms=3))
+
+    found = representatives(_case(design, "pair:lun-02"), design.vms)
+
+    assert [vm.id for vm in found.values()] == ["vm-01", "vm-02", "vm-01"]
 
 
 @pytest.mark.parametrize("name", ["active-active", "storage-replica", "s2d-campus"])
-def test_node_failures_examine_the_storage_of_a_vm_that_stays_only_once(name, monkeypatch):
+def test_node_failures_share_their_answers_about_storage_and_a_site_failure_does_not(name):
     design = _sample(name)
-    start, examined = verdict.at_start(design), _calls(monkeypatch, verdict, "_stays")
+    start = at_start(design)
 
-    for node in design.nodes:
-        row(design, f"node:{node.id}", start)
-
-    assert len(examined) == len(design.vms)
+    assert all(_case(design, f"node:{node.id}", start).base is start.as_case(design) for node in design.nodes)
+    assert _case(design, f"site:{design.nodes[0].site}", start).ground is None

@@ -1,0 +1,44 @@
+"""The working state that the steps of one evaluation fill in."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+
+from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.admission import Loads
+from designer.resilience.cluster.condition import Case, per_case
+from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.outcome import VmVerdict
+from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity, storage_affinity_of
+from designer.resilience.cluster.votes import Quorum
+
+
+@dataclass
+class Recovery:
+    """What is decided so far: verdicts and failovers by VM id, the memory in use, and the claims on shared storage."""
+
+    case: Case
+    quorum: Quorum
+    verdicts: dict[str, VmVerdict]
+    loads: Loads
+    claims: Claims
+    failovers: dict[str, Option] = field(default_factory=dict)
+
+    def undecided(self) -> list[VirtualMachine]:
+        """Return the VMs without a verdict, in design order."""
+        return [vm for vm in self.case.design.vms if vm.id not in self.verdicts]
+
+    def place(self, vm: VirtualMachine, node_id: str, option: Option) -> None:
+        """Record that the VM runs on the node after the storage failover of ``option``."""
+        self.loads.add(vm, node_id)
+        self.claims.add(vm.id, option)
+        self.failovers[vm.id] = option
+
+
+def claims_of(case: Case, verdicts: Iterable[VmVerdict]) -> Claims:
+    """Return the storage claims of the running VMs among these."""
+    return Claims(case.design, _affinity(case.base), (verdict.vm for verdict in verdicts if verdict.node))
+
+
+@per_case()
+def _affinity(case: Case) -> StorageAffinity:
+    return storage_affinity_of(case.design)

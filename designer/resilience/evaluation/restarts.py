@@ -1,0 +1,148 @@
+"""Where the stopped VMs start: the failover options in the order of policy, admitted to memory in start order."""
+
+from functools import cached_property
+
+from designer.base.record import record
+from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.admission import Loads, needed_mib
+from designer.resilience.cluster.condition import Case
+from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.isolation import held_us
+from designer.resilience.cluster.outcome import Outcome, VmVerdict
+from designer.resilience.cluster.votes import Quorum
+from designer.resilience.evaluation.recovery import Recovery, claims_of
+from designer.resilience.evaluation.vm_verdicts import (
+    kept_down,
+    outcome_of,
+    started,
+    stranded,
+    without_room,
+)
+from designer.resilience.failover.durations import (
+    notice_us,
+)
+from designer.resilience.failover.failed_resources import repeated_failover
+from designer.resilience.failover.options import (
+    options,
+)
+from designer.resilience.failover.pending_timeout import never_online
+from designer.resilience.failover.placement import (
+    comes_online,
+    open_options,
+    option_tiers,
+    place_in_start_order,
+    surviving_nodes,
+)
+from designer.resilience.failover.representatives import as_own, representatives
+from designer.storage.failover_table import DataLoss
+
+
+@record
+class Start:
+    """A VM's start. ``verdict`` is its representative's, without the wait for other VMs.
+
+    ``released_us`` is when the cluster has noticed the failure and stopped waiting for the VM's node.
+    """
+
+    vm: VirtualMachine
+    option: Option
+    verdict: VmVerdict
+    released_us: int
+
+
+class _Failover:
+    """The failover of one representative VM, which holds for all VMs like it."""
+
+    def __init__(self, case: Case, quorum: Quorum, vm: VirtualMachine, nodes: tuple[str, ...]) -> None:
+        self._case, self._quorum, self._vm = case, quorum, vm
+        self._verdicts: dict[str, VmVerdict | None] = {}
+        self.options = open_options(case, vm, nodes)
+        self.tiers = tuple(map(tuple, option_tiers(case, quorum, vm, self.options)))
+
+    def start(self, vm: VirtualMachine, option: Option) -> Start | None:
+        """Return the start of ``vm`` by one of these options; None if it does not come online."""
+        case, quorum = self._case, self._quorum
+        if option.node not in self._verdicts:
+            is_online = comes_online(case, quorum, self._vm, option.effort)
+            self._verdicts[option.node] = started(case, quorum, self._vm, option) if is_online else None
+        verdict = self._verdicts[option.node]
+        return None if verdict is None else Start(vm, as_own(option, self._vm, vm), verdict, self._released_us)
+
+    @cached_property
+    def _released_us(self) -> int:
+        noticed = notice_us(self._case, self._quorum, self._vm) if self._quorum.winners else 0
+        return noticed + held_us(self._case, self._quorum, self._vm.id)
+
+
+def restart_stopped(recovery: Recovery) -> list[Start]:
+    """Place the undecided VMs and return their starts, in order. Those that stay off get their verdicts."""
+    case, quorum, stopped = recovery.case, recovery.quorum, recovery.undecided()
+    nodes, first_of = surviving_nodes(case, quorum, {}), representatives(case, stopped)
+    failovers = {vm.id: _Failover(case, quorum, vm, nodes) for vm in stopped if first_of[vm.id] is vm}
+    starts = []
+    for vm, option in place_in_start_order(
+        case.design,
+        stopped,
+        lambda vm: failovers[first_of[vm.id].id].tiers,
+        loads=recovery.loads,
+        claims=recovery.claims,
+        has_quorum=bool(quorum.winners),
+    ):
+        failover = failovers[first_of[vm.id].id]
+        start = None if option is None else failover.start(vm, option)
+        if start is None:
+            recovery.verdicts[vm.id] = _left_off(recovery, vm, failover.options, option)
+        else:
+            recovery.place(vm, start.option.node, start.option)
+            starts.append(start)
+    return starts
+
+
+def _left_off(recovery: Recovery, vm: VirtualMachine, found: tuple[Option, ...], tried: Option | None) -> VmVerdict:
+    """Return the verdict that says why the VM does not start."""
+    case = recovery.case
+    if vm.id in case.before.idle:
+        return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, never_ran=True)
+    if tried is not None:
+        return kept_down(vm, never_online(case.design, vm, tried.effort) or "")
+    if not found:
+        return stranded(case, vm)
+    unclaimed = recovery.claims.open(vm.id, found)
+    if not unclaimed:
+        return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, bound=True)
+    return without_room(recovery.quorum, vm, unclaimed[0])
+
+
+def fail_over_faulty_groups(recovery: Recovery) -> None:
+    """Fail over the groups of running VMs that have a faulty additional resource."""
+    case, quorum, verdicts = recovery.case, recovery.quorum, recovery.verdicts
+    broken = {resource.partition("/")[0] for resource in case.down.resources}
+    for vm in case.design.vms if broken else ():
+        group = case.design.group_of(vm.id)
+        untouched = group is not None and group.id in broken and verdicts[vm.id].outcome is Outcome.N
+        way = repeated_failover(case, vm, _available_options(case, quorum, vm, verdicts)) if untouched else None
+        if way is not None:
+            outcome = outcome_of(way.option, quorum)
+            verdicts[vm.id] = VmVerdict(vm.id, outcome, way.option.node, DataLoss.NONE, way.runs_us, started=True)
+            recovery.failovers[vm.id] = way.option
+
+
+def _available_options(
+    case: Case, quorum: Quorum, vm: VirtualMachine, verdicts: dict[str, VmVerdict]
+) -> tuple[Option, ...]:
+    """Return a group's options while other VMs stay put: nodes with enough memory and no storage conflict."""
+    design = case.design
+    others = {
+        other.id: verdicts[other.id].node for other in design.vms if other.id != vm.id and verdicts[other.id].started
+    }
+    claims = claims_of(case, map(verdicts.__getitem__, others))
+    loads = Loads(design)
+    for other_vm in design.vms:
+        node_id = others.get(other_vm.id)
+        if node_id is not None:
+            loads.add(other_vm, node_id)
+    return tuple(
+        option
+        for option in claims.open(vm.id, options(case, vm, quorum.living))
+        if loads.has_room(option.node, needed_mib(vm))
+    )

@@ -1,0 +1,147 @@
+"""The VMs that need no restart: those that keep their node and their storage, and those that are only paused."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+
+from designer.base.record import record
+from designer.base.units import US_PER_MS
+from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.admission import Loads
+from designer.resilience.cluster.condition import Case, per_case
+from designer.resilience.cluster.outcome import Outcome, VmVerdict
+from designer.resilience.cluster.votes import Quorum
+from designer.resilience.evaluation.recovery import Recovery, claims_of
+from designer.resilience.evaluation.vm_verdicts import (
+    WITH_QUORUM,
+    kept_down,
+)
+from designer.resilience.failover.dependencies import VM, group_chain
+from designer.resilience.failover.durations import (
+    crashed_for_us,
+    fails_over,
+    is_passed_on,
+    notice_us,
+)
+from designer.resilience.failover.failed_resources import keeps_down
+from designer.resilience.failover.options import (
+    keeps_enabler,
+    keeps_storage,
+    options,
+)
+from designer.resilience.failover.pausing import continues_after, first_automatic, pause_us, volume_failover_us
+from designer.resilience.failover.pending_timeout import pending_limit_ms
+from designer.storage.failover_table import DataLoss
+from designer.storage.volumes import needs_cluster
+
+
+@record
+class NodeVms:
+    """The VMs of one node and their verdicts if it survives. ``ids`` are those that run.
+
+    Without a node, these are VMs that are down in any case. ``clustered`` VMs also need quorum. ``carried`` names
+    one VM for each set of volumes in redirected access, which depends on another node.
+    """
+
+    node: str | None
+    clustered: bool
+    ids: tuple[str, ...]
+    verdicts: Mapping[str, VmVerdict]
+    carried: tuple[str, ...] = ()
+
+
+def keep_running(case: Case, quorum: Quorum) -> Recovery:
+    """Begin a recovery with the VMs that either keep running or cannot come online anywhere."""
+    verdicts: dict[str, VmVerdict] = {}
+    running = []
+    for there in _staying(case):
+        if there.node is not None:
+            if there.node in case.down.nodes or (there.clustered and not quorum.lives(there.node)):
+                continue
+            running.append((there.node, there.ids))
+        verdicts |= there.verdicts
+    return Recovery(case, quorum, verdicts, Loads(case.design, running), claims_of(case, verdicts.values()))
+
+
+def continue_paused(recovery: Recovery) -> None:
+    """Decide the VMs that are paused on their nodes while their volumes fail over, one volume after another."""
+    case, quorum, design = recovery.case, recovery.quorum, recovery.case.design
+    queues: defaultdict[int, dict[tuple[str, ...], int]] = defaultdict(dict)
+    for vm in recovery.undecided():
+        home = case.before.node_of(vm.id)
+        if home is None or not quorum.lives(home) or vm.id in case.down.vms:
+            continue
+        limit_us = pause_us(design, vm)
+        if not limit_us or not fails_over(case, vm):
+            continue
+        option = first_automatic(recovery.claims.open(vm.id, options(case, vm, quorum.living)))
+        noticed = notice_us(case, quorum, vm)
+        ends_us = design.cluster.timings.disk_io_timeout_ms * US_PER_MS + limit_us
+        if option is None or not continues_after(case, option, ends_us - noticed, at_us=noticed):
+            continue
+        position = queues[noticed].setdefault(option.changes, len(queues[noticed]))
+        queued = position * design.cluster.timings.storage_per_group_ms * US_PER_MS
+        recovery.verdicts[vm.id] = VmVerdict(
+            vm.id,
+            WITH_QUORUM[option.effort],
+            home,
+            DataLoss.NONE,
+            noticed + queued + volume_failover_us(design, option),
+            started=True,
+            row="" if option.decision is None else option.decision.row,
+            through="" if option.node == home else option.node,
+            paused=True,
+        )
+        recovery.place(vm, home, option)
+
+
+def _staying(case: Case) -> Iterator[NodeVms]:
+    """Yield the VMs by node. After node failures, only those that lose a redirecting node are examined again."""
+    for there in _all_by_node(case.base):
+        carried = case.design.vms_by_id(there.carried)
+        if all(case.carrier_of(vm, there.node or "") == there.verdicts[vm.id].through for vm in carried):
+            yield there
+        else:
+            yield from _vms_by_node(case, case.design.vms_by_id(there.verdicts))
+
+
+@per_case()
+def _all_by_node(case: Case) -> tuple[NodeVms, ...]:
+    return tuple(_vms_by_node(case, case.design.vms))
+
+
+def _vms_by_node(case: Case, vms: Iterable[VirtualMachine]) -> Iterator[NodeVms]:
+    """Yield, per node, the VMs that stay if it keeps quorum, and the VMs that are down in any case."""
+    design = case.design
+    staying: defaultdict[tuple[str | None, bool], dict[str, VmVerdict]] = defaultdict(dict)
+    for vm in vms:
+        home = case.before.node_of(vm.id)
+        broken = keeps_down(case, vm) if case.down.resources and vm.id not in case.before.idle else None
+        if broken is not None:
+            staying[None, True][vm.id] = kept_down(vm, broken)
+        elif home is not None and home not in case.down.nodes and _stays(case, vm, home):
+            verdict = _running_on(case, vm, home)
+            staying[home, design.group_of(vm.id) is not None or needs_cluster(design, vm.luns)][vm.id] = verdict
+    for (node, clustered), verdicts in staying.items():
+        running = tuple(vm_id for vm_id, verdict in verdicts.items() if verdict.node)
+        carried = {design.vm(vm_id).luns: vm_id for vm_id, verdict in verdicts.items() if verdict.through}
+        yield NodeVms(node, clustered, running, verdicts, tuple(carried.values()))
+
+
+def _stays(case: Case, vm: VirtualMachine, node_id: str) -> bool:
+    """Whether the VM stays on its surviving node: it keeps its disks and its enabler, and does not fail over."""
+    keeps = keeps_storage(case, vm, case.design.node(node_id)) and keeps_enabler(case, vm, node_id)
+    return keeps and not is_passed_on(case, vm)
+
+
+def _running_on(case: Case, vm: VirtualMachine, node_id: str) -> VmVerdict:
+    """Return the verdict for a VM that stays on its node: unaffected, or restarted after a guest crash."""
+    group = case.design.group_of(vm.id) if vm.id in case.down.vms else None
+    if group is not None:
+        if vm.starts_in_ms(case.design.cluster.timings.vm_boot_ms) > pending_limit_ms(group.vm_resource):
+            return kept_down(vm, group_chain(case.design, group).name_of(VM))
+        time = crashed_for_us(case, vm)
+        if time is None:
+            return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False)
+        return VmVerdict(vm.id, Outcome.L, node_id, DataLoss.NONE, time, started=True)
+    through = "" if case.reaches_disks(vm, node_id) else case.carrier_of(vm, node_id) or ""
+    return VmVerdict(vm.id, Outcome.N, node_id, DataLoss.NONE, 0, started=True, through=through)

@@ -1,0 +1,110 @@
+"""The verdict for one VM that has stopped: its outcome code, its data loss, and its own recovery time."""
+
+from designer.base.units import US_PER_MS
+from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.access import has_halted_lun
+from designer.resilience.cluster.condition import Case
+from designer.resilience.cluster.failover_kind import FailoverKind, Option
+from designer.resilience.cluster.isolation import held_us
+from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
+from designer.resilience.cluster.votes import Quorum
+from designer.resilience.failover.durations import (
+    fails_over,
+    notice_us,
+    restart_time_us,
+)
+from designer.resilience.failover.options import (
+    owners_of,
+)
+from designer.storage.failover_table import LOSS_RANK, DataLoss
+from designer.storage.volumes import is_data_lost
+
+WITH_QUORUM = {
+    FailoverKind.LOCAL: Outcome.L,
+    FailoverKind.SWAP: Outcome.X,
+    FailoverKind.TAKE_OVER: Outcome.T,
+    FailoverKind.MANUAL_SWAP: Outcome.M_X,
+    FailoverKind.MANUAL_TAKE_OVER: Outcome.M_T,
+}
+
+
+def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: Option) -> VmVerdict:
+    """Return the verdict for a VM that starts by this option, without the wait for other VMs."""
+    outcome, row = outcome_of(option, quorum), _row_of(option)
+    held = _waited_us(case, quorum, vm, outcome)
+    ready = max(copy_ready_us(case, option) - held, 0)
+    time = held + restart_time_us(case, quorum, vm, outcome, row=row, ready_us=ready)
+    return VmVerdict(
+        vm.id,
+        outcome,
+        option.node,
+        _loss_of(option, outcome),
+        time,
+        started=True,
+        row=row,
+        over_limit=option.over_limit,
+        held_us=held,
+        by_settings=quorum.lives(case.before.node_of(vm.id)) and not fails_over(case, vm),
+    )
+
+
+def without_room(quorum: Quorum, vm: VirtualMachine, best: Option) -> VmVerdict:
+    """Return the verdict for a VM that has options, but fits on none of their nodes."""
+    outcome = outcome_of(best, quorum)
+    return VmVerdict(vm.id, outcome, None, _loss_of(best, outcome), None, started=False, row=_row_of(best))
+
+
+def stranded(case: Case, vm: VirtualMachine) -> VmVerdict:
+    """Return the verdict for a VM that no surviving node can start."""
+    lost = is_data_lost(case.design, case.down, vm.luns)
+    loss, tied = DataLoss.POSSIBLE if lost else DataLoss.NONE, not lost and _has_no_owner(case, vm)
+    halted = has_halted_lun(case, vm)
+    return VmVerdict(vm.id, Outcome.O, None, loss, None, started=False, tied=tied, halted=halted)
+
+
+def kept_down(vm: VirtualMachine, resource: str) -> VmVerdict:
+    """Return the verdict for a VM that a resource of its group keeps down on every node."""
+    return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, broken=resource)
+
+
+def outcome_of(option: Option, quorum: Quorum) -> Outcome:
+    """Return the outcome code of a start by this option."""
+    if not quorum.winners:
+        if option.effort is FailoverKind.LOCAL:
+            return Outcome.Q
+        return Outcome.QX if option.effort in {FailoverKind.SWAP, FailoverKind.MANUAL_SWAP} else Outcome.QT
+    if option.effort is FailoverKind.TAKE_OVER and option.beside:
+        return Outcome.T_SPLIT
+    return WITH_QUORUM[option.effort]
+
+
+def copy_ready_us(case: Case, option: Option) -> int:
+    """Return when the resyncs that the option needs are complete; 0 if there are none."""
+    return max((case.copied.get(lun_id, 0) for lun_id in option.changes), default=0) if case.copied else 0
+
+
+def _row_of(option: Option) -> str:
+    return "" if option.decision is None else option.decision.row
+
+
+def _loss_of(option: Option, outcome: Outcome) -> DataLoss:
+    """Return the data loss. Without quorum all writes stop, so only what a stale copy lacks counts."""
+    stopped = outcome in {Outcome.Q, Outcome.QX, Outcome.QT}
+    lacks = option.decision.data_loss if option.decision is not None else DataLoss.NONE
+    return min(option.data_loss, lacks, key=LOSS_RANK.__getitem__) if stopped else option.data_loss
+
+
+def _waited_us(case: Case, quorum: Quorum, vm: VirtualMachine, outcome: Outcome) -> int:
+    """Return the downtime added by waiting for the failed node. A manual decision overlaps with that wait."""
+    held = held_us(case, quorum, vm.id)
+    if outcome in AUTOMATIC or not held:
+        return held
+    decision = case.design.cluster.timings.manual_decision_ms * US_PER_MS
+    return min(max(notice_us(case, quorum, vm) + held - decision, 0), held)
+
+
+def _has_no_owner(case: Case, vm: VirtualMachine) -> bool:
+    """Whether nodes survive, but none is a possible owner of the VM's group."""
+    group = case.design.group_of(vm.id)
+    left = case.design.node_ids - case.down.nodes
+    return group is not None and bool(left) and not left.intersection(owners_of(case.design, group))
