@@ -43,9 +43,9 @@ def _create_viewport() -> QWidget:
 
     For a widget created by Qt, PySide loads every widget class to find its type, which delays the first paint.
     """
-    ground = QWidget()
-    ground.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
-    return ground
+    background = QWidget()
+    background.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
+    return background
 
 
 class PictureView(QGraphicsView):

@@ -140,7 +140,7 @@ class VersionChangeDialog(Dialog):
         hint = f"{description}\n{text(finding.remedy)}\n{text(finding.source_text)}"
         return Row(
             (
-                Cell(text(word), role, letter="+" if comes else "−", ground=role),
+                Cell(text(word), role, letter="+" if comes else "−", background=role),
                 Cell(finding.rule, bold=True),
                 Cell(description, hint=hint, wraps=True),
             )

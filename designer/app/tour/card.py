@@ -105,10 +105,10 @@ class TourCard(QWidget):
         self._done.setVisible(done)
         self.button.setEnabled(not done)
 
-    def reposition(self, ground: QRect, *, is_drawing: bool) -> None:
-        """Go to the upper corner of ``ground`` that hides least: the left one while drawing, else the right one."""
-        x = ground.left() + _EDGE if is_drawing else ground.right() - self.width() - _EDGE
-        self.move(x, ground.top() + _TOP)
+    def reposition(self, within: QRect, *, is_drawing: bool) -> None:
+        """Go to the upper corner of ``within`` that hides least: the left one while drawing, else the right one."""
+        x = within.left() + _EDGE if is_drawing else within.right() - self.width() - _EDGE
+        self.move(x, within.top() + _TOP)
         self.show()
         self.raise_()
 

@@ -74,8 +74,8 @@ class Tour(QObject):
             return
         step = STEPS[self._index]
         self._ring.surround(self._stage.area_of(step.target), done=self._is_ticked)
-        ground = self._window.centralWidget() or self._window
-        self._card.reposition(ground.geometry(), is_drawing=self._stage.is_drawing())
+        within = self._window.centralWidget() or self._window
+        self._card.reposition(within.geometry(), is_drawing=self._stage.is_drawing())
         if self._is_ticked or step.is_done is None or self._stage.is_held():
             return
         if step.is_done(self._stage):

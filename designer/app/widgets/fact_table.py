@@ -37,7 +37,7 @@ _ROW_EDGE, _HEAD_EDGE = 8, 10
 class Cell:
     """A table cell with already translated text.
 
-    ``letter`` is a bold prefix. With ``ground``, both are drawn on a rounded badge of that colour, so that colour is
+    ``letter`` is a bold prefix. With ``background``, both are drawn on a badge of that colour, so that colour is
     never the only cue; text that does not fit beside the letter appears only in the tooltip (``hint``). ``key``
     identifies the cell on a click. ``wraps`` allows several lines. ``brief`` replaces the text when the columns are too
     narrow. ``note`` qualifies the text, and follows it in dim type where there is room.
@@ -49,7 +49,7 @@ class Cell:
     bold: bool = False
     hint: str = ""
     letter: str = ""
-    ground: Role | None = None
+    background: Role | None = None
     key: str = ""
     wraps: bool = False
     brief: str = ""
@@ -168,7 +168,7 @@ class FactDelegate(QStyledItemDelegate):
         painter.setPen(self._context.colour(Role.LINE))
         painter.drawLine(area.bottomLeft(), area.bottomRight())
         if not state & QStyle.StateFlag.State_Enabled:
-            cell = replace(cell, role=Role.FAINT, ground=None if cell.ground is None else Role.OFFLINE)
+            cell = replace(cell, role=Role.FAINT, background=None if cell.background is None else Role.OFFLINE)
         self._paint_cell(painter, QRectF(area), cell, chosen=bool(state & QStyle.StateFlag.State_Selected))
         painter.restore()
 
@@ -194,14 +194,14 @@ class FactDelegate(QStyledItemDelegate):
 
     def _non_text_width(self, cell: Cell) -> int:
         letter = QFontMetrics(self._bold).horizontalAdvance(cell.letter) + _LETTER_GAP if cell.letter else 0
-        return letter + (2 * _BADGE_GAP + 4 if cell.ground is not None else 2 * _GAP)
+        return letter + (2 * _BADGE_GAP + 4 if cell.background is not None else 2 * _GAP)
 
     def _paint_cell(self, painter: QPainter, area: QRectF, cell: Cell, *, chosen: bool) -> None:
         inner = area.adjusted(_GAP, 0, -_GAP, -1)
-        if cell.ground is not None:
+        if cell.background is not None:
             badge = area.adjusted(2, 3, -2, -4)
             painter.setPen(QPen(self._context.colour(Role.PRIMARY), 1.6) if chosen else Qt.PenStyle.NoPen)
-            painter.setBrush(background_colour(self._context, cell.ground))
+            painter.setBrush(background_colour(self._context, cell.background))
             painter.drawRoundedRect(badge, 5, 5)
             inner = badge.adjusted(_BADGE_GAP, 0, -_BADGE_GAP, 0)
         painter.setPen(self._context.colour(cell.role))

@@ -32,14 +32,14 @@ def verdict_cell(context: AppContext, design: Design, verdict: Verdict | None, k
     impact = impact_of(design, verdict)
     hint = "\n".join(context.text(line) for line in (impact.text, verdict.reason, *hint_facts(design, verdict)))
     role, note = TONE_ROLES[impact.tone], context.text(impact.notes[0] if impact.notes else "")
-    return Cell(context.text(impact.label), role, hint=hint, ground=role, key=key, wraps=True, note=note)
+    return Cell(context.text(impact.label), role, hint=hint, background=role, key=key, wraps=True, note=note)
 
 
 def outcome_cell(context: AppContext, figure: Figure, key: str) -> Cell:
     """Return the cell for a criterion whose value is an outcome."""
     plain = outcome_impact(Outcome(str(figure.value)))
     label, role = context.text(figure.told or plain.label), TONE_ROLES[figure.judgement or plain.tone]
-    return Cell(label, role, hint=f"{label}\n{context.text(figure.reason)}", ground=role, key=key, wraps=True)
+    return Cell(label, role, hint=f"{label}\n{context.text(figure.reason)}", background=role, key=key, wraps=True)
 
 
 def hint_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:

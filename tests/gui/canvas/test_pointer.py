@@ -106,7 +106,7 @@ def _entries(menu: QMenu) -> list[str]:
     return [action.objectName() for action in menu.actions()]
 
 
-def test_a_right_click_offers_what_can_be_done_with_the_element_or_the_ground(window: MainWindow) -> None:
+def test_a_right_click_offers_what_can_be_done_with_the_element_or_the_background(window: MainWindow) -> None:
     viewport = window.canvas.view.viewport()
     QTest.mouseClick(viewport, Button.LeftButton, Held.NoModifier, _at(window, "p1"))
 

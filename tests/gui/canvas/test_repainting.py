@@ -177,7 +177,7 @@ def test_a_picture_painted_in_small_tiles_lacks_no_piece_of_a_line(scale: float)
     assert _differing(_seen(view), whole) <= FEW
 
 
-def test_a_vote_repaints_the_head_of_its_site_and_not_the_ground(canvas: DesignCanvas, qtbot: QtBot) -> None:
+def test_a_vote_repaints_the_head_of_its_site_and_not_the_background(canvas: DesignCanvas, qtbot: QtBot) -> None:
     with qtbot.waitSignal(canvas.view.canvas.invalidated) as told:
         canvas.commit(SetVote(canvas.design.id, "p7", 0))
 

@@ -408,18 +408,18 @@ def test_placing_previews_and_then_adds_where_one_clicks(
 
 
 def test_a_vm_follows_the_hand_until_a_node_takes_it(hand: Hand, controller: RecordingController) -> None:
-    start, ground = hand.middle("vm-01"), Point(700, 560)
+    start, background = hand.middle("vm-01"), Point(700, 560)
     view = hand.canvas.view
     hand.press(start)
     hand.move(Point(start.x + 20, start.y + 20))
-    hand.move(ground)
-    assert view.adornments.carried == pytest.approx((ground.x - start.x, ground.y - start.y), abs=2)
+    hand.move(background)
+    assert view.adornments.carried == pytest.approx((background.x - start.x, background.y - start.y), abs=2)
 
     hand.move(hand.middle("s1"))
     assert (view.adornments.carried, view.adornments.target) == (None, "s1")
 
-    hand.move(ground)
-    hand.release(ground)
+    hand.move(background)
+    hand.release(background)
     assert (view.adornments.carried, controller.commands) == (None, [])
 
 
@@ -904,8 +904,8 @@ def test_names_of_sites_stand_above_them_in_a_tiny_picture(canvas: DesignCanvas,
     box = canvas.picture.by_key["site-p"].outline.bounds()
     corner = canvas.view.mapFromScene(box.x, box.y)
     name = shown.copy(QRect(corner.x(), corner.y() - 14, 40, 12))
-    ground = f"#{context.ink[Role.CANVAS]}".lower()
-    inked = [name.pixelColor(x, y).name() != ground for x in range(name.width()) for y in range(name.height())]
+    background = f"#{context.ink[Role.CANVAS]}".lower()
+    inked = [name.pixelColor(x, y).name() != background for x in range(name.width()) for y in range(name.height())]
     assert sum(inked) > 60
 
 

@@ -69,11 +69,11 @@ def paint_marks(painter: QPainter, marks: Iterable[Mark], palette: Palette) -> N
 
 
 def marks_image(
-    marks: Iterable[Mark], palette: Palette, view: Rect, *, scale: float = 1.0, ground: Role | None = Role.CANVAS
+    marks: Iterable[Mark], palette: Palette, view: Rect, *, scale: float = 1.0, background: Role | None = Role.CANVAS
 ) -> QImage:
-    """Render ``view`` at ``scale`` pixels per point; the background is transparent if ``ground`` is None."""
+    """Render ``view`` at ``scale`` pixels per point; the background is transparent if ``background`` is None."""
     image = QImage(round(view.width * scale), round(view.height * scale), QImage.Format.Format_ARGB32_Premultiplied)
-    image.fill(QColor(0, 0, 0, 0) if ground is None else colour(palette, ground))
+    image.fill(QColor(0, 0, 0, 0) if background is None else colour(palette, background))
     with QPainter(image) as painter:
         painter.scale(scale, scale)
         painter.translate(-view.x, -view.y)

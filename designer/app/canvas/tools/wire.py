@@ -98,8 +98,8 @@ class LinkDrag:
         found = None if self._host.element_at(at) == self._source else self.joint_at(at)
         if design is None or found is None or self._source is None or self._reconnected is not None:
             return found
-        is_ground = isinstance(design.find(found), Site) and isinstance(design.find(self._source), Node | Array)
-        return None if is_ground else found
+        is_background = isinstance(design.find(found), Site) and isinstance(design.find(self._source), Node | Array)
+        return None if is_background else found
 
     def joint_at(self, at: Point) -> str | None:
         """Return the connectable element here; for an item drawn on a card, the card."""

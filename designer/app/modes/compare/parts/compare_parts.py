@@ -142,7 +142,7 @@ def criterion_cell(context: AppContext, criterion: Criterion, place: int, key: s
     sign, role = RATING_STYLES[cell.judgement]
     brief = "" if cell.brief is None else context.text(cell.brief)
     hint = f"{shown}\n{hint}"
-    return Cell(shown, role, bold=is_best, hint=hint, letter=sign, ground=role, key=key, brief=brief, wraps=wraps)
+    return Cell(shown, role, bold=is_best, hint=hint, letter=sign, background=role, key=key, brief=brief, wraps=wraps)
 
 
 RATING_STYLES = {

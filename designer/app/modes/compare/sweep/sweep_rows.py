@@ -122,7 +122,7 @@ def _row(context: AppContext, found: Sweep, at: int, *, in_front: bool) -> Row:
     front = context.text(msg("Pareto-optimal for downtime and cost."))
     name = Cell(point.shape.label, key=key)
     if in_front:
-        name = Cell(point.shape.label, Role.PRIMARY, bold=True, ground=Role.PRIMARY, hint=front, key=key)
+        name = Cell(point.shape.label, Role.PRIMARY, bold=True, background=Role.PRIMARY, hint=front, key=key)
     witness = context.text(WITNESS_PLACE[point.shape.witness])
     cells = [
         name,

@@ -68,8 +68,8 @@ def _one_sided_row(context: AppContext, design: Design, element: str, *, is_firs
 
 def _presence_cells(context: AppContext, *, is_first: bool, good: Role) -> tuple[Cell, Cell]:
     """Return the two cells for something that only one side has; ``good`` colours the side that has it."""
-    here = Cell(context.text(msg_in("variant", "present")), good, letter="+", ground=good)
-    there = Cell(context.text(msg_in("variant", "absent")), Role.OFFLINE, letter="−", ground=Role.OFFLINE)
+    here = Cell(context.text(msg_in("variant", "present")), good, letter="+", background=good)
+    there = Cell(context.text(msg_in("variant", "absent")), Role.OFFLINE, letter="−", background=Role.OFFLINE)
     return (here, there) if is_first else (there, here)
 
 

@@ -36,9 +36,9 @@ class CaptionBar(QWidget):
         self.is_large = False
         self.setObjectName("captionBar")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        ground, ink = (Role.TRACK, Role.TEXT) if context.is_dark else (Role.TEXT, Role.PANEL)
+        background, ink = (Role.TRACK, Role.TEXT) if context.is_dark else (Role.TEXT, Role.PANEL)
         self.setStyleSheet(
-            f"#captionBar {{ background: #{context.ink[ground]}; }}"
+            f"#captionBar {{ background: #{context.ink[background]}; }}"
             f"QLabel {{ color: #{context.ink[ink]}; background: transparent; }}"
         )
         self.title = ElidedLabel()

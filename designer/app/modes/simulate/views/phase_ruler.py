@@ -266,9 +266,9 @@ class PhaseRuler(QWidget):
         passed = QRectF(area.left(), area.top(), min(max(here - area.left(), 0.0), area.width()), area.height())
         outline = QPainterPath()
         outline.addRoundedRect(area, 4, 4)
-        for part, ground, role in ((area, faint, Role.TEXT), (passed, strong, Role.ON_SOLID)):
+        for part, background, role in ((area, faint, Role.TEXT), (passed, strong, Role.ON_SOLID)):
             painter.setClipRect(part)
-            painter.fillPath(outline, ground)
+            painter.fillPath(outline, background)
             if shown == name or band in self._named:
                 painter.setPen(self._context.colour(role))
                 painter.drawText(label, Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft, shown)
