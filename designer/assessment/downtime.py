@@ -6,7 +6,7 @@ from designer.analysis.availability.assess import Availability, Study, assess_do
 from designer.analysis.availability.outages import Minutes
 from designer.assets.reliability import reliability
 from designer.model.design import Design
-from designer.model.reliability import TypedReliability
+from designer.model.project_data.reliability import TypedReliability
 
 SHIPPED = TypedReliability()
 """No overrides: the catalogue's MTTF and MTTR values apply."""

@@ -7,8 +7,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, US_PER_S, duration_text
 from designer.help.choice_labels import name_of_choice
+from designer.model.defaults.heartbeat import default_heartbeat, delay_ms, is_published_default, tolerance_ms
 from designer.model.design import Design
-from designer.model.heartbeat import default_heartbeat, delay_ms, is_published_default, tolerance_ms
 from designer.model.policy import HeartbeatSettings, Isolation, MigrationSettings, ResiliencySettings
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.evaluation.name_lists import named

@@ -14,7 +14,7 @@ from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import duration_text, microseconds, milliseconds_text, percent_text
 from designer.model.array import ReplicationMode
-from designer.model.default_names import link_text
+from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.policy import Targets
 from designer.model.products import product_of, products_of

@@ -5,7 +5,7 @@ from functools import cache
 from typing import TypedDict, cast
 
 from designer.assets.loader import resource_bytes
-from designer.model.reliability import (
+from designer.model.project_data.reliability import (
     AssumedFigure,
     AssumptionKind,
     Grade,

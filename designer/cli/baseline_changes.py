@@ -10,9 +10,9 @@ from designer.comparison.compare import FailureLine
 from designer.comparison.diff.change_texts import altered_texts
 from designer.comparison.diff.consequences import Consequences, consequences
 from designer.comparison.diff.difference import CLUSTER, Difference, difference
-from designer.model.baseline import Baseline
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.project_data.baseline import Baseline
 from designer.resilience.evaluation.verdict import Verdict
 
 FORMAT = "geocluster/changes/1"

@@ -6,7 +6,7 @@ from designer.assessment.downtime import SHIPPED, downtime_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
-from designer.model.reliability import TypedReliability
+from designer.model.project_data.reliability import TypedReliability
 
 
 @record

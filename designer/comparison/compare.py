@@ -15,10 +15,10 @@ from designer.comparison.criterion import HEADROOM, Better, Cell, Criterion
 from designer.comparison.ranking.scorecard import Scorecard, scorecards
 from designer.comparison.recommend import Recommendation, recommendation_of
 from designer.model.design import Design
-from designer.model.prices import NO_PRICES, PriceList
-from designer.model.priorities import Priorities
 from designer.model.project import Project
-from designer.model.reliability import TypedReliability
+from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.project_data.priorities import Priorities
+from designer.model.project_data.reliability import TypedReliability
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.evaluation.matrix import Row, events_of, matrix
 from designer.resilience.evaluation.verdict import Verdict

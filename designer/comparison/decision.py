@@ -11,7 +11,7 @@ from designer.comparison.compare import Comparison
 from designer.comparison.ranking import wording
 from designer.comparison.ranking.measures import Question
 from designer.comparison.ranking.order import wins
-from designer.model.register import Option, Translation
+from designer.model.project_data.register import Option, Translation
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape
 from designer.resilience.evaluation.reasons import never_running_text

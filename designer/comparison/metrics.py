@@ -21,9 +21,9 @@ from designer.comparison.criterion import Cell
 from designer.comparison.memory_left import Fit, fullest, memory_left, shortage, squeezed
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
-from designer.model.prices import NO_PRICES, PriceList
+from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference import limits
-from designer.model.reliability import TypedReliability
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
 from designer.resilience.cluster.outcome import RANK

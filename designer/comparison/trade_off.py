@@ -7,8 +7,8 @@ from designer.base.texts import msg
 from designer.comparison.compare import Comparison, figures
 from designer.comparison.criterion import Criterion
 from designer.model.design import Design
-from designer.model.prices import NO_PRICES, PriceList
-from designer.model.reliability import TypedReliability
+from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.project_data.reliability import TypedReliability
 
 DOWNTIME, COST, SERVERS = "minutes-per-year", "cost", "nodes"
 PRICE_REASONS = {

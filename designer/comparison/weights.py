@@ -11,7 +11,7 @@ from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.comparison.compare import Comparison
 from designer.comparison.criterion import Criterion
-from designer.model.priorities import DEFAULT_WEIGHT, MAX_WEIGHT
+from designer.model.project_data.priorities import DEFAULT_WEIGHT, MAX_WEIGHT
 
 _TOLERANCE = 1e-9
 

@@ -211,21 +211,27 @@ MOVED_MODULES: dict[str, str] = {
     "inventory.table": "inventory.parsing.table",
     "inventory.vsphere": "inventory.readers.vsphere",
     "inventory.workbook": "inventory.parsing.workbook",
+    "model.address_plan": "topology.address_plan",
     "model.arrangement": "planning.auto_layout",
+    "model.baseline": "model.project_data.baseline",
     "model.blueprint": "planning.blueprint",
+    "model.changes": "editing.changes",
     "model.choices": "help.choice_labels",
     "model.cluster_meanings": "help.cluster_help",
     "model.element_meanings": "help.element_help",
     "model.fields": "help.field_labels",
     "model.limits": "model.reference.limits",
     "model.meaning": "help.field_help",
-    "model.reference.heartbeat": "model.heartbeat",
+    "model.priorities": "model.project_data.priorities",
+    "model.reference.heartbeat": "model.defaults.heartbeat",
+    "model.register": "model.project_data.register",
+    "model.reliability": "model.project_data.reliability",
     "model.reshape": "planning.reshape",
     "model.specimens": "compat.vm_classes",
     "model.storage.logs": "storage.capacity.logs",
     "model.storage.pool_capacity": "storage.capacity.pool_capacity",
     "model.terms": "help.glossary",
-    "model.wording": "model.default_names",
+    "model.wording": "model.defaults.names",
     "persistence.likeness": "persistence.baseline_delta",
     "persistence.own_presets": "persistence.user_presets",
     "persistence.pieces": "persistence.fragments",
@@ -772,9 +778,9 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "planning.blueprint": {
         "usual_networks": "planning.blueprint:default_networks",
     },
-    "model.default_names": {
-        "Wording": "model.default_names:DefaultNames",
-        "wording_in": "model.default_names:default_names_in",
+    "model.defaults.names": {
+        "Wording": "model.defaults.names:DefaultNames",
+        "wording_in": "model.defaults.names:default_names_in",
     },
     "help.field_labels": {
         "Misfit": "help.field_labels:FieldError",
@@ -783,9 +789,9 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "model.node": {
         "usual_edition": "model.node:default_edition",
     },
-    "model.priorities": {
-        "HEAVIEST": "model.priorities:MAX_WEIGHT",
-        "USUAL": "model.priorities:DEFAULT_WEIGHT",
+    "model.project_data.priorities": {
+        "HEAVIEST": "model.project_data.priorities:MAX_WEIGHT",
+        "USUAL": "model.project_data.priorities:DEFAULT_WEIGHT",
     },
     "model.reference.limits": {
         "ACTIVE_ACTIVE": "compat.storage_tables:ACTIVE_ACTIVE",

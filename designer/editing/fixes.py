@@ -14,6 +14,7 @@ from itertools import combinations
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
+from designer.editing.changes import ChangeSet, diff
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import AddElement, RenameElement
 from designer.editing.commands.properties import MoveVms, SetProperty, SetVote
@@ -36,11 +37,10 @@ from designer.model.array import (
     MIRRORVIEW_FAMILIES,
     SRDF_FAMILIES,
 )
-from designer.model.changes import ChangeSet, diff
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.heartbeat import heartbeat_ranges, lowered_thresholds
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.heartbeat import heartbeat_ranges, lowered_thresholds
 from designer.model.link import NetworkLink, PortUse
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct, QuorumMode

@@ -17,7 +17,7 @@ from designer.editing.support.auto_wiring import are_sites_linked
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project import Project

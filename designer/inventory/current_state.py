@@ -8,7 +8,7 @@ from designer.inventory.draft import Draft, ImportOptions
 from designer.inventory.inventory import Inventory, Machine, Subject
 from designer.inventory.names import sanitize_name
 from designer.inventory.selection import clusters_of, hosts_of
-from designer.model.estate import Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
+from designer.model.project_data.estate import Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
 from designer.planning.blueprint import MAX_VMS
 
 _MAX_NAME, _MAX_FILE = 120, 255

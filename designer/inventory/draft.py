@@ -7,10 +7,10 @@ from designer.base.texts import Message
 from designer.inventory.inventory import Origin, Subject
 from designer.inventory.reimport import NOTHING, Known
 from designer.inventory.target_options import Sized, Target
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.estate import EstateSummary
+from designer.model.project_data.estate import EstateSummary
 from designer.model.site import SiteRole
 
 ASSUMED_ERA = Era.W2022

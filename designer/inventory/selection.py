@@ -12,7 +12,7 @@ from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Host, Inventory, Machine, Skipped, Subject
 from designer.inventory.names import sanitize_name
 from designer.inventory.placement import matches
-from designer.model.estate import ClusterSummary
+from designer.model.project_data.estate import ClusterSummary
 
 OTHER_CLUSTER, EXCLUDED = msg("its cluster was not chosen"), msg("excluded by name")
 _MAX_NAME, _MAX_LISTED = 120, 12

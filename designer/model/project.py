@@ -9,14 +9,14 @@ from designer.base.errors import IntegrityBroken, UnknownElement
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.texts import msg
-from designer.model.baseline import Baseline
-from designer.model.default_names import DefaultNames
+from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
-from designer.model.estate import EstateSummary
-from designer.model.prices import PriceList
-from designer.model.priorities import Priorities
-from designer.model.register import DocumentDetails, RegisterEntry
-from designer.model.reliability import TypedReliability
+from designer.model.project_data.baseline import Baseline
+from designer.model.project_data.estate import EstateSummary
+from designer.model.project_data.prices import PriceList
+from designer.model.project_data.priorities import Priorities
+from designer.model.project_data.register import DocumentDetails, RegisterEntry
+from designer.model.project_data.reliability import TypedReliability
 from designer.model.scenario import Scenario
 
 

@@ -8,7 +8,7 @@ from pydantic import ValidationError
 
 from designer.base.errors import ReportFailed
 from designer.base.texts import msg
-from designer.model.authoring import MAX_LOGO_BYTES, Template
+from designer.model.project_data.authoring import MAX_LOGO_BYTES, Template
 from designer.persistence.files import read_bytes, reason_of, shown_name, write_atomically
 from designer.persistence.validation_errors import validation_message
 

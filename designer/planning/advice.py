@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import Era, facts
 from designer.model.reference import limits
 from designer.model.storage.catalogue import OFFERED

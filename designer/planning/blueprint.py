@@ -7,10 +7,10 @@ from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.array import Array, ArrayFamily, LunCopy, LunPair, ReplicationLicence
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.heartbeat import default_heartbeat
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import Era, facts
-from designer.model.heartbeat import default_heartbeat
 from designer.model.link import Network, NetworkLink, NetworkRole, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import MOST_NODE_MIB, Nic, Node, default_edition, root_reserve_mib
 from designer.model.policy import (

@@ -1,9 +1,9 @@
 """Move a design to another Windows version."""
 
 from designer.base.texts import Message, msg
+from designer.model.defaults.heartbeat import THRESHOLDS, default_heartbeat
 from designer.model.design import Design
 from designer.model.era import Era, facts
-from designer.model.heartbeat import THRESHOLDS, default_heartbeat
 from designer.model.node import Edition, Node, default_edition, edition_in
 from designer.model.policy import EnablerProduct, HeartbeatSettings, QuorumSettings
 from designer.model.reference.limits import ENABLER_RELEASES, enabler_release

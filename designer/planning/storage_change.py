@@ -9,7 +9,7 @@ from designer.base.errors import DesignerError
 from designer.base.ids import next_id
 from designer.base.texts import msg
 from designer.model.array import Array, ReplicationMode
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import COLLECTIONS, Design
 from designer.model.era import Era, facts
 from designer.model.layout import Layout
@@ -27,9 +27,9 @@ from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.layout_update import updated_layout
 from designer.planning.sizing.hardware import hardware_of
 from designer.planning.sizing.packing import drives_for, drives_needed, replication_mbit
-from designer.planning.sizing.volumes import Stores, Volumes, volumes_on
 from designer.planning.storage_choice import MAX_VOLUMES, MediatorPlace, StorageChoice, host_paths, storage_choice_of
 from designer.planning.storage_plans import plan_for, plan_of
+from designer.planning.volumes import Stores, Volumes, volumes_on
 from designer.storage.lookup import kind_for, spans_racks
 
 __all__ = [

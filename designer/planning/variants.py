@@ -20,9 +20,9 @@ from designer.planning.sizing.packing import (
     node_size_for,
     volume_size_gib,
 )
-from designer.planning.sizing.volumes import resized
 from designer.planning.storage_change import oldest_era, remaining_waivers
 from designer.planning.storage_plans import plan_for
+from designer.planning.volumes import resized
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import kind_for, kind_of, kinds_of
 

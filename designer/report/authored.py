@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from designer.base.texts import Translator
-from designer.model.register import DocumentDetails
+from designer.model.project_data.register import DocumentDetails
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Landscape, PageBreak, Section, pruned, walk
 from designer.report.outline import chapter_title

@@ -6,7 +6,7 @@ import io
 from designer.base.errors import ReportFailed
 from designer.base.record import record
 from designer.base.texts import msg
-from designer.model.authoring import MAX_LOGO_BYTES, Template
+from designer.model.project_data.authoring import MAX_LOGO_BYTES, Template
 
 TEXT_CONTRAST = 4.5
 """WCAG 2's minimum contrast ratio for normal text."""

@@ -11,7 +11,7 @@ from enum import StrEnum
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.drawing.graphics.scene import Scene
-from designer.model.authoring import Template
+from designer.model.project_data.authoring import Template
 
 Text = str | Message
 _UNBRANDED = Template()

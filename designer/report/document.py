@@ -6,8 +6,8 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Literal, get_args
 
 from designer.base.texts import Message, Translator
-from designer.model.authoring import Paper
 from designer.model.project import Project
+from designer.model.project_data.authoring import Paper
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
 from designer.report.evidence import gather

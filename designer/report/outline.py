@@ -4,9 +4,9 @@ from collections.abc import Collection, Sequence
 from itertools import count
 
 from designer.base.texts import Message, msg
-from designer.model.authoring import OWN_PREFIX, ChapterText, Outline
 from designer.model.project import Project
-from designer.model.register import DocumentDetails
+from designer.model.project_data.authoring import OWN_PREFIX, ChapterText, Outline
+from designer.model.project_data.register import DocumentDetails
 from designer.report.chapter import Chapter, chapters_of, variants_heading
 from designer.report.profile import Profile
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from designer.base.record import record
-from designer.model.authoring import Paper
+from designer.model.project_data.authoring import Paper
 
 A4_WIDTH, A4_HEIGHT = 595.276, 841.89
 LETTER_WIDTH, LETTER_HEIGHT = 612.0, 792.0

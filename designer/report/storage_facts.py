@@ -10,7 +10,7 @@ from designer.base.units import (
     memory_text,
 )
 from designer.model.array import LunPair
-from designer.model.default_names import at_site_text
+from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import mediator_of

@@ -11,7 +11,7 @@ from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.link import NetworkRole
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct, FailoverPolicy, QuorumMode
-from designer.model.register import DocumentStatus
+from designer.model.project_data.register import DocumentStatus
 from designer.model.site import SiteRole
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace

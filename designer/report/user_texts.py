@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from designer.assets.translations import others_than
 from designer.base.texts import Translator, msg_in
-from designer.model.default_names import default_names_in
+from designer.model.defaults.names import default_names_in
 from designer.model.project import Project
 from designer.model.site import SiteRole
 

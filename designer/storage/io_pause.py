@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, US_PER_S, seconds_text
 from designer.model.array import LunPair
-from designer.model.default_names import mediator_text
+from designer.model.defaults.names import mediator_text
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of
 from designer.model.reference.limits import Standing

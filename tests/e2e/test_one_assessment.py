@@ -14,7 +14,7 @@ from designer.base.texts import ENGLISH
 from designer.cli.main import main
 from designer.comparison.compare import compare
 from designer.comparison.summary.key_rows import key_rows
-from designer.model.register import DocumentStatus
+from designer.model.project_data.register import DocumentStatus
 from designer.persistence.codec import decode, encode
 
 pytestmark = pytest.mark.slow

@@ -15,8 +15,8 @@ from designer.comparison.ranking.scorecard import Scorecard, scorecards
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.weights import weigh
 from designer.model.design import Design
-from designer.model.priorities import MAX_WEIGHT
 from designer.model.project import Project
+from designer.model.project_data.priorities import MAX_WEIGHT
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 DISMISSED = st.sets(st.sampled_from(Question))

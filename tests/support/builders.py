@@ -78,19 +78,19 @@ from designer.editing.support.allowed_connections import can_start_link, refusal
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.model.authoring import ChapterText, Outline, Paper, Template
-from designer.model.baseline import Baseline
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era
-from designer.model.estate import ClusterSummary, Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
 from designer.model.layout import Route, Waypoint
 from designer.model.note import Note, Waiver
 from designer.model.policy import FailoverPolicy, MigrationTransport
-from designer.model.prices import Price, PriceList, StoredPrice
-from designer.model.priorities import Priorities, Weight
 from designer.model.project import Project
-from designer.model.register import (
+from designer.model.project_data.authoring import ChapterText, Outline, Paper, Template
+from designer.model.project_data.baseline import Baseline
+from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, HostSummary, LeftOut, LeftOutReason
+from designer.model.project_data.prices import Price, PriceList, StoredPrice
+from designer.model.project_data.priorities import Priorities, Weight
+from designer.model.project_data.register import (
     DocumentDetails,
     DocumentStatus,
     Option,
@@ -99,7 +99,7 @@ from designer.model.register import (
     Revision,
     Translation,
 )
-from designer.model.reliability import (
+from designer.model.project_data.reliability import (
     AssumptionKind,
     Grade,
     PartKind,

@@ -7,7 +7,13 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import Targets
 from designer.model.project import Project
-from designer.model.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind, Translation
+from designer.model.project_data.register import (
+    DocumentDetails,
+    DocumentStatus,
+    RegisterEntry,
+    RegisterKind,
+    Translation,
+)
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, STORAGE_REPLICA
 from designer.planning.advice import advised, usual_choice

@@ -11,7 +11,14 @@ from designer.model.array import ReplicationLicence
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
-from designer.model.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind, Revision, Translation
+from designer.model.project_data.register import (
+    DocumentDetails,
+    DocumentStatus,
+    RegisterEntry,
+    RegisterKind,
+    Revision,
+    Translation,
+)
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.codec import encode

@@ -1,8 +1,8 @@
 """The architect's texts of the two samples whose high-level designs ship as examples, in English and Czech."""
 
-from designer.model.authoring import ChapterText
 from designer.model.project import Project
-from designer.model.register import Translation
+from designer.model.project_data.authoring import ChapterText
+from designer.model.project_data.register import Translation
 
 _Text = tuple[str, str]
 

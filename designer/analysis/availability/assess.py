@@ -18,7 +18,7 @@ from designer.analysis.availability.outages import ALL_YEAR, Minutes, Outages, V
 from designer.analysis.availability.patching import Patching
 from designer.base.record import record
 from designer.model.design import Design
-from designer.model.reliability import PartKind, Reliability
+from designer.model.project_data.reliability import PartKind, Reliability
 from designer.resilience.cluster.votes import uses_dynamic_votes
 
 MOST_PAIRS = 12

@@ -15,7 +15,7 @@ from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import ASSUMED, PARTS
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.model.reliability import COMMON_CAUSES, AssumedFigure, AssumptionKind, PartFigures, PartKind
+from designer.model.project_data.reliability import COMMON_CAUSES, AssumedFigure, AssumptionKind, PartFigures, PartKind
 
 MOST = 8
 

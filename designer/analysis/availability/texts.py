@@ -10,7 +10,7 @@ from designer.analysis.lookups import oldest_era
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import percent_text, two_digits
 from designer.model.era import facts
-from designer.model.reliability import (
+from designer.model.project_data.reliability import (
     COMMON_CAUSES,
     AssumedFigure,
     AssumptionKind,

@@ -8,7 +8,7 @@ from designer.analysis.availability.assess import Study
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR, Assumptions
 from designer.analysis.availability.outages import ALL_YEAR
 from designer.base.record import record
-from designer.model.reliability import AssumptionKind, PartKind, Spread
+from designer.model.project_data.reliability import AssumptionKind, PartKind, Spread
 
 if TYPE_CHECKING:
     import numpy as np

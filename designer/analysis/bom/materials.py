@@ -6,7 +6,7 @@ from typing import Generic, TypeVar
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.array import Array
-from designer.model.default_names import at_site_text
+from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node

@@ -13,7 +13,7 @@ from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
-from designer.model.prices import NO_PRICE, Price
+from designer.model.project_data.prices import NO_PRICE, Price
 from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 

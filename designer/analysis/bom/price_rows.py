@@ -4,8 +4,8 @@ from designer.analysis.bom.costs import unit_price
 from designer.analysis.bom.parts import Part, PartGroup, parts_of
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.model.prices import Price, StoredPrice
 from designer.model.project import Project
+from designer.model.project_data.prices import Price, StoredPrice
 
 
 @record

@@ -16,9 +16,9 @@ from designer.analysis.figures.replication_link import (
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import duration_text, microseconds, two_digits
-from designer.model.default_names import link_text
+from designer.model.defaults.names import link_text
 from designer.model.design import Design
-from designer.model.prices import NO_PRICES, PriceList
+from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
 from designer.resilience.evaluation.name_lists import named
 

@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from designer.analysis.finding import Severity
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Message, msg
-from designer.model.address_plan import Claim, claims_of
 from designer.model.addresses import Address, subnets_in
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
 from designer.resilience.evaluation.name_lists import named
+from designer.topology.address_plan import Claim, claims_of
 
 
 def duplicate_address(design: Design) -> Iterator[Observation]:

@@ -12,9 +12,9 @@ from designer.base.units import (
     exact_duration_text,
     milliseconds_text,
 )
+from designer.model.defaults.heartbeat import default_heartbeat, heartbeat_ranges, lowered_thresholds, tolerance_ms
 from designer.model.design import Design
 from designer.model.era import facts
-from designer.model.heartbeat import default_heartbeat, heartbeat_ranges, lowered_thresholds, tolerance_ms
 from designer.model.link import NetworkRole, PortUse
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing

@@ -6,11 +6,11 @@ from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.rule import Observation, Rule
 from designer.base.texts import Message, msg
+from designer.model.defaults.role_resources import IP_ADDRESS
 from designer.model.design import Design
 from designer.model.link import NetworkRole
 from designer.model.node import NETBIOS_LENGTH, computer_name
 from designer.model.reference.limits import Standing
-from designer.model.role_resources import IP_ADDRESS
 from designer.model.workload import VirtualMachine, WorkloadKind
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.dependencies import CONFIGURATION, group_chain

@@ -17,7 +17,7 @@ from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array
-from designer.model.default_names import DefaultNames
+from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool

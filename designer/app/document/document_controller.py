@@ -17,10 +17,10 @@ from designer.app.services.notices import Notice, notice_of
 from designer.base.errors import DesignerError, EditRefused
 from designer.base.record import record
 from designer.base.texts import Message
+from designer.editing.changes import ChangeSet, diff
 from designer.editing.undo.command import Command
 from designer.editing.undo.session import Session
 from designer.editing.undo.undo_selection import selection_after_undo
-from designer.model.changes import ChangeSet, diff
 from designer.model.design import Design
 from designer.model.project import Project
 

@@ -18,7 +18,7 @@ from designer.base.texts import Message, Translator
 from designer.drawing.graphics.ink import DARK, LIGHT, Palette, Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.default_names import DefaultNames, default_names_in
+from designer.model.defaults.names import DefaultNames, default_names_in
 
 
 @record

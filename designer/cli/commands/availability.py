@@ -29,7 +29,7 @@ from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input
 from designer.cli.usage import Options
 from designer.model.design import Design
-from designer.model.reliability import AssumedFigure
+from designer.model.project_data.reliability import AssumedFigure
 
 FORMAT = "geocluster/availability/1"
 _MAX_COMPONENTS = 15

@@ -22,9 +22,9 @@ from designer.inventory.inventory import Subject
 from designer.inventory.kinds import Format, Kind
 from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
-from designer.model.default_names import default_names_in
+from designer.model.defaults.names import default_names_in
 from designer.model.project import Project, new_project
-from designer.model.register import translations_of
+from designer.model.project_data.register import translations_of
 from designer.persistence.codec import encode
 from designer.persistence.files import read_bytes, shortened_name
 

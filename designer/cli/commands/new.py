@@ -8,7 +8,7 @@ from designer.base.texts import msg, msg_n
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, refuse_existing
 from designer.cli.usage import Options, UsageError, number, one_of, shortened, whole
-from designer.model.default_names import default_names_in
+from designer.model.defaults.names import default_names_in
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named

@@ -9,8 +9,8 @@ from designer.base.texts import Message, msg
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, find_design, refuse_onto_input, write_output
 from designer.cli.usage import Options, UsageError, one_of
-from designer.model.authoring import Paper
 from designer.model.project import Project
+from designer.model.project_data.authoring import Paper
 from designer.persistence.files import load
 from designer.persistence.template_file import load_template
 from designer.report.chapter import Chapter

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.base.frozen import Frozen
 from designer.base.record import record
-from designer.model.changes import diff_designs
+from designer.editing.changes import diff_designs
 from designer.model.design import Design
 
 CLUSTER = ""

@@ -3,8 +3,8 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import MergeKey, refusing
-from designer.model.authoring import ChapterText, Outline
 from designer.model.project import Project
+from designer.model.project_data.authoring import ChapterText, Outline
 
 
 @record

@@ -7,9 +7,9 @@ from designer.editing.commands.variants import free_label
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import copied_id, free_name
 from designer.editing.undo.command import MergeKey, refusing
-from designer.model.baseline import Baseline
-from designer.model.priorities import Weight
 from designer.model.project import Project
+from designer.model.project_data.baseline import Baseline
+from designer.model.project_data.priorities import Weight
 
 
 @record

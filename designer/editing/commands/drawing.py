@@ -8,7 +8,7 @@ from designer.editing.support.lookups import in_design
 from designer.editing.support.platform_change import with_platform
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import MergeKey, refusal, refusing
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.project import Project

@@ -25,7 +25,7 @@ from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.removal import without
 from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.array import Array
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
 from designer.model.layout import Place
 from designer.model.link import SanLink

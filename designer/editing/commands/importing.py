@@ -8,9 +8,9 @@ from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.editing.undo.command import MergeKey, refusing
 from designer.model.design import Design
-from designer.model.estate import EstateSummary
 from designer.model.project import Project
-from designer.model.register import RegisterEntry, RegisterKind, Translation
+from designer.model.project_data.estate import EstateSummary
+from designer.model.project_data.register import RegisterEntry, RegisterKind, Translation
 
 
 @record

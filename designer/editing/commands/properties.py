@@ -20,7 +20,7 @@ from designer.model.design import Design, Element
 from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.project import Project
-from designer.model.register import Translation
+from designer.model.project_data.register import Translation
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine

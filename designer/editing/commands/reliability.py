@@ -4,7 +4,13 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.project import Project
-from designer.model.reliability import AssumptionKind, PartKind, TypedAssumption, TypedFigures, TypedReliability
+from designer.model.project_data.reliability import (
+    AssumptionKind,
+    PartKind,
+    TypedAssumption,
+    TypedFigures,
+    TypedReliability,
+)
 
 
 @record

@@ -9,9 +9,9 @@ from designer.base.texts import Message, msg
 from designer.editing.support.lookups import captions, design_for_label, in_design, with_element
 from designer.editing.support.naming import free_name
 from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.model.defaults.role_resources import resource_names
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.role_resources import resource_names
 from designer.model.workload import (
     BUILT_IN_RESOURCE_NAMES,
     BUILT_IN_RESOURCES,

@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg
 from designer.editing.support.lookups import design_for_label, in_design, with_element
 from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.array import LunPair
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole

@@ -5,7 +5,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import MergeKey, refusal, refusing
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.project import Project
 from designer.planning.storage_change import oldest_era, with_storage
 from designer.planning.storage_choice import StorageChoice, misfit

@@ -12,9 +12,9 @@ from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.note import Waiver
-from designer.model.priorities import Weight
 from designer.model.project import Project
-from designer.model.register import Option, RegisterEntry, RegisterKind, Translation
+from designer.model.project_data.priorities import Weight
+from designer.model.project_data.register import Option, RegisterEntry, RegisterKind, Translation
 from designer.model.scenario import Action, Movement, Scenario
 from designer.planning.blueprint import Blueprint, build
 

@@ -33,7 +33,6 @@ from designer.editing.support.naming import (
 from designer.editing.support.new_elements import QUORUM_MODES, groups_with_owners, with_mediator_paths
 from designer.editing.support.volumes import fitted_lun, fitted_node, shared_volume, volume_loads
 from designer.editing.undo.command import refusal
-from designer.model.address_plan import claims_of, unclaimed
 from designer.model.addresses import Address
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair
 from designer.model.design import Design, Element
@@ -47,6 +46,7 @@ from designer.model.site import Site
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.storage.follow_vms import with_storage_following
+from designer.topology.address_plan import claims_of, unclaimed
 
 _ORDER: tuple[type[Element], ...] = (
     Site,

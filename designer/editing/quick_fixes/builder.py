@@ -15,7 +15,7 @@ from designer.editing.undo.command import Command
 from designer.model.array import (
     LunPair,
 )
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.project import Project

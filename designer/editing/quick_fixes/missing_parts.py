@@ -2,7 +2,7 @@
 
 from designer.editing.commands.elements import AddElement
 from designer.editing.support.new_elements import ElementKind
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.planning.platforms import platform_of

@@ -9,7 +9,7 @@ from designer.editing.support.naming import free_id, free_name, names_in
 from designer.editing.support.new_elements import new_lun
 from designer.editing.support.volumes import shared_volume, volume_loads
 from designer.model.array import Array, LunPair
-from designer.model.default_names import DefaultNames
+from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
@@ -18,7 +18,6 @@ from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
 from designer.planning.platforms import platform_of
 from designer.planning.sizing.packing import USUAL_DISK_GIB, volume_size_gib
-from designer.planning.sizing.volumes import resized
 from designer.planning.storage_change import (
     main_sites,
     node_counts,
@@ -29,6 +28,7 @@ from designer.planning.storage_change import (
 )
 from designer.planning.storage_choice import USUAL_VOLUMES, MediatorPlace, host_paths, mediator_place, usual_choice
 from designer.planning.storage_plans import plan_for
+from designer.planning.volumes import resized
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import kind_for, spans_racks
 

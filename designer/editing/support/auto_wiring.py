@@ -17,7 +17,7 @@ from designer.editing.support.platform_change import started_on
 from designer.editing.support.removal import without
 from designer.editing.undo.command import refusal
 from designer.model.array import Array
-from designer.model.default_names import DefaultNames
+from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.layout import Place
 from designer.model.link import WitnessPath

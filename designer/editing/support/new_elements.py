@@ -23,7 +23,7 @@ from designer.editing.support.naming import (
 from designer.editing.support.volumes import fitted_lun, is_shared, shared_volume, volume_loads
 from designer.editing.undo.command import refusal
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair, ReplicationLicence
-from designer.model.default_names import ENGLISH_NAMES, DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
 from designer.model.link import Network, NetworkRole, WitnessPath
 from designer.model.mediator import Mediator

@@ -5,7 +5,7 @@ from typing import TypeVar
 from designer.base.frozen import Frozen
 from designer.editing.support.auto_storage import has_storage_at_both_sites, on_product, with_wired_storage
 from designer.editing.support.removal import without
-from designer.model.default_names import DefaultNames
+from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.node import Node

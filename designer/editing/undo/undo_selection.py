@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
+from designer.editing.changes import DesignChanges
 from designer.editing.layout import bounds
-from designer.model.changes import DesignChanges
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup, VirtualMachine
 

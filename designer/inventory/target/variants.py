@@ -28,9 +28,9 @@ from designer.planning.sizing.packing import (
     starting_at,
     volume_size_gib,
 )
-from designer.planning.sizing.volumes import Stores
 from designer.planning.storage_change import port_mbit, with_enough_drives
 from designer.planning.storage_choice import USUAL_VOLUMES
+from designer.planning.volumes import Stores
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
 _MOST_USUAL_VOLUMES = 64

@@ -16,7 +16,7 @@ from openpyxl.xml.functions import tostring
 from designer.base.texts import Translator, msg
 from designer.drawing.graphics.ink import PRINT, Role
 from designer.drawing.graphics.xml_text import xml_safe
-from designer.model.authoring import Paper
+from designer.model.project_data.authoring import Paper
 from designer.report.content import (
     Align,
     Block,

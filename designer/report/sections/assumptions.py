@@ -4,8 +4,8 @@ from designer.analysis.caveats import caveats
 from designer.analysis.lookups import swaps_roles
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import exact_duration_text, percent_text, seconds_text
+from designer.model.defaults.heartbeat import is_published_default
 from designer.model.design import Design
-from designer.model.heartbeat import is_published_default
 from designer.model.policy import MigrationSettings, MigrationTransport, PrecopyLaw, ResiliencySettings
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing

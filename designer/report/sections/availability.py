@@ -32,7 +32,7 @@ from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import percent_text
 from designer.drawing.charts.tornado import Tornado, tornado_bars
 from designer.drawing.graphics.lettering import Lettering
-from designer.model.reliability import PartFigures, Spread
+from designer.model.project_data.reliability import PartFigures, Spread
 from designer.report.content import (
     Align,
     Block,

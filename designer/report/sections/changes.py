@@ -6,8 +6,8 @@ from designer.comparison.criterion import Criterion
 from designer.comparison.diff.change_texts import altered_texts
 from designer.comparison.diff.consequences import Consequences, consequences
 from designer.comparison.diff.difference import Difference, difference
-from designer.model.baseline import Baseline
 from designer.model.design import Design
+from designer.model.project_data.baseline import Baseline
 from designer.report.content import Block, Bullets, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.comparison import criterion_cell

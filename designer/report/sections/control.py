@@ -3,7 +3,7 @@
 from designer.analysis.finding import Severity
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.model.project import Project
-from designer.model.register import DocumentDetails, DocumentStatus
+from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.report.content import (
     Callout,
     Column,

@@ -3,7 +3,7 @@
 from designer.assessment.risks import Risk
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.comparison.compare import criterion_title
-from designer.model.register import REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
+from designer.model.project_data.register import REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 from designer.report.content import Align, Cell, Column, Origin, Row, Section, Table, Text, Tone
 from designer.report.evidence import Evidence
 from designer.report.sections.requirements import requirements_table

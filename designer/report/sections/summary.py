@@ -15,7 +15,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, is_readable_at
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
-from designer.model.register import RegisterKind
+from designer.model.project_data.register import RegisterKind
 from designer.report.content import (
     Block,
     Bullets,

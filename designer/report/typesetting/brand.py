@@ -9,7 +9,7 @@ from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 
 from designer.drawing.graphics.ink import Role
-from designer.model.authoring import Template
+from designer.model.project_data.authoring import Template
 from designer.report.branding import legible, logo_of
 from designer.report.paper import sheets_of
 from designer.report.typesetting.styles import COVER_KIND, COVER_TITLE, HEADINGS, colour

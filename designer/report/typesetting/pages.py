@@ -8,7 +8,7 @@ from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import PRINT, Face, Role
 from designer.drawing.graphics.scene import Scene
-from designer.model.authoring import Template
+from designer.model.project_data.authoring import Template
 from designer.report.content import Cover, Facts, PageMarks, Text
 from designer.report.paper import Sheet
 from designer.report.typesetting.brand import Brand

@@ -13,13 +13,13 @@ from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import US_PER_MS, milliseconds_text
 from designer.model.array import Array, LunPair
-from designer.model.default_names import link_text
+from designer.model.defaults.names import link_text
+from designer.model.defaults.role_resources import resource_names
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.products import mediator_of
-from designer.model.role_resources import resource_names
 from designer.model.site import Site
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine

@@ -8,8 +8,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from designer.model.design import Design
-from designer.model.role_resources import (
+from designer.model.defaults.role_resources import (
     IP_ADDRESS,
     NETWORK_NAME,
     SERVICE_TYPES,
@@ -17,6 +16,7 @@ from designer.model.role_resources import (
     address_resources,
     agent_resources,
 )
+from designer.model.design import Design
 from designer.model.workload import (
     BUILT_IN_RESOURCE_NAMES,
     BUILT_IN_RESOURCES,

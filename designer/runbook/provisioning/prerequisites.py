@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import exact_duration_text, memory_text, milliseconds_text, rate_text
 from designer.help.choice_labels import name_of_choice
 from designer.model.array import Array, LunPair, ReplicationMode
-from designer.model.default_names import link_text
+from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, Network, NetworkLink, PortUse, ReplicationLink
 from designer.model.node import Node

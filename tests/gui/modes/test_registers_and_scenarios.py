@@ -10,7 +10,7 @@ from designer.app.modes.document.registers_dialog import RegistersDialog
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.variants import AddRegisterEntry, AddScenario
-from designer.model.register import RegisterKind
+from designer.model.project_data.register import RegisterKind
 from designer.model.scenario import Action, ActionKind
 
 

@@ -5,9 +5,9 @@ import pytest
 from designer.analysis.finding import Finding
 from designer.analysis.run import analyse
 from designer.analysis.version_change import in_era
+from designer.model.defaults.heartbeat import is_published_default
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.heartbeat import is_published_default
 from designer.model.reference.limits import Standing
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.runbook.cmdlets import set_heartbeat

@@ -7,7 +7,7 @@ from designer.assessment.assess import assess
 from designer.assessment.downtime import downtime_of
 from designer.assessment.likelihood import Likelihood
 from designer.model.project import Project
-from designer.model.reliability import PartKind, TypedFigures, TypedReliability
+from designer.model.project_data.reliability import PartKind, TypedFigures, TypedReliability
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.designs import changed_all

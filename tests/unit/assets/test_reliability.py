@@ -3,7 +3,7 @@
 import pytest
 
 from designer.assets.reliability import reliability
-from designer.model.reliability import Grade, PartKind
+from designer.model.project_data.reliability import Grade, PartKind
 
 BASE = {
     # kind: mean hours to failure and to repair, grade

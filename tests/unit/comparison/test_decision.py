@@ -5,8 +5,8 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.comparison.compare import Comparison, compare, with_priorities
 from designer.comparison.decision import options_of, shape_label
-from designer.model.priorities import Priorities
 from designer.model.project import Project
+from designer.model.project_data.priorities import Priorities
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 

@@ -7,8 +7,8 @@ from designer.analysis.run import analyse
 from designer.assessment.outcome_words import Judgement
 from designer.comparison.compare import compare, with_priorities
 from designer.comparison.criterion import HEADROOM
-from designer.model.priorities import Priorities
 from designer.model.project import Project
+from designer.model.project_data.priorities import Priorities
 from designer.model.workload import MemoryKind, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, with_settings

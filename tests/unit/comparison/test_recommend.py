@@ -8,8 +8,8 @@ from designer.comparison.recommend import architects_choice
 from designer.compat.criteria_ranking import recommend
 from designer.model.era import Era
 from designer.model.policy import Targets
-from designer.model.priorities import Priorities
 from designer.model.project import Project
+from designer.model.project_data.priorities import Priorities
 from designer.model.workload import MemoryKind, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 

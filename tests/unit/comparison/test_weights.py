@@ -7,7 +7,7 @@ from designer.comparison.compare import Column, Comparison
 from designer.comparison.criterion import Cell, Criterion
 from designer.comparison.weights import merits_of, weigh
 from designer.model.design import Design
-from designer.model.priorities import MAX_WEIGHT
+from designer.model.project_data.priorities import MAX_WEIGHT
 
 
 def criterion(name, values, better="lower"):

@@ -7,6 +7,7 @@ import pytest
 from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
 from designer.comparison.summary.if_this_fails import if_this_fails
+from designer.editing.changes import diff
 from designer.editing.commands.connections import Connect, Disconnect
 from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement
@@ -16,8 +17,7 @@ from designer.editing.fixes import fix_for
 from designer.editing.layout.bounds import boxes
 from designer.editing.next_steps import next_steps
 from designer.editing.support.new_elements import ElementKind
-from designer.model.changes import diff
-from designer.model.default_names import ENGLISH_NAMES
+from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.project import Project

@@ -10,7 +10,7 @@ from designer.inventory.draft import ImportOptions
 from designer.inventory.import_summary import describe
 from designer.inventory.inventory import ClusterFacts, Host, Inventory, Machine, Origin, Subject
 from designer.inventory.parsing.errors import InventoryUnreadable
-from designer.model.default_names import DefaultNames
+from designer.model.defaults.names import DefaultNames
 from designer.model.era import Era
 
 ORIGIN = Origin("RVTools", "4.4", "2024-05-02", "vc01")

@@ -6,7 +6,7 @@ from designer.base.errors import DesignerError
 from designer.inventory.composition import compose
 from designer.inventory.draft import ImportOptions
 from designer.inventory.inventory import Host, Inventory, Machine, Origin
-from designer.model.estate import ClusterSummary, HostSummary
+from designer.model.project_data.estate import ClusterSummary, HostSummary
 
 _HOSTS = {"h1": "lab", "h2": "lab", "h3": "edge", "h4": "edge", "h0": "core", "h9": "witness"}
 ESTATE = Inventory(

@@ -4,7 +4,7 @@ import pytest
 
 from designer.base.errors import IntegrityBroken, UnknownElement
 from designer.model.project import Project
-from designer.model.register import RegisterEntry, RegisterKind
+from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.model.scenario import Scenario
 from tests.support.builders import two_plus_one
 

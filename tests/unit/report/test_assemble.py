@@ -19,7 +19,7 @@ from designer.model.era import Era
 from designer.model.note import Waiver
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
-from designer.model.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind
+from designer.model.project_data.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind
 from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble, fingerprint

@@ -7,7 +7,7 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.policy import Targets
 from designer.model.project import Project
-from designer.model.register import RegisterEntry, RegisterKind
+from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Block, Bullets, Cell, Table, texts_in, walk

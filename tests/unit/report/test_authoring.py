@@ -10,9 +10,9 @@ from PIL import Image
 from designer.assets.translations import translator
 from designer.base.errors import DesignerError
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.authoring import MAX_LOGO_BYTES, ChapterText, Paper, Template
 from designer.model.project import Project
-from designer.model.register import DocumentDetails
+from designer.model.project_data.authoring import MAX_LOGO_BYTES, ChapterText, Paper, Template
+from designer.model.project_data.register import DocumentDetails
 from designer.persistence.template_file import load_template, save_template
 from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble

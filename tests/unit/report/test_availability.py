@@ -10,7 +10,7 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.reliability import SetPartFigures
 from designer.model.project import Project
-from designer.model.reliability import PartKind, TypedFigures
+from designer.model.project_data.reliability import PartKind, TypedFigures
 from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Cell, Figure, Section, Table

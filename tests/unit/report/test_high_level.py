@@ -8,13 +8,13 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.base.units import duration_text
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.authoring import Paper, Template
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.estate import ClusterSummary, Count, EstateSummary, LeftOut, LeftOutReason
 from designer.model.policy import AccessPoint, Costs, EnablerProduct, Targets
 from designer.model.project import Project
-from designer.model.register import DocumentDetails, RegisterEntry, RegisterKind
+from designer.model.project_data.authoring import Paper, Template
+from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, LeftOut, LeftOutReason
+from designer.model.project_data.register import DocumentDetails, RegisterEntry, RegisterKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter

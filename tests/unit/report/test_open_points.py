@@ -1,8 +1,8 @@
 """What is listed before a document is marked Final."""
 
-from designer.model.authoring import ChapterText, Outline
 from designer.model.project import Project
-from designer.model.register import DocumentDetails
+from designer.model.project_data.authoring import ChapterText, Outline
+from designer.model.project_data.register import DocumentDetails
 from designer.planning.blueprint import Blueprint, build
 from designer.report.open_points import open_points
 from designer.report.profile import Profile

@@ -8,7 +8,7 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.variants import AddRegisterEntry
 from designer.model.policy import Targets
 from designer.model.project import Project
-from designer.model.register import RegisterKind
+from designer.model.project_data.register import RegisterKind
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Cell, KeyFigures, Table, walk
 from designer.report.evidence import gather

@@ -9,7 +9,7 @@ from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.default_names import at_site_text, mediator_text
+from designer.model.defaults.names import at_site_text, mediator_text
 from designer.persistence.codec import decode
 from designer.report.content import Block, Cell, Figure, Table, texts_in, walk
 from designer.report.evidence import Evidence, gather

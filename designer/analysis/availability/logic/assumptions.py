@@ -5,7 +5,7 @@ from dataclasses import field
 from math import inf
 
 from designer.base.record import record
-from designer.model.reliability import COMMON_CAUSES, AssumptionKind, PartKind, Reliability
+from designer.model.project_data.reliability import COMMON_CAUSES, AssumptionKind, PartKind, Reliability
 
 MINUTES_PER_YEAR = 525_600
 HOURS_PER_YEAR = 8_760

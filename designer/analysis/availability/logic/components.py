@@ -17,7 +17,7 @@ from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, SanLink
 from designer.model.node import Node
-from designer.model.reliability import Grade, PartFigures, PartKind, Reliability, Spread
+from designer.model.project_data.reliability import Grade, PartFigures, PartKind, Reliability, Spread
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind

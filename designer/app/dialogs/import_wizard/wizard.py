@@ -27,7 +27,7 @@ from designer.inventory.draft import ImportOptions
 from designer.inventory.import_summary import describe, name_source
 from designer.inventory.reimport import known_in
 from designer.model.project import Project
-from designer.model.register import translations_of
+from designer.model.project_data.register import translations_of
 
 READING, PROPOSING = "reading an inventory", "proposing a design"
 COLUMNS, SELECTION, TARGET = range(3)

@@ -10,8 +10,8 @@ from designer.app.widgets.reading_list import ReadingListDialog
 from designer.base.texts import Message, msg
 from designer.comparison.diff.change_texts import value_text
 from designer.comparison.diff.difference import CLUSTER, difference
+from designer.editing.changes import diff
 from designer.help.field_labels import field_label
-from designer.model.changes import diff
 from designer.model.design import Design
 from designer.model.project import Project
 

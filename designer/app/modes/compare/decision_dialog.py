@@ -27,8 +27,8 @@ from designer.base.texts import Message, msg
 from designer.comparison.decision import decision_text
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import AddRegisterEntry
-from designer.model.priorities import Weight
-from designer.model.register import Option, RegisterKind, Translation
+from designer.model.project_data.priorities import Weight
+from designer.model.project_data.register import Option, RegisterKind, Translation
 
 _PADDING_X, _PADDING_Y, _UNBOUNDED = 26, 10, 10_000
 """Horizontal and vertical cell padding in pixels, and a height that no text reaches."""

@@ -13,7 +13,7 @@ from designer.app.widgets.parts import PADDING, plain_label
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.authoring import SetChapterText
-from designer.model.authoring import ChapterText
+from designer.model.project_data.authoring import ChapterText
 from designer.report.chapter import Chapter
 
 _PAUSE_MS = 400

@@ -20,8 +20,8 @@ from designer.app.widgets.parts import PADDING, ROW, plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.authoring import ArrangeChapters
-from designer.model.authoring import MAX_TITLE, OWN_PREFIX
-from designer.model.register import DocumentDetails
+from designer.model.project_data.authoring import MAX_TITLE, OWN_PREFIX
+from designer.model.project_data.register import DocumentDetails
 from designer.report.chapter import Chapter
 from designer.report.outline import (
     arranged,

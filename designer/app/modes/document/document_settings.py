@@ -36,7 +36,7 @@ from designer.base.texts import LANGUAGES, Language, Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.help.field_labels import field_label
-from designer.model.register import DocumentStatus
+from designer.model.project_data.register import DocumentStatus
 from designer.report.open_points import OpenPoints, open_points
 from designer.report.profile import Profile, number_for
 from designer.report.terms import STATUS

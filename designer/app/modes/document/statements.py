@@ -12,7 +12,7 @@ from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.undo.command import Command
 from designer.help.field_labels import field_label
 from designer.model.project import Project
-from designer.model.register import DocumentDetails
+from designer.model.project_data.register import DocumentDetails
 
 _REASON = "recommendation_reason"
 

@@ -17,7 +17,7 @@ from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import PRINT, Role
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.help.field_labels import field_label
-from designer.model.authoring import MAX_COMPANY, MAX_FOOTER, MAX_LOGO_BYTES, Paper, Template
+from designer.model.project_data.authoring import MAX_COMPANY, MAX_FOOTER, MAX_LOGO_BYTES, Paper, Template
 from designer.persistence.files import read_bytes, shown_name
 from designer.persistence.template_file import load_template, save_template
 from designer.report.branding import logo_of, logo_too_large, read_logo

@@ -11,7 +11,7 @@ from docx.parts.hdrftr import FooterPart, HeaderPart
 
 from designer.base.record import record
 from designer.base.texts import Translator, msg
-from designer.model.authoring import Paper
+from designer.model.project_data.authoring import Paper
 from designer.report.branding import logo_of
 from designer.report.content import Document, Text
 from designer.report.office.word.markup import TAB, Element, elements, field, paragraph, picture, run, twips, watermark

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from designer.base.record import record
 from designer.drawing.graphics.ink import PRINT, Palette, Role
-from designer.model.authoring import Template
+from designer.model.project_data.authoring import Template
 from designer.report.branding import legible
 from designer.report.office.word.markup import twips
 

@@ -10,7 +10,7 @@ from docx.document import Document as WordFile
 from designer.base.texts import Translator
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.xml_text import xml_safe
-from designer.model.authoring import Paper
+from designer.model.project_data.authoring import Paper
 from designer.report.content import Document
 from designer.report.office.archive import repacked, time_stamp
 from designer.report.office.word.body import Body

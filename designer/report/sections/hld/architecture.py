@@ -8,7 +8,7 @@ from designer.base.units import duration_text, memory_text
 from designer.comparison.metrics import longest_outage_us, of_kind, slowest
 from designer.help.role_texts import role_counts
 from designer.model.array import ReplicationMode
-from designer.model.default_names import at_site_text
+from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import products_of

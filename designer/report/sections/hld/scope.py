@@ -4,7 +4,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
-from designer.model.estate import EstateSummary, LeftOutReason
+from designer.model.project_data.estate import EstateSummary, LeftOutReason
 from designer.report.content import Align, Block, Bullets, Cell, Column, Paragraph, Row, Section, Table
 
 _MOST_SYSTEMS = 8

@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from designer.base.texts import msg
 from designer.help.role_texts import role_kind_name
-from designer.model.address_plan import claims_of
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.node import Node
 from designer.report.content import Block, Cell, Column, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
+from designer.topology.address_plan import claims_of
 
 _NETWORKS_ABREAST = 4
 _ROOM_TO_WRITE = 84.0

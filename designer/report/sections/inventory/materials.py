@@ -15,7 +15,7 @@ from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
-from designer.model.prices import NO_PRICES, PriceList
+from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.workload import WorkloadKind
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign

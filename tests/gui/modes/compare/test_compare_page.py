@@ -20,7 +20,7 @@ from designer.comparison.summary.key_rows import Topic
 from designer.editing.commands.comparison import SetWeight
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
-from designer.model.register import Option
+from designer.model.project_data.register import Option
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import events_of, matrix
 

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 
 from designer.app.modes.compare.parts.figure_table import FigureTable
 from designer.app.modes.compare.tabs.reliability_dialog import ReliabilityDialog
-from designer.model.reliability import AssumptionKind, Grade, PartKind
+from designer.model.project_data.reliability import AssumptionKind, Grade, PartKind
 
 pytestmark = pytest.mark.mostly_slow
 

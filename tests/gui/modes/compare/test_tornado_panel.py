@@ -9,7 +9,7 @@ from designer.app.modes.compare.tabs.reliability_dialog import ReliabilityDialog
 from designer.app.modes.compare.tabs.tornado_panel import TornadoPanel
 from designer.assets.reliability import reliability
 from designer.model.project import Project
-from designer.model.reliability import PartKind
+from designer.model.project_data.reliability import PartKind
 from designer.planning.blueprint import Blueprint, build
 
 pytestmark = pytest.mark.mostly_slow

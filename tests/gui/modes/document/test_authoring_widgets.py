@@ -13,9 +13,9 @@ from designer.app.modes.document.reason_dialog import ReasonDialog
 from designer.app.modes.document.template_dialog import TemplateDialog
 from designer.editing.commands.authoring import SetChapterText
 from designer.editing.commands.properties import SetDocumentDetail
-from designer.model.authoring import Paper, Template
 from designer.model.project import Project
-from designer.model.register import DocumentStatus
+from designer.model.project_data.authoring import Paper, Template
+from designer.model.project_data.register import DocumentStatus
 from designer.planning.blueprint import Blueprint, build
 from designer.report.open_points import favoured_instead
 from designer.report.outline import omitted_chapters, ordered_chapters

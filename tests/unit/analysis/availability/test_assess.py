@@ -22,7 +22,7 @@ from designer.analysis.figures.migration_estimate import Moves
 from designer.assets.reliability import reliability
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
-from designer.model.reliability import (
+from designer.model.project_data.reliability import (
     COMMON_CAUSES,
     AssumptionKind,
     PartKind,

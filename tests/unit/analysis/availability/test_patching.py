@@ -5,7 +5,7 @@ import pytest
 from designer.analysis.availability.assess import Study
 from designer.assets.reliability import reliability
 from designer.model.era import Era
-from designer.model.reliability import PartKind, TypedFigures, TypedReliability
+from designer.model.project_data.reliability import PartKind, TypedFigures, TypedReliability
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 

@@ -5,8 +5,8 @@ from designer.analysis.bom.price_rows import PriceRow, price_rows
 from designer.comparison.sweep import evaluate_shape, sweep_of
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.model.era import Era
-from designer.model.prices import Price
 from designer.model.project import Project
+from designer.model.project_data.prices import Price
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.reshape import Shape
 from tests.support.designs import changed_all, with_settings

@@ -8,7 +8,7 @@ import pytest
 from designer.cli.main import main
 from designer.editing.commands.reliability import SetAssumption, SetPartFigures
 from designer.model.project import Project
-from designer.model.reliability import AssumptionKind, Grade, PartKind, TypedAssumption, TypedFigures
+from designer.model.project_data.reliability import AssumptionKind, Grade, PartKind, TypedAssumption, TypedFigures
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 

@@ -9,7 +9,7 @@ from openpyxl import load_workbook
 from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
-from designer.model.authoring import Template
+from designer.model.project_data.authoring import Template
 from designer.persistence.files import load
 from designer.persistence.template_file import save_template
 from designer.report.document import DOCUMENT_KINDS, report

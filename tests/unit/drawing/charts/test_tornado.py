@@ -7,7 +7,7 @@ from designer.base.texts import ENGLISH, msg
 from designer.drawing.charts.tornado import Tornado, tornado_bars
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.reliability import Grade, PartFigures, PartKind, Spread
+from designer.model.project_data.reliability import Grade, PartFigures, PartKind, Spread
 
 
 def swing(kind: PartKind, good: float, bad: float) -> Swing:

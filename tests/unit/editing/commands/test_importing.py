@@ -2,7 +2,7 @@
 
 from designer.editing.commands.importing import ImportDesign
 from designer.model.project import Project
-from designer.model.register import DocumentDetails, RegisterKind, Translation
+from designer.model.project_data.register import DocumentDetails, RegisterKind, Translation
 from designer.planning.blueprint import Blueprint, build
 
 

@@ -16,7 +16,7 @@ from designer.model.era import Era
 from designer.model.link import NetworkRole
 from designer.model.node import Nic
 from designer.model.policy import QuorumMode
-from designer.model.register import DocumentStatus, Revision
+from designer.model.project_data.register import DocumentStatus, Revision
 from designer.model.site import SiteRole
 from designer.model.workload import MemoryKind
 from tests.support.builders import project_of, two_plus_one

@@ -7,7 +7,7 @@ from designer.base.errors import EditRefused, IntegrityBroken
 from designer.editing.commands.reliability import ResetAssumption, ResetPartFigures, SetAssumption, SetPartFigures
 from designer.editing.undo.session import Session
 from designer.model.project import Project
-from designer.model.reliability import AssumptionKind, PartKind, TypedAssumption, TypedFigures
+from designer.model.project_data.reliability import AssumptionKind, PartKind, TypedAssumption, TypedFigures
 from tests.support.builders import two_plus_one
 
 PROJECT = Project(designs=(two_plus_one(),))

@@ -23,7 +23,7 @@ from designer.editing.commands.variants import (
 )
 from designer.model.note import Waiver
 from designer.model.project import Project
-from designer.model.register import RegisterKind
+from designer.model.project_data.register import RegisterKind
 from designer.model.scenario import Movement, MovementKind
 from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import project_of, two_plus_one

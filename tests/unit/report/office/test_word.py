@@ -17,7 +17,7 @@ from designer.assets.translations import translator
 from designer.base.errors import ReportFailed
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.authoring import Paper, Template
+from designer.model.project_data.authoring import Paper, Template
 from designer.report import content as c
 from designer.report.office.archive import repacked
 from designer.report.office.word.writer import word

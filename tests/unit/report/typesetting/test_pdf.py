@@ -18,7 +18,7 @@ from designer.base.texts import ENGLISH, Translator
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.register import DocumentDetails, RegisterEntry, RegisterKind, Revision
+from designer.model.project_data.register import DocumentDetails, RegisterEntry, RegisterKind, Revision
 from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import (

@@ -9,7 +9,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.parts import pad_spin_box, plain_label
 from designer.base.texts import Decimal, Message, msg
 from designer.drawing.graphics.ink import Role
-from designer.model.reliability import MOST_HOURS, Spread
+from designer.model.project_data.reliability import MOST_HOURS, Spread
 
 _STEPS = 400
 _RANGE_FACTOR = 3.0

@@ -14,7 +14,7 @@ from designer.app.widgets.choice_box import ChoiceBox
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
-from designer.model.reliability import Grade
+from designer.model.project_data.reliability import Grade
 
 _GRADE_WIDTH = 152
 HOURS = Quantity((("h", 1.0), ("min", 1 / 60), ("d", 24.0), ("a", 8760.0)), "6\u00a0h", is_whole=False)

@@ -9,8 +9,8 @@ from designer.assessment.downtime import SHIPPED
 from designer.base.texts import Message, msg
 from designer.comparison.sweep import Point, evaluate_shapes
 from designer.model.design import Design
-from designer.model.prices import NO_PRICES, PriceList
-from designer.model.reliability import TypedReliability
+from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.project_data.reliability import TypedReliability
 from designer.planning.reshape import Shape
 
 CHANNEL = "sweep"

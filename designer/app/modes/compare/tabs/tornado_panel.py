@@ -26,7 +26,7 @@ from designer.drawing.graphics.scene import Scene
 from designer.editing.commands.reliability import ResetPartFigures, SetAssumption, SetPartFigures
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.model.reliability import COMMON_CAUSES, AssumedFigure, AssumptionKind
+from designer.model.project_data.reliability import COMMON_CAUSES, AssumedFigure, AssumptionKind
 
 _MANY_VMS = 150
 CHANNEL = "sensitivity"

@@ -12,7 +12,7 @@ from designer.comparison.compare import Comparison
 from designer.comparison.weights import Ranking, order_text, range_text, weigh
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.comparison import SetWeight, SetWeights
-from designer.model.priorities import DEFAULT_WEIGHT, MAX_WEIGHT
+from designer.model.project_data.priorities import DEFAULT_WEIGHT, MAX_WEIGHT
 
 
 class WeightsPanel(QScrollArea):

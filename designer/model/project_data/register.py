@@ -11,8 +11,8 @@ from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.texts import Message, Translator, msg, msg_in
-from designer.model.authoring import MAX_MARKDOWN, ChapterText, Outline, Template
-from designer.model.priorities import Weight
+from designer.model.project_data.authoring import MAX_MARKDOWN, ChapterText, Outline, Template
+from designer.model.project_data.priorities import Weight
 
 
 class RegisterKind(StrEnum):

@@ -1,11 +1,11 @@
 """What differs between two projects, as ids."""
 
+from designer.editing.changes import diff, diff_designs
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.placement import MoveElements, SetWaypoints
 from designer.editing.commands.properties import SetClusterSetting, SetProjectDetail
 from designer.editing.commands.variants import AddEmptyDesign, ReorderDesigns
 from designer.editing.support.new_elements import ElementKind
-from designer.model.changes import diff, diff_designs
 from tests.support.builders import project_of, two_plus_one
 
 D = "two-plus-one"
