@@ -1,4 +1,4 @@
-"""The IP network of a design as a graph, given what is down."""
+"""The IP network as a networkx graph, as released. The program itself uses :mod:`designer.topology.reach`."""
 
 from itertools import pairwise
 from typing import TYPE_CHECKING

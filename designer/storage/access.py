@@ -3,8 +3,8 @@
 from functools import cached_property
 from typing import Generic
 
-from designer.base.memoize import memoize_last
-from designer.model.array import LunPair
+from designer.base.memoize import memoize_recent
+from designer.model.array import LunPair, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.witness import Witness, WitnessKind
@@ -24,7 +24,7 @@ class Access(Generic[Truth]):
         self.mediation = mediation
         self._design, self._logic, self._up = reach.design, reach.logic, reach.up
         self._shares: dict[str, Truth] = {}
-        self._nodes_replicate: dict[frozenset[str], Truth] = {}
+        self._replicates: dict[tuple[frozenset[str], ReplicationTechnology], Truth] = {}
 
     @cached_property
     def pools(self) -> dict[str, dict[str, Truth]]:
@@ -69,12 +69,13 @@ class Access(Generic[Truth]):
 
     def replication_up(self, pair: LunPair) -> Truth:
         """Whether the two stores are connected and, where the nodes replicate, those are able to."""
-        connected = self.reach.arrays_connected(pair)
-        if not kind_of(self._design, pair).replicates_by_nodes:
-            return connected
-        if pair.arrays not in self._nodes_replicate:
-            self._nodes_replicate[pair.arrays] = self._can_nodes_replicate(pair)
-        return self._logic.both(connected, self._nodes_replicate[pair.arrays])
+        key = (pair.arrays, pair.technology)
+        if key not in self._replicates:
+            works = self.reach.arrays_connected(pair)
+            if works != self._logic.false and kind_of(self._design, pair).replicates_by_nodes:
+                works = self._logic.both(works, self._can_nodes_replicate(pair))
+            self._replicates[key] = works
+        return self._replicates[key]
 
     def _can_nodes_replicate(self, pair: LunPair) -> Truth:
         """Whether each store has a connected node at its own site that reaches it, and IP links join the sites (S56).
@@ -85,14 +86,14 @@ class Access(Generic[Truth]):
         sites = {copy.array: self._design.store(copy.array).site or "" for copy in pair.copies}
         served = (
             logic.some(
-                logic.both(reach.is_connected(node), self.reaches(node, store)) for node in self._design.nodes_in(site)
+                logic.both(reach.connected[node.id], self.reaches(node, store)) for node in self._design.nodes_in(site)
             )
             for store, site in sites.items()
         )
         return logic.both(logic.every(served), reach.sites_connected(*sites.values()))
 
 
-@memoize_last
+@memoize_recent
 def access_in(design: Design, down: Down) -> Access[bool]:
     """Return the access for one set of failures."""
     return Access(reach_in(design, down), mediation_in(design, down))

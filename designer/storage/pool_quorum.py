@@ -5,14 +5,16 @@ rack lacks some slab as soon as it misses as many nodes as it has copies. If eve
 one slab is missing from all of them. On 1+1, four copies are a nested mirror, with two in each node (S110).
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
+from functools import cached_property
 from typing import Generic
 
+from designer.base.memoize import memoize_recent
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.storage.capacity.pool_capacity import racks_of
 from designer.topology.algebra import BOOLEANS, Truth
-from designer.topology.down import Down
+from designer.topology.down import Down, Failure
 from designer.topology.links import Links
 
 
@@ -28,7 +30,7 @@ class PoolLayout:
         """Return the number of nodes over which the rack spreads the copies of one slab."""
         return min(max(self.copies // len(self.racks), 1), len(self.racks[site_id]))
 
-    @property
+    @cached_property
     def has_four_copies(self) -> bool:
         """Whether two equal racks hold two copies each, which Microsoft states to survive a rack and one more fault."""
         sizes = [(len(nodes), sum(node.drives for node in nodes)) for nodes in self.racks.values()]
@@ -48,7 +50,7 @@ class PoolQuorum(Generic[Truth]):
 
     def __init__(self, links: Links[Truth], pool: StoragePool | None) -> None:
         self._logic, self._up = links.logic, links.up
-        self._layout = PoolLayout(links.design, pool)
+        self.layout = PoolLayout(links.design, pool)
 
     def is_online(self, members: Mapping[str, Truth]) -> Truth:
         """Whether the partition serves the pool, and the cluster has not taken that offline."""
@@ -56,21 +58,17 @@ class PoolQuorum(Generic[Truth]):
 
     def serves(self, members: Mapping[str, Truth]) -> Truth:
         """Whether the partition has a complete copy and pool quorum."""
-        return self._logic.both(self._logic.some(self.complete_racks(members).values()), self.has_quorum(members))
+        has_copy = self._logic.some(self.is_complete(site, members) for site in self.layout.racks)
+        return self._logic.both(has_copy, self.has_quorum(members))
 
-    def complete_racks(self, members: Mapping[str, Truth]) -> dict[str, Truth]:
-        """Return, by site, whether the members hold a current copy of every slab there."""
-        logic, layout = self._logic, self._layout
-        is_nested = layout.copies_per_node > 1
-
-        def is_current(node_id: str) -> Truth:
-            has_all_slabs = logic.true if is_nested else self._up("unrebuilt", node_id)
-            return logic.every((members.get(node_id, logic.false), self._up("stale", node_id), has_all_slabs))
-
-        return {
-            site: logic.at_least(len(nodes) - layout.copies_in(site) + 1, [(is_current(node.id), 1) for node in nodes])
-            for site, nodes in layout.racks.items()
-        }
+    def is_complete(self, site_id: str, members: Mapping[str, Truth]) -> Truth:
+        """Whether the members hold a current copy of every slab in this rack."""
+        logic, up, nodes = self._logic, self._up, self.layout.racks[site_id]
+        failures: tuple[Failure, ...] = ("stale",) if self.layout.copies_per_node > 1 else ("stale", "unrebuilt")
+        current = [members.get(node.id, logic.false) for node in nodes]
+        for failure in failures:
+            current = [logic.both(here, up(failure, node.id)) for here, node in zip(current, nodes, strict=True)]
+        return logic.at_least(len(nodes) - self.layout.copies_in(site_id) + 1, [(here, 1) for here in current])
 
     def has_quorum(self, members: Mapping[str, Truth]) -> Truth:
         """Whether the partition has half of the drives or, with four copies, a rack that lacks one node or one drive.
@@ -78,12 +76,15 @@ class PoolQuorum(Generic[Truth]):
         No source extends the second rule (S87, S88) to further faults, so a failed drive counts until it is replaced,
         even if its copies have been rebuilt.
         """
-        logic, ways = self._logic, [self.has_half_of_drives(members)]
-        for nodes in self._layout.racks.values() if self._layout.has_four_copies else ():
+        return self._logic.some(self._ways_to_quorum(members))
+
+    def _ways_to_quorum(self, members: Mapping[str, Truth]) -> Iterator[Truth]:
+        logic = self._logic
+        for nodes in self.layout.racks.values() if self.layout.has_four_copies else ():
             present = {node.id: members.get(node.id, logic.false) for node in nodes}
             whole = [(logic.both(here, self._up("drives", node_id)), 1) for node_id, here in present.items()]
-            ways.append(logic.both(logic.some(present.values()), logic.at_least(len(nodes) - 1, whole)))
-        return logic.some(ways)
+            yield logic.both(logic.some(present.values()), logic.at_least(len(nodes) - 1, whole))
+        yield self.has_half_of_drives(members)
 
     def has_half_of_drives(self, members: Mapping[str, Truth]) -> Truth:
         """Whether the partition meets the general rule of pool quorum (S101).
@@ -97,7 +98,7 @@ class PoolQuorum(Generic[Truth]):
     def drive_votes(self, members: Mapping[str, Truth]) -> list[tuple[Truth, int]]:
         """Return all drives of the pool as (whether they work in the partition, how many). One per node can fail."""
         logic, votes = self._logic, list[tuple[Truth, int]]()
-        for nodes in self._layout.racks.values():
+        for nodes in self.layout.racks.values():
             for node in nodes:
                 here = members.get(node.id, logic.false)
                 votes += [(here, node.drives - 1), (logic.both(here, self._up("drives", node.id)), 1)]
@@ -134,8 +135,8 @@ def has_pool_quorum(design: Design, down: Down, node_ids: Collection[str]) -> bo
 
 def complete_racks(design: Design, down: Down, node_ids: Collection[str]) -> tuple[str, ...]:
     """Return the sites at which these nodes hold a current copy of every slab."""
-    racks = _quorum_in(design, down).complete_racks(dict.fromkeys(node_ids, True))
-    return tuple(site for site, is_complete in racks.items() if is_complete)
+    quorum, members = _quorum_in(design, down), dict.fromkeys(node_ids, True)
+    return tuple(site for site in quorum.layout.racks if quorum.is_complete(site, members))
 
 
 def serves_pool(design: Design, down: Down, node_ids: Collection[str]) -> bool:
@@ -143,5 +144,6 @@ def serves_pool(design: Design, down: Down, node_ids: Collection[str]) -> bool:
     return design.pool is not None and _quorum_in(design, down).serves(dict.fromkeys(node_ids, True))
 
 
+@memoize_recent
 def _quorum_in(design: Design, down: Down) -> PoolQuorum[bool]:
     return PoolQuorum(Links(design, BOOLEANS, down.is_up), design.pool)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from functools import cached_property
 from operator import and_
 
-from designer.base.memoize import memoize_last
+from designer.base.memoize import memoize_recent
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.node import Node
@@ -31,25 +31,24 @@ class Reach(Links[Truth]):
     An adapter that is certainly down puts its node into another class. Those that may be up must fail together.
     """
 
-    def is_connected(self, node: Node) -> Truth:
-        """Whether the node is up and on some network."""
-        logic, up = self.logic, self.up
-        return logic.every((up("nodes", node.id), up("sites", node.site), logic.some(self._adapters(node).values())))
-
     def is_isolated(self, node: Node) -> Truth:
         """Whether the node is up but on no network, and so a partition of its own."""
         return self.logic.both(self.up("nodes", node.id), self.logic.negation(self.connected[node.id]))
 
     @cached_property
     def connected(self) -> dict[str, Truth]:
-        """:meth:`is_connected` by node id, in design order."""
-        return {node.id: self.is_connected(node) for node in self.design.nodes}
+        """Whether each node is up and on some network, by node id in design order."""
+        logic, up, adapters = self.logic, self.up, self._adapters
+        return {
+            node.id: logic.every((up("nodes", node.id), up("sites", node.site), logic.some(adapters[node.id].values())))
+            for node in self.design.nodes
+        }
 
     @cached_property
     def classes(self) -> tuple[NodeClass, ...]:
         found: dict[tuple[str, tuple[str, ...]], list[Node]] = {}
         for node in self.design.nodes:
-            networks = [network for network, works in self._adapters(node).items() if works != self.logic.false]
+            networks = [network for network, works in self._adapters[node.id].items() if works != self.logic.false]
             found.setdefault((node.site, tuple(sorted(networks))), []).append(node)
         return tuple(NodeClass(site, networks, tuple(nodes)) for (site, networks), nodes in found.items())
 
@@ -64,7 +63,7 @@ class Reach(Links[Truth]):
         return [self.logic.some(self.connected[node.id] for node in one.nodes) for one in self.classes]
 
     @cached_property
-    def hears(self) -> list[list[Truth]]:
+    def hears(self) -> list[tuple[Truth, ...]]:
         """For each two classes, whether their connected nodes exchange heartbeats, directly or through others."""
         indices, found = range(len(self.classes)), []
         edges = self._edges()
@@ -72,7 +71,7 @@ class Reach(Links[Truth]):
             # The source is taken to have a connected node; other classes relay only if they have one.
             own = [(segment, self.logic.true) for segment, _ in edges.get(source, ())]
             reached = reachable_from(self.logic, source, edges | {source: own})
-            found.append([reached.get(other, self.logic.false) for other in indices])
+            found.append(tuple(reached.get(other, self.logic.false) for other in indices))
         return found
 
     def partition(self, node_class: int) -> dict[str, Truth]:
@@ -83,8 +82,10 @@ class Reach(Links[Truth]):
     def in_partition_that(self, holds: Callable[[Mapping[str, Truth]], Truth]) -> dict[str, Truth]:
         """Return, by node id, whether the node is in a partition whose members satisfy ``holds``."""
         logic, found = self.logic, {}
-        for at, node_class in enumerate(self.classes):
-            together = holds(self.partition(at))
+        by_heard = {heard: at for at, heard in enumerate(self.hears)}
+        results = {heard: holds(self.partition(at)) for heard, at in by_heard.items()}
+        for heard, node_class in zip(self.hears, self.classes, strict=True):
+            together = results[heard]
             for node in node_class.nodes:
                 alone = self.is_isolated(node)
                 if alone != logic.false:
@@ -92,11 +93,14 @@ class Reach(Links[Truth]):
                 found[node.id] = logic.either(logic.both(self.connected[node.id], together), alone)
         return found
 
-    def _adapters(self, node: Node) -> dict[str, Truth]:
-        """Return whether the node's adapter works, by network. A node with none entered is on every network."""
-        if not node.nics:
-            return dict.fromkeys(self._networks, self.logic.true)
-        return {nic.network: self.up("nics", (node.id, nic.network)) for nic in node.nics}
+    @cached_property
+    def _adapters(self) -> dict[str, dict[str, Truth]]:
+        """Whether each adapter works, by node id and network. A node with none entered is on every network."""
+        up, everywhere = self.up, dict.fromkeys(self._networks, self.logic.true)
+        return {
+            node.id: {nic.network: up("nics", (node.id, nic.network)) for nic in node.nics} or everywhere
+            for node in self.design.nodes
+        }
 
     def _edges(self) -> dict[_Vertex, list[tuple[_Vertex, Truth]]]:
         """Join each class to its segments, and segments by inter-site links. One with no networks entered has all."""
@@ -118,7 +122,7 @@ class Reach(Links[Truth]):
         return tuple(network.id for network in self.design.networks) or ("",)
 
 
-@memoize_last
+@memoize_recent
 def reach_in(design: Design, down: Down) -> Reach[bool]:
     """Return the reachability for one set of failures."""
     return Reach(design, BOOLEANS, down.is_up)
@@ -129,7 +133,8 @@ def partitions(design: Design, down: Down) -> tuple[tuple[str, ...], ...]:
 
     Nodes within a group, and groups by their first node, are in design order.
     """
-    reach = reach_in(design, down)
+    # Without the failures that do not affect heartbeats, more calls share one result.
+    reach = reach_in(design, Down(nodes=down.nodes, sites=down.sites, links=down.links, nics=down.nics))
     heard = [tuple(map(and_, row, reach.any_connected)) for row in reach.hears]  # equal within a partition
     found: dict[str | tuple[bool, ...], list[str]] = {}
     for node_id, is_connected in reach.connected.items():
