@@ -82,7 +82,7 @@ class Structure:
     def takes_limits_lightly(self) -> bool:
         """Whether memory and other limits were ignored because there are too many cases to evaluate."""
         _ = self.rows
-        return self.derivation.ground.takes_limits_lightly
+        return self.derivation.shared.takes_limits_lightly
 
     def reduced(self, design: Design) -> Design:
         """Return the design's skeleton, unless limits decide outcomes, which takes every VM."""
@@ -116,13 +116,13 @@ class _Derivation:
     def __init__(self, judge: StateEvaluator, wiring: Wiring, *, abridged: bool) -> None:
         self.judge = judge
         self.design = judge.design
-        self.ground = SharedBdds(judge, wiring, abridged=abridged)
-        self.diagram = self.ground.diagram
+        self.shared = SharedBdds(judge, wiring, abridged=abridged)
+        self.diagram = self.shared.diagram
 
     @property
     def fewest_ignored(self) -> int | None:
         _ = self._situations  # they count the votes
-        return self.ground.net.fewest_ignored
+        return self.shared.net.fewest_ignored
 
     @property
     def limits_decide(self) -> bool:
@@ -149,13 +149,13 @@ class _Derivation:
         """Sets of symmetric nodes; none if limits or the node order affect the outcome."""
         if self.limits_decide or any(situation.arbitration.follows_order for situation in self._situations):
             return ()
-        return blocks_of(self.design, self.ground.wiring)
+        return blocks_of(self.design, self.shared.wiring)
 
     def rows(self, odd: frozenset[str]) -> tuple[Row, ...]:
         """Return the level functions, shared by VMs on symmetric nodes that are not ``odd``."""
         if not self.blocks:
             return tuple(Row(level, vms) for level, vms in self.levels())
-        self.ground.takes_limits_lightly = not is_unconstrained(self.design)
+        self.shared.takes_limits_lightly = not is_unconstrained(self.design)
         block_of = {node_id: block for block in self.blocks for node_id in block.nodes}
         alike: dict[object, list[VirtualMachine]] = {}
         for vm in self.judge.vms:
@@ -186,10 +186,10 @@ class _Derivation:
     @cached_property
     def _situations(self) -> tuple["ReplicationCase", ...]:
         """One case per feasible set of array pairs whose replication failed first."""
-        diagram, lost, joined = self.diagram, self.ground.lost, array_pairs(self.design)
+        diagram, lost, joined = self.diagram, self.shared.lost, array_pairs(self.design)
         found = []
         for cut in chain.from_iterable(combinations(joined, size) for size in range(len(joined) + 1)):
             here = diagram.every(lost.cut(pair) if pair in cut else diagram.negation(lost.cut(pair)) for pair in joined)
             if here != FALSE:
-                found.append(ReplicationCase(self.ground, frozenset(cut), here))
+                found.append(ReplicationCase(self.shared, frozenset(cut), here))
         return tuple(found)

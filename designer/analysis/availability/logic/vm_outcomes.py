@@ -121,16 +121,16 @@ class ReplicationCase:
     """The VMs' level functions for the case that replication between the array pairs ``cut`` failed first."""
 
     def __init__(self, ground: SharedBdds, cut: frozenset[ArrayPair], here: int) -> None:
-        self.ground = ground
-        self.design = design = ground.design
-        self.diagram = ground.diagram
-        self.lost = ground.lost
+        self.shared = ground
+        self.design = design = self.shared.design
+        self.diagram = self.shared.diagram
+        self.lost = self.shared.lost
         self.here = here
         self.cut = cut
         self.before, self.earlier = self._condition()
-        self.arbitration = ground.arbitration(self.before.votes)
+        self.arbitration = self.shared.arbitration(self.before.votes)
         self.pairs = array_pairs(design)
-        self.storage = StorageOptions(ground.net, self.before, cut)
+        self.storage = StorageOptions(self.shared.net, self.before, cut)
         self._start_cache: dict[object, _StartConditions] = {}
         self._unaffected_cache: dict[object, int] = {}
         self._redirect_cache: dict[object, int] = {}
@@ -143,11 +143,11 @@ class ReplicationCase:
             return at_start(design), {}
         lines = tuple(Loss(LossKind.LINK, link.id) for link in design.replication_links if {link.a, link.b} in self.cut)
         verdict = evaluate(design, (lines,))
-        return verdict.after, self.ground.judge.levels(verdict)
+        return verdict.after, self.shared.judge.levels(verdict)
 
     def levels(self) -> dict[str, int]:
         """Return every VM's level function, valid where ``here`` holds."""
-        found = {vm.id: self._level(vm) for vm in self.ground.judge.vms}
+        found = {vm.id: self._level(vm) for vm in self.shared.judge.vms}
         if not is_unconstrained(self.design):
             found = self._with_limits(found)
         return {vm_id: self._at_least_initial(vm_id, level) for vm_id, level in found.items()}
@@ -178,7 +178,7 @@ class ReplicationCase:
         diagram = self.diagram
         if not STOPPED.isdisjoint(self.earlier.values()):
             return TRUE
-        fine = {self._available(vm): None for vm in self.ground.judge.vms}
+        fine = {self._available(vm): None for vm in self.shared.judge.vms}
         return diagram.some(diagram.negation(available) for available in fine)
 
     def _available(self, vm: VirtualMachine) -> int:
@@ -308,10 +308,10 @@ class ReplicationCase:
         alike: dict[tuple[Level, ...], int] = {}
         cells_apart = self._cells
         if cells_apart is None:
-            self.ground.takes_limits_lightly = True
+            self.shared.takes_limits_lightly = True
             return plain
         for cell in cells_apart:
-            judge = self.ground.judge
+            judge = self.shared.judge
             found = tuple(judge.levels(judge.outcomes(self._losses_in(cell))).values())
             alike[found] = diagram.either(cell, alike.get(found, FALSE))
         levels = dict(plain)
@@ -335,7 +335,7 @@ class ReplicationCase:
                 living = self.lost.up("nodes", node.id)
                 features.append(living)
             features += [
-                diagram.both(living, works) for _, works in sorted(self.ground.net.access.stores(node).items())
+                diagram.both(living, works) for _, works in sorted(self.shared.net.access.stores(node).items())
             ]
         if self._shows_too_many_cells(cells[0], features):
             return None
@@ -356,7 +356,7 @@ class ReplicationCase:
         if most > min(_MOST_SAMPLED_CELLS, 3 ** len(self.design.nodes)):
             return False
         value, seen = self.diagram.value, set[tuple[int, ...]]()
-        count = len(self.ground.wiring.variables)
+        count = len(self.shared.wiring.variables)
         indices = _scattered_indices(count)
         for _ in range(_SAMPLES_PER_CELL * most):
             down = frozenset(islice(indices, count // 6)).__contains__
@@ -375,8 +375,8 @@ class ReplicationCase:
                 cell = diagram.high[cell]
             else:
                 cell = diagram.low[cell]
-        names = {self.ground.wiring.variables[at].id for at in down}
-        return self.ground.wiring.losses_of_variables(names.__contains__)
+        names = {self.shared.wiring.variables[at].id for at in down}
+        return self.shared.wiring.losses_of_variables(names.__contains__)
 
 
 def _scattered_indices(count: int) -> Iterator[int]:
