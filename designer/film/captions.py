@@ -1,6 +1,7 @@
 """Captions in plain words: a title and one line of detail for the opening, each passage and the closing."""
 
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text
@@ -10,7 +11,7 @@ from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, separation_caption
 from designer.film.topics import Passage, Topic, movement_of, moving_vms
-from designer.help.role_wording import for_roles
+from designer.help.role_texts import counted, has_only_vms
 from designer.model.array import LunPair
 from designer.model.design import Design
 
@@ -21,25 +22,6 @@ _NAMES_LISTED = 4
 
 def opening_caption(design: Design, timeline: Timeline) -> Caption:
     """Describe the state before the first step."""
-    return _worded(design, (vm.id for vm in design.vms), _opening(design, timeline))
-
-
-def closing_caption(design: Design, timeline: Timeline) -> Caption:
-    """Tell the outcome."""
-    subjects = [moved.vm for moved in timeline.end.moved] if len(timeline.end.moved) == 1 else []
-    affected = [vm.id for vm in timeline.end.vms if vm.outage_us or vm.down_since_us is not None]
-    return _worded(design, {*subjects, *affected} or {vm.id for vm in design.vms}, _closing(design, timeline))
-
-
-def _worded(design: Design, subjects: Iterable[str], caption: Caption) -> Caption:
-    """Speak of roles instead of VMs if one of the subjects is not a VM."""
-    if {vm.id for vm in design.vms if not vm.is_vm}.isdisjoint(subjects):
-        return caption
-    title, detail = caption
-    return for_roles(title), None if detail is None else for_roles(detail)
-
-
-def _opening(design: Design, timeline: Timeline) -> Caption:
     moving = moving_vms(timeline.steps)
     if len(moving) == 1:
         (movement,) = moving.values()
@@ -49,33 +31,54 @@ def _opening(design: Design, timeline: Timeline) -> Caption:
             return msg("{vm} is running on {node}", vm=design.name_of(vm.id), node=design.name_of(vm.node)), msg(
                 "It is to move to {node} ({site}).", node=target.name, site=design.name_of(target.site)
             )
-    return _running(timeline.start), msg("The starting point: {design}.", design=design.label)
+    return _running(timeline.start, roles=not has_only_vms(design)), msg(
+        "The starting point: {design}.", design=design.label
+    )
 
 
-def _closing(design: Design, timeline: Timeline) -> Caption:
+def closing_caption(design: Design, timeline: Timeline) -> Caption:
+    """Tell the outcome, of roles if one that was moved or interrupted is not a VM."""
     end = timeline.end
+    subjects = {end.moved[0].vm} if len(end.moved) == 1 else set()
+    subjects |= {vm.id for vm in end.vms if vm.outage_us or vm.down_since_us is not None}
+    roles = any(not vm.is_vm and (vm.id in subjects or not subjects) for vm in design.vms)
     lost = msg("Some acknowledged writes were lost.") if any(writes.lost for writes in end.writes) else None
     if timeline.still_down:
-        title = msg_n("{n} VM stays down", "{n} VMs stay down", len(timeline.still_down))
+        count = len(timeline.still_down)
+        title = msg_n("{who} stays down", "{who} stay down", count, who=counted(count, roles=roles))
         return title, sentences(msg("Recovery needs an administrator or a repair."), lost)
-    downtime = (
-        msg("The longest downtime of a VM was {time}.", time=duration_text(timeline.blackout_us))
-        if timeline.blackout_us
-        else msg("No VM was interrupted.")
-    )
+    downtime = _downtime(timeline, roles=roles)
     volume = _volume_ending(design, timeline)
     if volume is not None:
         return volume, sentences(downtime, lost)
     if not end.moved or timeline.outcome is not Outcome.COMPLETED:
-        return _outcome(timeline), sentences(downtime, lost)
+        return _outcome(timeline, roles=roles), sentences(downtime, lost)
     places = zip(timeline.start.vms, end.vms, strict=True)
     if all((old.node, old.condition) == (new.node, new.condition) for old, new in places):
-        return msg("All VMs are back on their original nodes"), sentences(downtime, lost)
+        return (
+            msg("All roles are back on their original nodes")
+            if roles
+            else msg("All VMs are back on their original nodes")
+        ), sentences(downtime, lost)
     if len(end.moved) > 1:
-        return msg_n("{n} VM has moved", "{n} VMs have moved", len(end.moved)), sentences(downtime, lost)
+        count = len(end.moved)
+        return msg_n("{who} has moved", "{who} have moved", count, who=counted(count, roles=roles)), sentences(
+            downtime, lost
+        )
     vm = end.vm(end.moved[0].vm)
     title = msg("{vm} is now on {node}", vm=design.name_of(vm.id), node=design.name_of(vm.node))
     return title, sentences(downtime, lost)
+
+
+def _downtime(timeline: Timeline, *, roles: bool) -> Message:
+    if not timeline.blackout_us:
+        return msg("No role was interrupted.") if roles else msg("No VM was interrupted.")
+    time = duration_text(timeline.blackout_us)
+    return (
+        msg("The longest downtime of a role was {time}.", time=time)
+        if roles
+        else msg("The longest downtime of a VM was {time}.", time=time)
+    )
 
 
 def _volume_ending(design: Design, timeline: Timeline) -> Message | None:
@@ -92,40 +95,50 @@ def _volume_ending(design: Design, timeline: Timeline) -> Message | None:
 
 def caption_of(design: Design, passage: Passage) -> Caption:
     """Return the caption of a passage; one without a known topic is told by its first step."""
-    return _worded(design, (*_subjects(passage), *passage.after.queue), _told(design, passage))
-
-
-def _told(design: Design, passage: Passage) -> Caption:
+    subjects = {*_subjects(passage), *passage.after.queue}
+    passage = replace(passage, has_roles=any(not vm.is_vm and vm.id in subjects for vm in design.vms))
     if passage.topic in _TELLERS:
         return _TELLERS[passage.topic](design, passage)
     return _own_words(passage) if passage.topic is Topic.OTHER else _movement(design, passage)
 
 
-def _running(state: ClusterState) -> Message:
+def _running(state: ClusterState, *, roles: bool) -> Message:
     if not state.vms:
         return msg("The design has no VMs")
     running = sum(vm.condition is VmCondition.RUNNING for vm in state.vms)
     if running == len(state.vms):
-        return msg("All VMs are running")
-    return msg("VMs running: {running} of {total}", running=running, total=len(state.vms))
+        return msg("All roles are running") if roles else msg("All VMs are running")
+    return (
+        msg("Roles running: {running} of {total}", running=running, total=len(state.vms))
+        if roles
+        else msg("VMs running: {running} of {total}", running=running, total=len(state.vms))
+    )
 
 
-def _outcome(timeline: Timeline) -> Message:
+def _outcome(timeline: Timeline, *, roles: bool) -> Message:
     if timeline.end.moved:
-        return _ending({moved.outcome for moved in timeline.end.moved}, timeline.outcome)
+        return _ending({moved.outcome for moved in timeline.end.moved}, timeline.outcome, roles=roles)
     if not timeline.blackout_us:
-        return _running(timeline.end)
+        return _running(timeline.end, roles=roles)
     if timeline.end.quorum.by_hand:
-        return msg("The VMs are back after manual intervention")
-    return msg("The VMs recovered automatically") if timeline.outcome is Outcome.RECOVERED else _running(timeline.end)
+        return (
+            msg("The roles are back after manual intervention")
+            if roles
+            else msg("The VMs are back after manual intervention")
+        )
+    if timeline.outcome is Outcome.RECOVERED:
+        return msg("The roles recovered automatically") if roles else msg("The VMs recovered automatically")
+    return _running(timeline.end, roles=roles)
 
 
-def _ending(results: set[str], outcome: str) -> Message:
+def _ending(results: set[str], outcome: str, *, roles: bool) -> Message:
     if Outcome.COMPLETED in results:
-        return msg("Only some of the VMs have moved")
+        return msg("Only some of the roles have moved") if roles else msg("Only some of the VMs have moved")
     if outcome == Outcome.REFUSED:
-        return msg("The migration is rejected")
-    return msg("The migration is cancelled") if outcome == Outcome.CANCELLED else msg("The migration fails")
+        return msg("The request is rejected") if roles else msg("The migration is rejected")
+    if outcome == Outcome.CANCELLED:
+        return msg("The move is cancelled") if roles else msg("The migration is cancelled")
+    return msg("The move fails") if roles else msg("The migration fails")
 
 
 def _own_words(passage: Passage) -> Caption:
@@ -167,10 +180,19 @@ def _movement(design: Design, passage: Passage) -> Caption:
     group = passage.after.group_of(movement.subject)
     enabler = group is not None and group.resource(ResourceKind.ENABLER) is not None
     is_running = passage.after.vm(movement.subject).condition is VmCondition.RUNNING
+    online_order = (
+        msg("The reverse order: Cluster Enabler, disk, IP address, network name, service.")
+        if passage.has_roles
+        else msg("The reverse order: Cluster Enabler, disk, configuration, VM.")
+    )
     captions: dict[Topic, Caption] = {
         Topic.CHECKS: (
             msg("The cluster checks that {vm} can move", vm=vm),
-            msg("{node} must be able to run the VM and reach its storage.", node=target),
+            (
+                msg("{node} must be able to run the service and reach its storage.", node=target)
+                if passage.has_roles
+                else msg("{node} must be able to run the VM and reach its storage.", node=target)
+            ),
         ),
         Topic.SETUP: (
             msg("{node} prepares to receive {vm}", node=target, vm=vm),
@@ -193,8 +215,12 @@ def _movement(design: Design, passage: Passage) -> Caption:
             msg("The VM is unavailable while {memory} are written to its disk.", memory=memory),
         ),
         Topic.SHUT_DOWN: (
-            msg("{vm} shuts down", vm=vm),
-            msg("The VM is unavailable until it has booted on {node}.", node=target),
+            (msg("The service of {vm} stops", vm=vm) if passage.has_roles else msg("{vm} shuts down", vm=vm)),
+            (
+                msg("It is unavailable until it has started on {node}.", node=target)
+                if passage.has_roles
+                else msg("The VM is unavailable until it has booted on {node}.", node=target)
+            ),
         ),
         Topic.OFFLINE: (
             msg("Resources go offline, top down"),
@@ -209,9 +235,7 @@ def _movement(design: Design, passage: Passage) -> Caption:
         Topic.SWAP: _swap(design, passage, enabler=enabler),
         Topic.ONLINE: (
             msg("Resources come online, bottom up"),
-            msg("The reverse order: Cluster Enabler, disk, configuration, VM.")
-            if enabler
-            else msg("Each resource follows those that it depends on."),
+            online_order if enabler else msg("Each resource follows those that it depends on."),
         ),
         Topic.RESTORE: (
             msg("The memory of {vm} is restored on {node}", vm=vm, node=target),
@@ -225,7 +249,11 @@ def _movement(design: Design, passage: Passage) -> Caption:
         ),
         Topic.CLEAN_UP: (
             msg("{node} cleans up", node=source),
-            msg("It frees the memory and removes the configuration of {vm}.", vm=vm),
+            (
+                msg("It frees the memory of {vm}.", vm=vm)
+                if passage.has_roles
+                else msg("It frees the memory and removes the configuration of {vm}.", vm=vm)
+            ),
         ),
         Topic.ROLL_BACK: (msg("{vm} returns to {node}", vm=vm, node=source), passage.steps[0].text),
     }
@@ -253,8 +281,11 @@ def _move_ends(design: Design, passage: Passage) -> Caption:
     if isinstance(design.find(first.subject), LunPair):
         return first.text, first.why
     if len(subjects) > 1 or len(passage.after.moved) != 1 or passage.after.queue:
-        return msg_n("{n} VM does not move", "{n} VMs do not move", len(subjects)), first.text
-    return _ending(set(), passage.after.moved[0].outcome), first.text
+        count = len(subjects)
+        return msg_n(
+            "{who} does not move", "{who} do not move", count, who=counted(count, roles=passage.has_roles)
+        ), first.text
+    return _ending(set(), passage.after.moved[0].outcome, roles=passage.has_roles), first.text
 
 
 def _moves(design: Design, passage: Passage) -> Caption:
@@ -262,15 +293,30 @@ def _moves(design: Design, passage: Passage) -> Caption:
     if not moving:
         return _own_words(passage)
     targets = _names(design, (movement.target for movement in moving.values()))
-    title = msg_n("{n} VM moves to {nodes}", "{n} VMs move to {nodes}", len(moving), nodes=targets)
+    count = len(moving)
+    title = msg_n(
+        "{who} moves to {nodes}",
+        "{who} move to {nodes}",
+        count,
+        who=counted(count, roles=passage.has_roles),
+        nodes=targets,
+    )
     if all(movement.kind is ProcedureKind.LIVE for movement in moving.values()):
         return title, msg("Each VM keeps running while its memory is copied, and pauses only for the handover.")
-    return title, msg("A VM that is not live migrated is unavailable while it moves.")
+    return title, (
+        msg("A role that is not live migrated is unavailable while it moves.")
+        if passage.has_roles
+        else msg("A VM that is not live migrated is unavailable while it moves.")
+    )
 
 
 def _drain(design: Design, passage: Passage) -> Caption:
     node = design.name_of(passage.steps[0].subject)
-    return msg("{node} is drained", node=node), msg("Its VMs move to other nodes, and it accepts no new ones.")
+    return msg("{node} is drained", node=node), (
+        msg("Its roles move to other nodes, and it accepts no new ones.")
+        if passage.has_roles
+        else msg("Its VMs move to other nodes, and it accepts no new ones.")
+    )
 
 
 def _fault(design: Design, passage: Passage) -> Caption:
@@ -286,14 +332,17 @@ def _fault(design: Design, passage: Passage) -> Caption:
 
 def _vms_down(design: Design, passage: Passage) -> Caption:
     vms = _vms(passage)
-    title = msg_n("{n} VM goes down", "{n} VMs go down", len(vms))
+    title = msg_n("{who} goes down", "{who} go down", len(vms), who=counted(len(vms), roles=passage.has_roles))
     if len(vms) == 1:
         return title, passage.steps[0].text
     return title, msg("They were running on {nodes}.", nodes=_hosts(design, passage.before, vms))
 
 
 def _vms_frozen(_design: Design, passage: Passage) -> Caption:
-    return msg_n("{n} VM stops responding", "{n} VMs stop responding", len(_vms(passage))), passage.steps[0].text
+    count = len(_vms(passage))
+    return msg_n(
+        "{who} stops responding", "{who} stop responding", count, who=counted(count, roles=passage.has_roles)
+    ), passage.steps[0].text
 
 
 def _replication(design: Design, passage: Passage) -> Caption:
@@ -340,7 +389,13 @@ def _administrator(_design: Design, passage: Passage) -> Caption:
 
 
 def _decision(_design: Design, passage: Passage) -> Caption:
-    title = msg_n("{n} VM waits for an administrator", "{n} VMs wait for an administrator", len(_vms(passage)))
+    count = len(_vms(passage))
+    title = msg_n(
+        "{who} waits for an administrator",
+        "{who} wait for an administrator",
+        count,
+        who=counted(count, roles=passage.has_roles),
+    )
     return title, passage.steps[0].why
 
 
@@ -360,7 +415,11 @@ def _resumption(design: Design, passage: Passage) -> Caption:
 
 def _failback(design: Design, passage: Passage) -> Caption:
     vms = _names(design, passage.after.queue)
-    return msg("The failback begins"), msg("These VMs are to return to their home nodes: {vms}.", vms=vms)
+    return msg("The failback begins"), (
+        msg("These roles are to return to their home nodes: {vms}.", vms=vms)
+        if passage.has_roles
+        else msg("These VMs are to return to their home nodes: {vms}.", vms=vms)
+    )
 
 
 def _nodes_awaited(design: Design, passage: Passage) -> Caption:
@@ -375,7 +434,11 @@ def _nodes_given_up(design: Design, passage: Passage) -> Caption:
 
 
 def _takeover(design: Design, passage: Passage) -> Caption:
-    usual = msg("Storage and other resources must be online before a VM runs.")
+    usual = (
+        msg("Storage and other resources must be online before a role runs.")
+        if passage.has_roles
+        else msg("Storage and other resources must be online before a VM runs.")
+    )
     return msg("The cluster begins the recovery"), new_source_text(design, passage) or usual
 
 
@@ -383,10 +446,20 @@ def _boot(design: Design, passage: Passage) -> Caption:
     vms = _vms(passage, StepKind.VM_BOOTING)
     if not vms:
         return _own_words(passage)
-    title = msg("VMs boot on {nodes}", nodes=_hosts(design, passage.after, vms))
+    hosts = _hosts(design, passage.after, vms)
+    title = msg("Roles start on {nodes}", nodes=hosts) if passage.has_roles else msg("VMs boot on {nodes}", nodes=hosts)
     if len(vms) == 1:
-        title = msg("{vm} boots on {node}", vm=design.name_of(vms[0]), node=_hosts(design, passage.after, vms))
-    return title, msg("The guest operating system starts from its disk; what was in memory is gone.")
+        vm = design.name_of(vms[0])
+        title = (
+            msg("The service of {vm} starts on {node}", vm=vm, node=hosts)
+            if passage.has_roles
+            else msg("{vm} boots on {node}", vm=vm, node=hosts)
+        )
+    return title, (
+        msg("The start is from the data on disk; what was in memory is gone.")
+        if passage.has_roles
+        else msg("The guest operating system starts from its disk; what was in memory is gone.")
+    )
 
 
 def _running_again(design: Design, passage: Passage) -> Caption:
@@ -394,7 +467,7 @@ def _running_again(design: Design, passage: Passage) -> Caption:
     if not vms:
         return _own_words(passage)
     longest = duration_text(max(passage.after.vm(vm).outage_us for vm in vms))
-    return msg_n("{n} VM runs again", "{n} VMs run again", len(vms)), msg(
+    return msg_n("{who} runs again", "{who} run again", len(vms), who=counted(len(vms), roles=passage.has_roles)), msg(
         "On {nodes}, after up to {time} of downtime.", nodes=_hosts(design, passage.after, vms), time=longest
     )
 

@@ -42,6 +42,7 @@ _ACTIVITIES = {
     Act.RESUME: msg("resuming the VM"),
     Act.TIDY: msg("cleaning up"),
 }
+_ROLE_ACTIVITIES = _ACTIVITIES | {Act.SHUT_DOWN: msg("stopping the service"), Act.BOOT: msg("starting the service")}
 _PHASES = {
     Phase.OFFLINE: msg("going offline, top down"),
     Phase.ROLE_CHANGE: msg("switching the storage"),
@@ -51,6 +52,11 @@ _OUTCOMES = {
     Outcome.COMPLETED: msg("migration complete"),
     Outcome.CANCELLED: msg("migration cancelled"),
     Outcome.FAILED: msg("migration failed"),
+}
+_ROLE_OUTCOMES = {
+    Outcome.COMPLETED: msg("move complete"),
+    Outcome.CANCELLED: msg("move cancelled"),
+    Outcome.FAILED: msg("move failed"),
 }
 
 
@@ -105,19 +111,20 @@ def activity_items(
 ) -> Iterator[SceneItem]:
     """Say in a few words what the migration is doing, or how it has ended."""
     procedure = migration.procedure(state)
-    ending = next((_OUTCOMES.get(Outcome(moved.outcome)) for moved in state.moved if moved.vm == migration.vm), None)
-    words = _activity(procedure, volumes) if procedure else ending
+    outcomes = _ROLE_OUTCOMES if migration.is_role else _OUTCOMES
+    ending = next((outcomes.get(Outcome(moved.outcome)) for moved in state.moved if moved.vm == migration.vm), None)
+    words = _activity(migration, procedure, volumes) if procedure else ending
     if words is not None:
         at = Point(layout.gap.centre.x, layout.gap.y + MAP_TOP + MAP_HEIGHT + 14)
         yield item(
             "activity",
             migration.vm,
-            _centred(migration.worded(words), at, Style(11.5, Face.MEDIUM), layout=layout, lettering=lettering),
+            _centred(words, at, Style(11.5, Face.MEDIUM), layout=layout, lettering=lettering),
             LABEL_Z,
         )
 
 
-def _activity(procedure: Procedure, volumes: Mapping[int, int]) -> Message | None:
+def _activity(migration: Migration, procedure: Procedure, volumes: Mapping[int, int]) -> Message | None:
     stage = procedure.stage
     if stage is None:
         return None
@@ -125,7 +132,7 @@ def _activity(procedure: Procedure, volumes: Mapping[int, int]) -> Message | Non
         return msg("rolling back")
     if stage.act is Act.SEND:
         return msg("round {round} · {size}", round=stage.round, size=volume_text(volumes[stage.round]))
-    return _ACTIVITIES.get(stage.act) or _PHASES.get(stage.phase)
+    return (_ROLE_ACTIVITIES if migration.is_role else _ACTIVITIES).get(stage.act) or _PHASES.get(stage.phase)
 
 
 def _centred(words: Message, at: Point, style: Style, *, layout: Layout, lettering: Lettering) -> list[Mark]:
@@ -147,20 +154,25 @@ def stopwatch_item(
         elapsed_us, words = max(time_us - vm.down_since_us, 0), name
         role = Role.FAILED if vm.condition is VmCondition.FAILED else Role.PENDING
     elif vm.outage_us and vm.condition is VmCondition.RUNNING:
-        elapsed_us, words, role = vm.outage_us, msg("{outage} over, VM running", outage=name), Role.ONLINE
+        elapsed_us, role = vm.outage_us, Role.ONLINE
+        words = (
+            msg("{outage} over, service running", outage=name)
+            if migration.is_role
+            else msg("{outage} over, VM running", outage=name)
+        )
     elif vm.condition is not VmCondition.RUNNING:
-        elapsed_us, words, role = 0, msg("VM not running"), Role.OFFLINE
+        elapsed_us, role = 0, Role.OFFLINE
+        words = msg("service not running") if migration.is_role else msg("VM not running")
     else:
-        elapsed_us, words, role = 0, msg("VM running"), Role.ONLINE
+        elapsed_us, role = 0, Role.ONLINE
+        words = msg("service running") if migration.is_role else msg("VM running")
     figure = (
         seconds_text(round(seconds(elapsed_us), 1)) if elapsed_us < _SECONDS_BELOW_US else duration_text(elapsed_us)
     )
     x, y = layout.gap.centre.x, max(layout.gap.y + 152, layout.gap.centre.y + 40)
     marks = (
         lettering.line(figure, Point(x, y), Style(32, Face.SEMIBOLD, role), anchor="middle"),
-        *_centred(
-            migration.worded(words), Point(x, y + 18), Style(11.5, role=Role.DIM), layout=layout, lettering=lettering
-        ),
+        *_centred(words, Point(x, y + 18), Style(11.5, role=Role.DIM), layout=layout, lettering=lettering),
     )
     return item("stopwatch", migration.vm, marks if opacity == 1 else (Group(marks, opacity=opacity),), LABEL_Z)
 

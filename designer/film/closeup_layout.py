@@ -3,14 +3,12 @@
 from collections.abc import Iterable
 
 from designer.base.record import record
-from designer.base.texts import Message
 from designer.drawing.diagram.placement import home_of_witness, places_of
 from designer.drawing.graphics.geometry import Rect, rectangle
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
 from designer.engine.kernel.state import MOVEMENTS, Act, ClusterState, Phase, Procedure, ProcedureKind
 from designer.engine.kernel.timeline import Timeline
-from designer.help.role_wording import for_roles
 from designer.model.design import Design
 
 PADDING = 12.0
@@ -43,10 +41,6 @@ class Migration:
     kind: ProcedureKind
     network: str
     is_role: bool = False
-
-    def worded(self, words: Message) -> Message:
-        """Return a text about the VM as it is said of what moves."""
-        return for_roles(words) if self.is_role else words
 
     def procedure(self, state: ClusterState) -> Procedure | None:
         """Return the migration's procedure, if it is in progress."""

@@ -67,12 +67,16 @@ class Topic(Enum):
 
 @record
 class Passage:
-    """Consecutive steps on one topic. ``before`` is the state before the first of them."""
+    """Consecutive steps on one topic. ``before`` is the state before the first of them.
+
+    ``has_roles`` is set for its caption if it concerns a role that is not a VM.
+    """
 
     topic: Topic
     indices: range
     steps: tuple[Step, ...]
     before: ClusterState
+    has_roles: bool = False
 
     @property
     def after(self) -> ClusterState:

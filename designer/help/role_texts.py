@@ -25,6 +25,11 @@ def has_only_vms(design: Design) -> bool:
     return all(role.is_vm for role in design.vms)
 
 
+def counted(count: int, *, roles: bool) -> Message:
+    """Count VMs, or roles of any kind, as the subject of a sentence."""
+    return msg_n("{n} role", "{n} roles", count) if roles else msg_n("{n} VM", "{n} VMs", count)
+
+
 def role_counts(roles: Iterable[VirtualMachine], *, spelled_out: bool = False) -> Message:
     """Count the roles by kind, as in "6 VMs and 1 file server"; ``spelled_out`` says "virtual machines"."""
     found = Counter(role.kind for role in roles)

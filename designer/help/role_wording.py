@@ -143,25 +143,6 @@ ROLE_WORDING: Mapping[str, Message] = {
     ),
     "the VM lost its disk": msg("the group lost its disk"),
     "it is not a clustered VM": msg("it has no cluster group"),
-    "{node} must be able to run the VM and reach its storage.": msg(
-        "{node} must be able to run the service and reach its storage."
-    ),
-    "{vm} shuts down": msg("The service of {vm} stops"),
-    "The VM is unavailable until it has booted on {node}.": msg("It is unavailable until it has started on {node}."),
-    "The reverse order: Cluster Enabler, disk, configuration, VM.": msg(
-        "The reverse order: Cluster Enabler, disk, IP address, network name, service."
-    ),
-    "It frees the memory and removes the configuration of {vm}.": msg("It frees the memory of {vm}."),
-    "The migration is rejected": msg("The request is rejected"),
-    "The migration is cancelled": msg("The move is cancelled"),
-    "The migration fails": msg("The move fails"),
-    "shutting down": msg("stopping the service"),
-    "booting": msg("starting the service"),
-    "migration complete": msg("move complete"),
-    "migration cancelled": msg("move cancelled"),
-    "migration failed": msg("move failed"),
-    "{outage} over, VM running": msg("{outage} over, service running"),
-    "VM not running": msg("service not running"),
     "VM running": msg("service running"),
     "All VMs run again after manual intervention or a repair.": msg(
         "All roles run again after manual intervention or a repair."
@@ -186,28 +167,6 @@ ROLE_WORDING: Mapping[str, Message] = {
         "{n} role is down until manual intervention", "{n} roles are down until manual intervention", 0
     ),
     "All VMs start.": msg("All roles start."),
-    "All VMs are running": msg("All roles are running"),
-    "VMs running: {running} of {total}": msg("Roles running: {running} of {total}"),
-    "The longest downtime of a VM was {time}.": msg("The longest downtime of a role was {time}."),
-    "No VM was interrupted.": msg("No role was interrupted."),
-    "All VMs are back on their original nodes": msg("All roles are back on their original nodes"),
-    "The VMs are back after manual intervention": msg("The roles are back after manual intervention"),
-    "The VMs recovered automatically": msg("The roles recovered automatically"),
-    "Only some of the VMs have moved": msg("Only some of the roles have moved"),
-    "A VM that is not live migrated is unavailable while it moves.": msg(
-        "A role that is not live migrated is unavailable while it moves."
-    ),
-    "Its VMs move to other nodes, and it accepts no new ones.": msg(
-        "Its roles move to other nodes, and it accepts no new ones."
-    ),
-    "These VMs are to return to their home nodes: {vms}.": msg("These roles are to return to their home nodes: {vms}."),
-    "Storage and other resources must be online before a VM runs.": msg(
-        "Storage and other resources must be online before a role runs."
-    ),
-    "VMs boot on {nodes}": msg("Roles start on {nodes}"),
-    "The guest operating system starts from its disk; what was in memory is gone.": msg(
-        "The start is from the data on disk; what was in memory is gone."
-    ),
     "The migration completed, but a later failure took VMs down.": msg(
         "The move completed, but a later failure took roles down."
     ),
@@ -215,16 +174,6 @@ ROLE_WORDING: Mapping[str, Message] = {
         "The simulation ends after {total}; roles are still down."
     ),
     "Total time {total}; longest VM downtime {blackout}.": msg("Total time {total}; longest downtime {blackout}."),
-    "{n} VM stays down": msg_n("{n} role stays down", "{n} roles stay down", 0),
-    "{n} VM has moved": msg_n("{n} role has moved", "{n} roles have moved", 0),
-    "{n} VM does not move": msg_n("{n} role does not move", "{n} roles do not move", 0),
-    "{n} VM moves to {nodes}": msg_n("{n} role moves to {nodes}", "{n} roles move to {nodes}", 0),
-    "{n} VM goes down": msg_n("{n} role goes down", "{n} roles go down", 0),
-    "{n} VM stops responding": msg_n("{n} role stops responding", "{n} roles stop responding", 0),
-    "{n} VM waits for an administrator": msg_n(
-        "{n} role waits for an administrator", "{n} roles wait for an administrator", 0
-    ),
-    "{n} VM runs again": msg_n("{n} role runs again", "{n} roles run again", 0),
     "{n} VM is not running at the end: {names}.": msg_n(
         "{n} role is not running at the end: {names}.", "{n} roles are not running at the end: {names}.", 0
     ),

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
+from designer.help.role_texts import counted
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected
@@ -60,10 +61,6 @@ def reason(
     )
 
 
-def _who(count: int, *, roles: bool) -> Message:
-    return msg_n("{n} role", "{n} roles", count) if roles else msg_n("{n} VM", "{n} VMs", count)
-
-
 def _move_text(design: Design, touched: tuple[VmVerdict, ...], unharmed: int, *, roles: bool) -> Message | None:
     """Describe the VMs' outcomes, worst first, and how many were already down."""
     ran = tuple(vm for vm in touched if not vm.never_ran)
@@ -80,7 +77,7 @@ def never_running_text(count: int, *, roles: bool = False) -> Message:
         "{who} cannot run at all in this variant as designed.",
         "{who} cannot run at all in this variant as designed.",
         count,
-        who=_who(count, roles=roles),
+        who=counted(count, roles=roles),
     )
 
 
@@ -98,7 +95,12 @@ def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: boo
     texts = []
     for (sentence, resource, warning), alike in groups.items():
         where = hosts_text(design, tuple(dict.fromkeys(vm.node for vm in alike if vm.node)))
-        params = (("n", len(alike)), ("who", _who(len(alike), roles=roles)), ("where", where), ("resource", resource))
+        params = (
+            ("n", len(alike)),
+            ("who", counted(len(alike), roles=roles)),
+            ("where", where),
+            ("resource", resource),
+        )
         chosen = say.ALSO_FORCED if is_forced and sentence is say.FORCE_HERE else sentence
         texts.append(sentences(replace(chosen, params=params), warning))
     return sentences(*texts) if texts else None
@@ -115,7 +117,7 @@ def _redirected_text(design: Design, vms: list[VmVerdict], *, roles: bool) -> Me
         "{who} keep running with redirected access: their I/O goes over the cluster network to {nodes}, which is "
         "slower.",
         len(carried),
-        who=_who(len(carried), roles=roles),
+        who=counted(len(carried), roles=roles),
         nodes=tuple(dict.fromkeys(map(design.name_of, carried))),
     )
 
@@ -223,6 +225,6 @@ def _memory_text(design: Design, vms: tuple[VmVerdict, ...], *, roles: bool) -> 
         "{who} does not fit into memory: {vms}.",
         "{who} do not fit into memory: {vms}.",
         len(off),
-        who=_who(len(off), roles=roles),
+        who=counted(len(off), roles=roles),
         vms=named(design, off),
     )
