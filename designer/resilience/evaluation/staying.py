@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from designer.base.record import record
 from designer.base.units import US_PER_MS
 from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import Loads
 from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
@@ -143,5 +144,5 @@ def _running_on(case: Case, vm: VirtualMachine, node_id: str) -> VmVerdict:
         if time is None:
             return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False)
         return VmVerdict(vm.id, Outcome.L, node_id, DataLoss.NONE, time, started=True)
-    through = "" if case.reaches_disks(vm, node_id) else case.carrier_of(vm, node_id) or ""
+    through = redirected_through(case, vm, node_id)
     return VmVerdict(vm.id, Outcome.N, node_id, DataLoss.NONE, 0, started=True, through=through)

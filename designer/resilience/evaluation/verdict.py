@@ -35,6 +35,7 @@ from designer.resilience.failover.placement import (
 )
 from designer.resilience.failover.resync_wait import copied_us
 from designer.storage.failover_table import LOSS_RANK, DataLoss
+from designer.storage.lookup import spans_racks
 from designer.storage.pair import (
     after_manual_change,
     apply_consistency_groups,
@@ -214,7 +215,7 @@ def _with_resyncs(case: Case, quorum: Quorum) -> Case:
 
 
 def _pool_text(case: Case, quorum: Quorum) -> Message | None:
-    if not case.design.pools:
+    if not spans_racks(case.design):
         return None
     return pool_text(case.design, case.down, quorum.living, surviving_nodes(case, quorum, {}))
 

@@ -8,7 +8,6 @@ from designer.model.design import Design
 from designer.model.site import Site
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.failover.options import has_enabler
-from designer.resilience.storage.storage_replica import reverses_automatically
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
@@ -16,6 +15,7 @@ from designer.runbook.products import storage
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import Command, Role, Step
 from designer.runbook.timing.rehearsal import copies_at
+from designer.storage.lookup import kind_of
 from designer.storage.selection import configured_kind
 
 
@@ -28,7 +28,9 @@ def switched_manually(design: Design, vm: VirtualMachine) -> tuple[LunPair, ...]
         lun
         for lun in luns
         if not (
-            is_enabled and not lun.csv if configured_kind(lun).has_r1_and_r2 else reverses_automatically(design, lun)
+            is_enabled and not lun.csv
+            if configured_kind(lun).has_r1_and_r2
+            else kind_of(design, lun).reverses_automatically(design, lun)
         )
     )
 

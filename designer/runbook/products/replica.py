@@ -15,7 +15,6 @@ from designer.model.reference.limits import REPLICA_LOG_GIB
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.resilience.failover.resync import full_copies
-from designer.resilience.storage.storage_replica import reverses_automatically
 from designer.runbook.cmdlets import show_shared_volumes
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import Row, array_of, repeated
@@ -133,7 +132,7 @@ def partnerships(design: Design, dialect: Dialect) -> Iterator[Step]:
 def shared_volumes(design: Design, vm: VirtualMachine) -> tuple[LunPair, ...]:
     """Return the VM's Cluster Shared Volumes whose replication direction follows their owner."""
     luns = (design.lun(lun_id) for lun_id in vm.luns)
-    return tuple(lun for lun in luns if lun.csv and reverses_automatically(design, lun))
+    return tuple(lun for lun in luns if lun.csv and kind_of(design, lun).reverses_automatically(design, lun))
 
 
 def move_volumes(luns: Iterable[LunPair], node: Node) -> Command:
@@ -146,7 +145,9 @@ def reverse_manually(design: Design, vm: VirtualMachine, node: Node) -> tuple[Co
     """Reverse replication manually for disks that do not follow their group, such as asynchronous ones in 2016."""
     luns = [design.lun(lun_id) for lun_id in vm.luns]
     stuck = [
-        lun for lun in luns if kind_of(design, lun).replicates_by_nodes and not reverses_automatically(design, lun)
+        lun
+        for lun in luns
+        if kind_of(design, lun).replicates_by_nodes and not kind_of(design, lun).reverses_automatically(design, lun)
     ]
     if not stuck or any(not facts(member.os).storage_replica for member in design.nodes):
         return ()
@@ -163,7 +164,7 @@ def _volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site)
     yield _continuous_step(
         design, msg("Replication resumes automatically, and its direction cannot be reversed until it has caught up.")
     )
-    shared = (lun for lun in luns if lun.csv and reverses_automatically(design, lun))
+    shared = (lun for lun in luns if lun.csv and kind_of(design, lun).reverses_automatically(design, lun))
     volumes = list({lun.id: lun for lun in shared if design.array(lun.writable_array).site == home.id}.values())
     nodes = design.nodes_in(to.id)[: len(volumes)]
     if nodes:
