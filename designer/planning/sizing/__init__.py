@@ -1,1 +1,1 @@
-"""Sizing: hardware by Windows version, VM mixes, packing, and the volumes that hold the VMs."""
+"""Sizing: hardware by Windows version, VM mixes, and the arithmetic of packing."""
