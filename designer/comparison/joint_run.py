@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.run import run
-from designer.help.role_wording import worded_for
+from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 
@@ -50,7 +50,7 @@ class JointRun:
         """A short summary of the result with its time, or the reason the run did not start."""
         if self.timeline is None:
             return self.refusal or msg("This event does not apply to this variant.")
-        return worded_for(self.design, _ending(self.timeline, self.runs_again_us))
+        return _ending(self.timeline, self.runs_again_us, only_vms=has_only_vms(self.design))
 
 
 def run_jointly(designs: Sequence[Design], scenario: Scenario) -> tuple[JointRun, ...]:
@@ -73,7 +73,7 @@ def _name_elsewhere(element: str, designs: Sequence[Design]) -> str:
     return next((design.name_of(element) for design in designs if element in design.by_id), element)
 
 
-def _ending(timeline: Timeline, runs_again_us: int | None) -> Message:
+def _ending(timeline: Timeline, runs_again_us: int | None, *, only_vms: bool) -> Message:
     match timeline.outcome:
         case Outcome.COMPLETED if timeline.is_idle:
             return msg("There was nothing to move.")
@@ -84,12 +84,21 @@ def _ending(timeline: Timeline, runs_again_us: int | None) -> Message:
                 blackout=duration_text(timeline.blackout_us),
             )
         case Outcome.CANCELLED:
-            return msg("Cancelled; no VM was interrupted")
+            return msg("Cancelled; no VM was interrupted") if only_vms else msg("Cancelled; no role was interrupted")
         case Outcome.REFUSED:
             return msg("Refused; the move did not start")
         case Outcome.UNAFFECTED:
-            return msg("No VM is interrupted")
+            return msg("No VM is interrupted") if only_vms else msg("No role is interrupted")
     if runs_again_us is not None:
-        return msg("All VMs recovered after {time}", time=duration_text(runs_again_us))
+        time = duration_text(runs_again_us)
+        return (
+            msg("All VMs recovered after {time}", time=time)
+            if only_vms
+            else msg("All roles recovered after {time}", time=time)
+        )
     down = len(timeline.still_down)
-    return msg_n("{n} VM is down until manual intervention", "{n} VMs are down until manual intervention", down)
+    return (
+        msg_n("{n} VM is down until manual intervention", "{n} VMs are down until manual intervention", down)
+        if only_vms
+        else msg_n("{n} role is down until manual intervention", "{n} roles are down until manual intervention", down)
+    )

@@ -178,9 +178,11 @@ def _with_link(  # noqa: PLR0911 - one return per row
             return _by_policy("D10", RoleAction.FAILBACK, DataLoss.NONE, why, request, policy)
         case PairState.R1_UPDATING if situation.target_is_r1:
             if policy is FailoverPolicy.RESTRICT and request is Request.UNPLANNED:
-                return _manual("D11", RoleAction.FAILBACK, DataLoss.NONE, msg("R1 is still being updated."))
+                return _manual(
+                    "D11", RoleAction.FAILBACK, DataLoss.NONE, msg("The former source is still being updated.")
+                )
             return RoleDecision(
-                "D11", RoleAction.WAIT, DataLoss.NONE, msg("R1 is still being updated; the group waits.")
+                "D11", RoleAction.WAIT, DataLoss.NONE, msg("The former source is still being updated; the group waits.")
             )
         case PairState.CONSISTENT if request is Request.PLANNED:
             why = msg(

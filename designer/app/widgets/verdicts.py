@@ -10,7 +10,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.comparison.criterion import Cell as Figure
 from designer.drawing.graphics.ink import Role
-from designer.help.role_wording import worded_for
+from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import Verdict
@@ -49,7 +49,8 @@ def hint_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     else:
         time = msg("RTO: {time}", time=duration_text(verdict.rto_us))
     names = tuple(design.name_of(vm_id) for vm_id in verdict.not_started)
-    off = msg("Not started: {vms}", vms=names) if names else worded_for(design, msg("All VMs start."))
+    all_start = msg("All VMs start.") if has_only_vms(design) else msg("All roles start.")
+    off = msg("Not started: {vms}", vms=names) if names else all_start
     return time, msg("Data: {loss}", loss=data_loss_text(verdict.data_loss)), off
 
 

@@ -15,7 +15,6 @@ from designer.engine.kernel.state import VmCondition
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.run import run as run_scenario
 from designer.engine.serialize import run_json, trace_lines
-from designer.help.role_wording import for_roles
 from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind
 from designer.report.terms import PHASE, RUN_OUTCOME
@@ -66,36 +65,22 @@ def _print_timeline(design: Design, timeline: Timeline, console: Console) -> Non
     console.line("")
     roles = {vm.id for vm in design.vms if not vm.is_vm}
     has_roles = any(step.subject in roles for step in timeline.steps)
-
-    def say(message: Message) -> None:
-        console.say(for_roles(message) if has_roles else message)
-
     console.say(msg("{design}: {outcome}.", design=design.label, outcome=RUN_OUTCOME[timeline.outcome]))
     if not timeline.is_idle:
-        say(_totals(timeline))
+        console.say(_totals(timeline, has_roles=has_roles))
     for note in _notes(design, timeline):
         console.say(note)
     if timeline.outcome is Outcome.COMPLETED and timeline.is_lasting:
-        say(msg("The migration completed, but a later failure took VMs down."))
+        console.say(
+            msg("The move completed, but a later failure took roles down.")
+            if has_roles
+            else msg("The migration completed, but a later failure took VMs down.")
+        )
     off = tuple(design.name_of(vm.id) for vm in timeline.end.vms if vm.condition is not VmCondition.RUNNING)
     if off:
-        say(
-            msg_n(
-                "{n} VM is not running at the end: {names}.",
-                "{n} VMs are not running at the end: {names}.",
-                len(off),
-                names=off,
-            )
-        )
+        console.say(_not_running(off, has_roles=has_roles))
     if timeline.dropped_sessions:
-        say(
-            msg_n(
-                "The TCP sessions of {n} VM are dropped: {names}.",
-                "The TCP sessions of {n} VMs are dropped: {names}.",
-                len(timeline.dropped_sessions),
-                names=tuple(design.name_of(vm_id) for vm_id in timeline.dropped_sessions),
-            )
-        )
+        console.say(_dropped(tuple(map(design.name_of, timeline.dropped_sessions)), has_roles=has_roles))
     for violation in timeline.violations:
         console.say(
             msg(
@@ -133,10 +118,48 @@ def _notes(design: Design, timeline: Timeline) -> list[Message]:
     return [note for note in notes if note is not None]
 
 
-def _totals(timeline: Timeline) -> Message:
+def _not_running(names: tuple[str, ...], *, has_roles: bool) -> Message:
+    if has_roles:
+        return msg_n(
+            "{n} role is not running at the end: {names}.",
+            "{n} roles are not running at the end: {names}.",
+            len(names),
+            names=names,
+        )
+    return msg_n(
+        "{n} VM is not running at the end: {names}.",
+        "{n} VMs are not running at the end: {names}.",
+        len(names),
+        names=names,
+    )
+
+
+def _dropped(names: tuple[str, ...], *, has_roles: bool) -> Message:
+    if has_roles:
+        return msg_n(
+            "The TCP sessions of {n} role are dropped: {names}.",
+            "The TCP sessions of {n} roles are dropped: {names}.",
+            len(names),
+            names=names,
+        )
+    return msg_n(
+        "The TCP sessions of {n} VM are dropped: {names}.",
+        "The TCP sessions of {n} VMs are dropped: {names}.",
+        len(names),
+        names=names,
+    )
+
+
+def _totals(timeline: Timeline, *, has_roles: bool) -> Message:
     total = _time(timeline.total_us)
-    if timeline.is_lasting:
+    if timeline.is_lasting and has_roles:
+        times = msg("The simulation ends after {total}; roles are still down.", total=total)
+    elif timeline.is_lasting:
         times = msg("The simulation ends after {total}; VMs are still down.", total=total)
+    elif has_roles:
+        times = msg(
+            "Total time {total}; longest downtime {blackout}.", total=total, blackout=_time(timeline.blackout_us)
+        )
     else:
         times = msg(
             "Total time {total}; longest VM downtime {blackout}.", total=total, blackout=_time(timeline.blackout_us)

@@ -28,7 +28,9 @@ def cancel(turn: EventContext, procedure: Procedure, reason: Message, *, phase: 
     state = turn.vm(procedure.subject).condition.value
     service_stopped = lacks_enabler(turn.state, procedure.subject, procedure.source)
     turn.record(
-        explain_service_stopped(vm, source, reason) if service_stopped else explain_cancellation(vm, source, reason),
+        explain_service_stopped(vm, source, reason, is_vm=turn.plan.is_vm(procedure.subject))
+        if service_stopped
+        else explain_cancellation(vm, source, reason, is_vm=turn.plan.is_vm(procedure.subject)),
         phase=phase,
         subject=procedure.subject,
         before=state,
@@ -45,7 +47,12 @@ def fail_movement(turn: EventContext, procedure: Procedure, reason: Message) -> 
     phase = procedure.phase or Phase.PRE_CHECK
     state = turn.vm(procedure.subject).condition.value
     turn.record(
-        explain_failed_move(turn.plan.name(procedure.subject), reason, turn.vm(procedure.subject).condition),
+        explain_failed_move(
+            turn.plan.name(procedure.subject),
+            reason,
+            turn.vm(procedure.subject).condition,
+            is_vm=turn.plan.is_vm(procedure.subject),
+        ),
         phase=phase,
         subject=procedure.subject,
         before="moving",
@@ -75,7 +82,7 @@ def start_roll_back(turn: EventContext, procedure: Procedure, reason: Message) -
     turn.drop(procedure)
     stages = roll_back(plan, group, procedure.kind, source=procedure.source, memory_mib=turn.vm(vm_id).assigned_mib)
     turn.start(replace(procedure, stages=stages, index=-1, target=procedure.source, reserved_mib=0))
-    narration = explain_rollback(plan.name(vm_id), plan.name(procedure.source), reason)
+    narration = explain_rollback(plan.name(vm_id), plan.name(procedure.source), reason, is_vm=plan.is_vm(vm_id))
     phase = procedure.phase or Phase.OFFLINE
     turn.record(
         narration, phase=phase, subject=vm_id, before=plan.name(procedure.target), after=plan.name(procedure.source)

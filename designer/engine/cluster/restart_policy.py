@@ -278,7 +278,7 @@ def _fail_over(turn: EventContext, group: GroupState, key: str) -> None:
     plan, vm = turn.plan, turn.vm(group.vm)
     turn.put_group(replace(with_tried(group, turn.now_us), left_by=key, wandered=group.wandered + 1))
     label = name_of(turn, group.vm, key)
-    narration = explain_group_failover(label, plan.name(group.vm), plan.name(group.owner))
+    narration = explain_group_failover(label, plan.name(group.vm), plan.name(group.owner), is_vm=plan.is_vm(group.vm))
     state = status_text(label, ResourceStatus.FAILED)
     turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
     runs = vm.condition is VmCondition.RUNNING

@@ -35,7 +35,9 @@ def hold_for_regroup(turn: EventContext, procedure: Procedure) -> bool:
     turn.put_procedure(replace(procedure, stages=(*procedure.stages[:index], wait, *procedure.stages[index:])))
     turn.call(Advance(procedure.serial, index), PRIORITY_OF[procedure.kind], wait_us)
     name, state = turn.plan.name, turn.vm(vm_id).condition.value
-    narration = explain_unreachable(name(vm_id), name(procedure.source), name(procedure.target))
+    narration = explain_unreachable(
+        name(vm_id), name(procedure.source), name(procedure.target), is_vm=turn.plan.is_vm(vm_id)
+    )
     turn.record(narration, phase=phase, subject=vm_id, before=state, after=state, duration_us=wait_us)
     return True
 

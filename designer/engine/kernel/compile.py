@@ -204,10 +204,8 @@ class Plan:
         """Ids of the workloads that are not VMs: file servers, SQL Server instances and generic services."""
         return frozenset(vm.id for vm in self.design.vms if not vm.is_vm)
 
-    @cached_property
-    def role_subjects(self) -> frozenset[str]:
-        """Ids of those roles and of their groups: the subjects of steps that must not speak of a VM."""
-        return self.roles.union(group.id for group in self.design.groups if group.vm in self.roles)
+    def is_vm(self, role_id: str) -> bool:
+        return role_id not in self.roles
 
     def start_us(self, vm_id: str) -> int:
         """Return how long a guest takes to boot, or the service of another role to start."""

@@ -4,7 +4,7 @@ Every state change goes through here, and through a transition table of :mod:`de
 """
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import replace
 from itertools import chain
 from typing import Any
@@ -42,10 +42,7 @@ from designer.engine.kernel.timeline import Outcome, Step
 from designer.engine.kernel.tracking.differences import spliced
 from designer.engine.kernel.tracking.procedures import serial_of
 from designer.engine.kernel.write_accounting import STORAGE_PATHS, after_change, swapped_by, updated_writes, writing
-from designer.help.role_wording import for_roles
 from designer.model.array import PairState
-from designer.resilience.storage.active_wording import ACTIVE_WORDING
-from designer.resilience.storage.replica_wording import in_replica_words, uses_replica_only
 from designer.storage.failover_table import CopyAge
 from designer.topology.down import Down
 
@@ -77,10 +74,6 @@ class Narration:
     source: str
     kind: StepKind = StepKind.OTHER
 
-    def reworded(self, reword: Callable[[Message], Message]) -> "Narration":
-        """Return the narration with ``reword`` applied to each of its texts."""
-        return Narration(reword(self.text), reword(self.why), reword(self.otherwise), self.source, self.kind)
-
 
 @record
 class ScheduledEvent:
@@ -108,12 +101,6 @@ class EventContext:
         self, narration: Narration, *, phase: Phase, subject: str, before: str, after: str, duration_us: int = 0
     ) -> None:
         """Record a step with the current state. It becomes the cause of whatever follows in this event."""
-        if subject in self.plan.role_subjects:
-            narration = narration.reworded(for_roles)
-        if uses_replica_only(self.plan.design):
-            narration = narration.reworded(in_replica_words)
-        if self.plan.active_active and len(self.plan.active_active) == len(self.plan.luns):
-            narration = narration.reworded(lambda text: for_roles(text, ACTIVE_WORDING))
         step = Step(
             n=self._next_n,
             time_us=self.now_us,

@@ -4,34 +4,16 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg
 from designer.engine.kernel.event_context import Narration
-from designer.engine.kernel.machines.volume import PairTrigger
-from designer.engine.kernel.state import PairCondition
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.narration.pair import explain_automatic_resync, explain_partition, explain_stop, explain_transition
-from designer.model.array import LunPair, PairState
+from designer.engine.narration.pair import explain_partition, explain_stop
+from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.products import product_of
 from designer.resilience.cluster.array_race import ruling_on
 from designer.storage.arbitration import Ground
 from designer.storage.io_pause import ruling_text
 from designer.topology.down import Down
 
 _SOURCE = "docs/storage/active-active.md"
-
-
-def explain_active_transition(design: Design, down: Down, before: PairCondition, trigger: PairTrigger) -> Narration:
-    """Explain a transition of an active-active volume from the condition ``before``."""
-    lun, name = design.lun(before.id), design.name_of
-    if trigger is PairTrigger.SEPARATE and before.state is PairState.SYNCHRONIZED:
-        narration = _explain_arbitration(design, down, lun, before.writable or before.source)
-    else:
-        narration = explain_transition(lun.name, trigger, name(before.source), name(before.target or before.source))
-    return replace(narration, source=_source(design, lun))
-
-
-def explain_auto_resume(design: Design, lun: LunPair) -> Narration:
-    """Explain that the product resynchronizes the suspended side without being asked."""
-    return replace(explain_automatic_resync(lun.name, product_of(design, lun).label), source=_source(design, lun))
 
 
 def explain_no_side_serves(vm: str, node: str) -> Narration:
@@ -87,7 +69,7 @@ def explain_arbitration_pause_end(volumes: tuple[str, ...], *, is_long: bool) ->
     )
 
 
-def _explain_arbitration(design: Design, down: Down, lun: LunPair, preferred: str) -> Narration:
+def explain_separation(design: Design, down: Down, lun: LunPair, preferred: str) -> Narration:
     ruling, name = ruling_on(design, down, lun, preferred), design.name_of
     winner = ruling.winner or preferred
     loser = lun.other_store(winner)
@@ -105,7 +87,3 @@ def _explain_arbitration(design: Design, down: Down, lun: LunPair, preferred: st
             "{pair}: {lost} has failed, and {left} continues", pair=lun.name, lost=name(loser), left=name(winner)
         )
     return replace(narration, text=text, why=ruling_text(design, lun, preferred, ruling))
-
-
-def _source(design: Design, lun: LunPair) -> str:
-    return f"docs/storage/active-active.md; {', '.join(product_of(design, lun).sources)}"

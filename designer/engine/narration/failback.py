@@ -12,7 +12,7 @@ def explain_automatic_failback(node: str, vm: str) -> Narration:
             "Automatic failback is enabled and this owner is preferred; the group is taken offline and moved as in a "
             "planned move."
         ),
-        msg("The VM would stay on the node it failed over to."),
+        msg("The group would stay on the node it failed over to."),
         "docs/model/failover.md; S6, S8",
         StepKind.AUTO_FAILBACK,
     )
@@ -22,7 +22,7 @@ def explain_closed_window(vm: str, start_h: int, end_h: int) -> Narration:
     return Narration(
         msg("The group of {vm} waits for its failback window", vm=vm),
         msg("Failback is allowed from {start}:00 to {end}:00 only.", start=start_h, end=end_h),
-        msg("The failback would interrupt the VM while it is in use."),
+        msg("The failback would interrupt {vm} while it is in use.", vm=vm),
         "docs/model/failover.md; S6",
         StepKind.FAILBACK_DEFERRED,
     )
@@ -36,7 +36,7 @@ def explain_delayed_failback(vm: str, node: str) -> Narration:
             node=node,
         ),
         msg("Delay Failback: the Cluster Enabler has moved the current node to the top of the preferred owners."),
-        msg("The group would fail back immediately and interrupt the VM a second time."),
+        msg("The group would fail back immediately and interrupt {vm} a second time.", vm=vm),
         "docs/model/storage.md, docs/model/failover.md; S21",
         StepKind.FAILBACK_DEFERRED,
     )

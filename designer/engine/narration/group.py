@@ -24,7 +24,9 @@ def status_text(name: str, status: ResourceStatus) -> str:
     return f"{name}: {status.label}"
 
 
-def explain_resource_change(vm: str, node: str, kind: str, trigger: str, *, phase: Phase, name: str = "") -> Narration:
+def explain_resource_change(  # noqa: PLR0913 - the facts of one transition
+    vm: str, node: str, kind: str, trigger: str, *, phase: Phase, name: str = "", is_vm: bool = True
+) -> Narration:
     """Explain a resource's state transition on a node; ``name`` is its display name."""
     label = name or str(kind)
     texts = {
@@ -42,13 +44,14 @@ def explain_resource_change(vm: str, node: str, kind: str, trigger: str, *, phas
     down = trigger in {ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE}
     source = "docs/model/failover.md; S8" if phase is Phase.RESTART else _MOVE_SOURCE
     change = ResourceTrigger(trigger)
-    return Narration(texts[change], *_why_and_otherwise(kind, down=down), source, _RESOURCE_STEPS[change])
+    return Narration(texts[change], *_why_and_otherwise(kind, down=down, is_vm=is_vm), source, _RESOURCE_STEPS[change])
 
 
-def _why_and_otherwise(kind: str, *, down: bool) -> tuple[Message, Message]:
+def _why_and_otherwise(kind: str, *, down: bool, is_vm: bool) -> tuple[Message, Message]:
     if kind not in set(ResourceKind):
         return _FURTHER_OFFLINE if down else _FURTHER_ONLINE
-    return _OFFLINE_WHY[ResourceKind(kind)] if down else _ONLINE_WHY[ResourceKind(kind)]
+    offline, online = (_OFFLINE_WHY, _ONLINE_WHY) if is_vm else (_SERVICE_OFFLINE_WHY, _SERVICE_ONLINE_WHY)
+    return (offline if down else online)[ResourceKind(kind)]
 
 
 _OFFLINE_WHY: dict[ResourceKind, tuple[Message, Message]] = {
@@ -99,6 +102,30 @@ _ONLINE_WHY: dict[ResourceKind, tuple[Message, Message]] = {
     ResourceKind.VM: (
         msg("All dependencies of the VM are online."),
         msg("The cluster would consider the VM offline and would not monitor it."),
+    ),
+}
+
+
+_SERVICE_OFFLINE_WHY = _OFFLINE_WHY | {
+    ResourceKind.VM: (
+        msg("Dependents go offline first, and nothing that is online depends on the service."),
+        msg("Its network name and disk would go offline while the service still uses them."),
+    ),
+    ResourceKind.CONFIGURATION: (
+        msg("The service is offline, so its network name can be released."),
+        msg("Two nodes would answer to the same name."),
+    ),
+}
+"""In a role that is not a VM, the service stands for the VM and the network name for its configuration."""
+
+_SERVICE_ONLINE_WHY = _ONLINE_WHY | {
+    ResourceKind.DISK: (
+        msg("The storage is ready on this side: the disk is reserved and its volume mounted."),
+        msg("The service's data would not be accessible from this node."),
+    ),
+    ResourceKind.CONFIGURATION: (
+        msg("An IP address is online, so the name can be registered in DNS."),
+        msg("Clients could not find the service by its name."),
     ),
 }
 
@@ -227,10 +254,10 @@ def explain_service_restart(vm: str, node: str) -> Narration:
     return Narration(
         msg("The Cluster Enabler service is restarted on {node}; {vm} keeps running", node=node, vm=vm),
         msg(
-            "The R1/R2 roles are already set, so a running VM does not need the service. Its resource stays online "
-            "until all restarts allowed by its threshold have failed."
+            "R1 and R2 are already set, so a running group does not need Cluster Enabler. Its resource stays "
+            "online until all restarts allowed by its threshold have failed."
         ),
-        msg("An agent crash would take down a VM whose storage is healthy."),
+        msg("An agent crash would take down a group whose storage is healthy."),
         "docs/model/failures.md; S5",
         StepKind.ENABLER_RESTARTED,
     )
@@ -254,17 +281,23 @@ def explain_service_back(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} is unaffected: the Cluster Enabler service on {node} is running again", vm=vm, node=node),
         msg("The service recovered before its resource ran out of restart attempts."),
-        msg("The resource would have failed and the VM gone down."),
+        msg("The resource would have failed and the group gone down."),
         "docs/model/failover.md; S5",
         StepKind.ENABLER_RECOVERED,
     )
 
 
-def explain_boot(vm: str, node: str) -> Narration:
+def explain_boot(vm: str, node: str, *, is_vm: bool = True) -> Narration:
     return Narration(
-        msg("{vm} boots on {node}", vm=vm, node=node),
-        msg("Its memory state is lost; the disk is crash-consistent, or as the shutdown left it."),
-        msg("The VM would stay down until started manually."),
+        msg("{vm} boots on {node}", vm=vm, node=node)
+        if is_vm
+        else msg("The service of {vm} starts on {node}", vm=vm, node=node),
+        msg("Its memory state is lost; the disk is crash-consistent, or as the shutdown left it.")
+        if is_vm
+        else msg("All its dependencies are online. Its start time is an assumption."),
+        msg("The VM would stay down until started manually.")
+        if is_vm
+        else msg("The service would stay down until started manually."),
         "docs/model/migration.md, docs/model/timings.md",
         StepKind.VM_BOOTING,
     )

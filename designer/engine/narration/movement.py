@@ -13,56 +13,51 @@ from designer.model.policy import MigrationTransport
 from designer.resilience.network.migration_path import MigrationPath
 
 
-def explain_check(what: str, vm: str, source: str, target: str, **facts: Message | str) -> Narration:
-    """Explain a passed precheck; ``what`` is "state", "hosts", "memory", or anything else for storage."""
-    match what:
-        case "state":
-            text = msg(
-                "Check: {vm} is online on {source}, and {target} is a cluster member and a possible owner",
-                vm=vm,
-                source=source,
-                target=target,
-            )
-            why = msg("A migration requires both nodes to be in the cluster and the target to be a possible owner.")
-            otherwise = msg("The cluster would refuse the request as invalid in this state.")
-            return Narration(text, why, otherwise, "docs/model/migration.md; S9", StepKind.STATE_CHECKED)
-        case "hosts":
-            text = msg(
-                "Check: the CPUs of {source} and {target} are compatible, and {network} connects the nodes",
-                source=source,
-                target=target,
-                **facts,
-            )
-            why = msg(
-                "A running guest cannot move to a CPU from another vendor, and its memory transfer needs a network."
-            )
-            otherwise = msg("The guest would use instructions that the target CPU does not support.")
-            return Narration(text, why, otherwise, "docs/model/migration.md; S14, S16", StepKind.HOSTS_CHECKED)
-        case "memory":
-            text = msg(
-                "Check: {target} can provide the {memory} currently assigned to {vm}", target=target, vm=vm, **facts
-            )
-            why = msg(
-                "A planned migration needs the currently assigned memory, not the startup memory. If not enough is "
-                "free, memory is reclaimed from Dynamic Memory VMs on the target."
-            )
-            otherwise = msg(
-                "The migration would be refused, although a failover, which boots with startup memory, may fit."
-            )
-            return Narration(text, why, otherwise, "docs/model/memory.md; assumed", StepKind.MEMORY_CHECKED)
-        case _:
-            text = msg("Check: the storage of {vm} can move to {target}", vm=vm, target=target)
-            why = msg(
-                "Within a site the array does not change; between sites the pair must be Synchronized and the link up."
-            )
-            otherwise = msg("The VM would be paused and the R1/R2 swap would fail, causing needless downtime.")
-            return Narration(
-                text,
-                why,
-                otherwise,
-                "docs/model/migration.md, docs/model/storage.md#decision-table rows D1, D3; S21, S23",
-                StepKind.STORAGE_CHECKED,
-            )
+def explain_state_check(vm: str, source: str, target: str) -> Narration:
+    return Narration(
+        msg(
+            "Check: {vm} is online on {source}, and {target} is a cluster member and a possible owner",
+            vm=vm,
+            source=source,
+            target=target,
+        ),
+        msg("A move requires both nodes to be in the cluster and the target to be a possible owner."),
+        msg("The cluster would refuse the request as invalid in this state."),
+        "docs/model/migration.md; S9",
+        StepKind.STATE_CHECKED,
+    )
+
+
+def explain_host_check(source: str, target: str, network: Message | str) -> Narration:
+    return Narration(
+        msg(
+            "Check: the CPUs of {source} and {target} are compatible, and {network} connects the nodes",
+            source=source,
+            target=target,
+            network=network,
+        ),
+        msg("A running guest cannot move to a CPU from another vendor, and its memory transfer needs a network."),
+        msg("The guest would use instructions that the target CPU does not support."),
+        "docs/model/migration.md; S14, S16",
+        StepKind.HOSTS_CHECKED,
+    )
+
+
+def explain_memory_check(vm: str, target: str, memory: Message | str, *, is_vm: bool = True) -> Narration:
+    return Narration(
+        msg("Check: {target} can provide the {memory} currently assigned to {vm}", target=target, vm=vm, memory=memory),
+        msg(
+            "A planned migration needs the currently assigned memory, not the startup memory. If not enough is "
+            "free, memory is reclaimed from Dynamic Memory VMs on the target."
+        )
+        if is_vm
+        else msg("The service takes its memory from the host, next to the other groups there."),
+        msg("The migration would be refused, although a failover, which boots with startup memory, may fit.")
+        if is_vm
+        else msg("The target would run out of memory."),
+        "docs/model/memory.md; assumed",
+        StepKind.MEMORY_CHECKED,
+    )
 
 
 def explain_setup(vm: str, source: str, target: str, memory_mib: int, *, way: MigrationPath) -> Narration:
@@ -194,11 +189,15 @@ def explain_restore(vm: str, node: str, memory_mib: int) -> Narration:
     )
 
 
-def explain_shutdown(vm: str) -> Narration:
+def explain_shutdown(vm: str, *, is_vm: bool = True) -> Narration:
     return Narration(
-        msg("The guest OS of {vm} shuts down", vm=vm),
-        msg("A planned move is a normal shutdown and start: no memory is transferred. The blackout begins here."),
-        msg("Turning the VM off without a shutdown would leave its file system in need of a check."),
+        msg("The guest OS of {vm} shuts down", vm=vm) if is_vm else msg("The service of {vm} stops", vm=vm),
+        msg("A planned move is a normal shutdown and start: no memory is transferred. The blackout begins here.")
+        if is_vm
+        else msg("The service closes its files and disconnects its clients. The downtime begins here."),
+        msg("Turning the VM off without a shutdown would leave its file system in need of a check.")
+        if is_vm
+        else msg("Its disk would go offline with files still open."),
         "docs/model/migration.md; S9",
         StepKind.VM_SHUT_DOWN,
     )
@@ -214,20 +213,30 @@ def explain_resume(vm: str, target: str) -> Narration:
     )
 
 
-def explain_cleanup(vm: str, source: str, *, heard: bool = True) -> Narration:
+def explain_cleanup(vm: str, source: str, *, heard: bool = True, is_vm: bool = True) -> Narration:
     """Explain the cleanup on the source node; ``heard`` is whether that node is reachable."""
     if not heard:
         return Narration(
             msg("{source} is unreachable and cannot clean up after {vm}", source=source, vm=vm),
-            msg("The nodes cannot communicate; an orphaned configuration stays on the source until it is back."),
-            msg("Its memory and configuration would be removed now."),
+            msg("The nodes cannot communicate; an orphaned configuration stays on the source until it is back.")
+            if is_vm
+            else msg("The nodes cannot communicate."),
+            msg("Its memory and configuration would be removed now.")
+            if is_vm
+            else msg("Its memory would be freed now."),
             "docs/model/migration.md; S10",
             StepKind.CLEAN_UP_SKIPPED,
         )
     return Narration(
-        msg("{source} frees the memory and removes the configuration of {vm}", source=source, vm=vm),
-        msg("The VM runs on another node, so the source no longer needs them."),
-        msg("An orphaned configuration would stay on the source, which causes only a warning."),
+        msg("{source} frees the memory and removes the configuration of {vm}", source=source, vm=vm)
+        if is_vm
+        else msg("{source} frees the memory of {vm}", source=source, vm=vm),
+        msg("The VM runs on another node, so the source no longer needs them.")
+        if is_vm
+        else msg("The service runs on another node now."),
+        msg("An orphaned configuration would stay on the source, which causes only a warning.")
+        if is_vm
+        else msg("The memory would not be available to other groups."),
         "docs/model/migration.md; S10",
         StepKind.CLEANED_UP,
     )
@@ -249,37 +258,47 @@ def explain_update_first(vm: str, source: str, target: str) -> Narration:
     )
 
 
-def explain_unreachable(vm: str, source: str, target: str) -> Narration:
+def explain_unreachable(vm: str, source: str, target: str, *, is_vm: bool = True) -> Narration:
     return Narration(
         msg(
             "{source} and {target} cannot communicate: the migration of {vm} waits",
             source=source,
             target=target,
             vm=vm,
+        )
+        if is_vm
+        else msg(
+            "{source} and {target} cannot communicate: the move of {vm} waits", source=source, target=target, vm=vm
         ),
         msg(
-            "This step needs both nodes; regroup decides which stays in the cluster, and the VM stays on its current "
-            "node."
+            "This step needs both nodes; regroup decides which stays in the cluster, and the group stays on its "
+            "current node."
         ),
-        msg("Both nodes could claim the group, and the VM would run twice (split brain)."),
+        msg("Both nodes could claim the group, and the VM would run twice (split brain).")
+        if is_vm
+        else msg("Both nodes could claim the group, and the service would run twice (split brain)."),
         "docs/model/migration.md, docs/model/quorum.md; S12, S42",
         StepKind.MOVE_AWAITS_NODES,
     )
 
 
-def explain_completion(vm: str, target: str) -> Narration:
+def explain_completion(vm: str, target: str, *, is_vm: bool = True) -> Narration:
     return Narration(
-        msg("The migration of {vm} to {target} is complete", vm=vm, target=target),
+        msg("The migration of {vm} to {target} is complete", vm=vm, target=target)
+        if is_vm
+        else msg("The move of {vm} to {target} is complete", vm=vm, target=target),
         msg("All phases have finished."),
-        msg("A queued migration could not start."),
+        msg("The next group in the queue could not move."),
         "docs/model/migration.md, docs/model/timings.md; S11",
         StepKind.MOVE_COMPLETED,
     )
 
 
-def explain_refusal(vm: str, reason: Message) -> Narration:
+def explain_refusal(vm: str, reason: Message, *, is_vm: bool = True) -> Narration:
     return Narration(
-        msg("The migration of {vm} is refused: {reason}", vm=vm, reason=reason),
+        msg("The migration of {vm} is refused: {reason}", vm=vm, reason=reason)
+        if is_vm
+        else msg("The move of {vm} is refused: {reason}", vm=vm, reason=reason),
         msg("The request is invalid in this state, so nothing starts."),
         msg("The cluster would report an error and change nothing."),
         "docs/model/migration.md; S9",
@@ -327,31 +346,43 @@ def explain_all_home() -> Narration:
     )
 
 
-def explain_cancellation(vm: str, source: str, reason: Message) -> Narration:
+def explain_cancellation(vm: str, source: str, reason: Message, *, is_vm: bool = True) -> Narration:
     return Narration(
-        msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason),
-        msg("The VM keeps running on {source}; nothing has been handed over yet.", source=source),
-        msg("The VM would be stopped for a migration that cannot succeed."),
+        msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason)
+        if is_vm
+        else msg("The move of {vm} is cancelled: {reason}", vm=vm, reason=reason),
+        msg("The VM keeps running on {source}; nothing has been handed over yet.", source=source)
+        if is_vm
+        else msg("The service keeps running on {source}; nothing has been handed over yet.", source=source),
+        msg("The VM would be stopped for a migration that cannot succeed.")
+        if is_vm
+        else msg("The service would be stopped for a move that cannot succeed."),
         "docs/model/migration.md; S21, S23",
         StepKind.MOVE_CANCELLED,
     )
 
 
-def explain_rollback(vm: str, source: str, reason: Message) -> Narration:
+def explain_rollback(vm: str, source: str, reason: Message, *, is_vm: bool = True) -> Narration:
     """Explain a rollback during the blackout: the group comes online on the source again."""
     return Narration(
-        msg("The migration of {vm} is rolled back: {reason}", vm=vm, reason=reason),
+        msg("The migration of {vm} is rolled back: {reason}", vm=vm, reason=reason)
+        if is_vm
+        else msg("The move of {vm} is rolled back: {reason}", vm=vm, reason=reason),
         msg("{source} still has the writable copy, so the group can come online there again.", source=source),
-        msg("The VM would stay down until an administrator intervenes."),
+        msg("The VM would stay down until an administrator intervenes.")
+        if is_vm
+        else msg("The service would stay down until an administrator intervenes."),
         "docs/model/migration.md",
         StepKind.ROLLBACK_STARTED,
     )
 
 
-def explain_service_stopped(vm: str, source: str, reason: Message) -> Narration:
+def explain_service_stopped(vm: str, source: str, reason: Message, *, is_vm: bool = True) -> Narration:
     """Explain a cancellation because the Cluster Enabler service has stopped on the source."""
     return Narration(
-        msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason),
+        msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason)
+        if is_vm
+        else msg("The move of {vm} is cancelled: {reason}", vm=vm, reason=reason),
         msg(
             "The VM keeps running on {source}. It goes down only if the service does not recover within the restart "
             "attempts of its resource.",
@@ -373,18 +404,38 @@ def explain_not_cancelled(what: str, reason: Message) -> Narration:
     )
 
 
-def explain_failed_move(vm: str, reason: Message, condition: VmCondition = VmCondition.FAILED) -> Narration:
+def explain_failed_move(
+    vm: str, reason: Message, condition: VmCondition = VmCondition.FAILED, *, is_vm: bool = True
+) -> Narration:
     """Explain a failed migration that took the VM down; ``condition`` is the state it left the VM in."""
-    why = msg("The memory state is lost at this point, so the guest must boot again.")
-    otherwise = msg("Before the memory handover, the VM would have kept running on the source.")
+    why = (
+        msg("The memory state is lost at this point, so the guest must boot again.")
+        if is_vm
+        else msg("The service is down and must be started again.")
+    )
+    otherwise = (
+        msg("Before the memory handover, the VM would have kept running on the source.")
+        if is_vm
+        else msg("The service would have come online on the target.")
+    )
     if condition is VmCondition.SAVED:
         why = msg("Its state is saved on its disk and is restored on the node where the group comes online.")
         otherwise = msg("The VM would resume on the target.")
     elif condition is VmCondition.OFF:
-        why = msg("The guest was shut down; it boots on the node where the group comes online.")
-        otherwise = msg("The VM would boot on the target.")
+        why = (
+            msg("The guest was shut down; it boots on the node where the group comes online.")
+            if is_vm
+            else msg("The service was stopped; it starts on the node where the group comes online.")
+        )
+        otherwise = (
+            msg("The VM would boot on the target.")
+            if is_vm
+            else msg("The service would have come online on the target.")
+        )
     return Narration(
-        msg("The migration of {vm} has failed: {reason}", vm=vm, reason=reason),
+        msg("The migration of {vm} has failed: {reason}", vm=vm, reason=reason)
+        if is_vm
+        else msg("The move of {vm} has failed: {reason}", vm=vm, reason=reason),
         why,
         otherwise,
         "docs/model/migration.md",
@@ -392,11 +443,15 @@ def explain_failed_move(vm: str, reason: Message, condition: VmCondition = VmCon
     )
 
 
-def explain_rollback_end(vm: str, node: str) -> Narration:
+def explain_rollback_end(vm: str, node: str, *, is_vm: bool = True) -> Narration:
     return Narration(
-        msg("{vm} is running on {node} again; the migration has been rolled back", vm=vm, node=node),
+        msg("{vm} is running on {node} again; the migration has been rolled back", vm=vm, node=node)
+        if is_vm
+        else msg("{vm} is running on {node} again; the move has been rolled back", vm=vm, node=node),
         msg("The source still had the writable copy, so it could take the group back."),
-        msg("The VM would have stayed down until an administrator intervened."),
+        msg("The VM would have stayed down until an administrator intervened.")
+        if is_vm
+        else msg("The service would stay down until an administrator intervenes."),
         "docs/model/migration.md",
         StepKind.MOVE_ROLLED_BACK,
     )

@@ -1,4 +1,4 @@
-"""Step explanations for replication pairs: state transitions, links, resync and manual operations.
+"""Step explanations for replication pairs: links, resync and manual operations.
 
 S-numbers in a source refer to the list of sources.
 """
@@ -6,234 +6,11 @@ S-numbers in a source refer to the list of sources.
 from designer.base.texts import Message, msg
 from designer.base.units import KIB_PER_MIB, US_PER_S, memory_text, seconds_text
 from designer.engine.kernel.event_context import Narration
-from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.step_kind import StepKind
 
-_KINDS = {
-    PairTrigger.SEPARATE: StepKind.REPLICATION_STOPPED,
-    PairTrigger.SUSPEND: StepKind.WRITES_UNREPLICATED,
-    PairTrigger.FAIL_OVER: StepKind.STORAGE_FAILOVER,
-    PairTrigger.SWAP: StepKind.REPLICATION_REVERSED,
-    PairTrigger.SYNCHRONIZED: StepKind.IN_SYNC,
-    PairTrigger.TAKE_OVER: StepKind.STORAGE_TAKEOVER,
-    PairTrigger.TAKE_OVER_BESIDE: StepKind.STORAGE_TAKEOVER,
-    PairTrigger.TAKE_BACK: StepKind.STORAGE_TAKEOVER,
-    PairTrigger.TAKE_BACK_BESIDE: StepKind.STORAGE_TAKEOVER,
-    PairTrigger.RESUME: StepKind.RESYNC_STARTED,
-    PairTrigger.UPDATE: StepKind.SOURCE_UPDATING,
-    PairTrigger.RETURN: StepKind.STORAGE_FAILBACK,
-    PairTrigger.HALT: StepKind.DOMINO_HALT,
-    PairTrigger.LINE_BACK: StepKind.LINK_RESTORED,
-    PairTrigger.SPLIT: StepKind.PAIR_SPLIT,
-    PairTrigger.CAUGHT_UP: StepKind.IN_SYNC,
-    PairTrigger.PROMOTE_TARGET: StepKind.COPY_PROMOTED,
-    PairTrigger.PROMOTE_SOURCE: StepKind.COPY_PROMOTED,
-}
-
-
-def explain_transition(pair: str, trigger: str, source: str, target: str) -> Narration:
-    """Explain a pair's transition; ``source`` and ``target`` name the R1 and R2 arrays before it."""
-    texts: dict[PairTrigger, tuple[Message, Message, Message, str]] = {
-        PairTrigger.SEPARATE: (
-            msg("{pair}: {source} and {target} have lost connectivity", pair=pair, source=source, target=target),
-            msg("Both arrays are up, but no replication path remains between them."),
-            msg("Writes would be acknowledged only once they are on both arrays."),
-            "docs/model/storage.md; S26, S32",
-        ),
-        PairTrigger.SUSPEND: (
-            msg(
-                "{pair}: the cluster continues writing to {source} only; the copy on {target} becomes stale",
-                pair=pair,
-                source=source,
-                target=target,
-            ),
-            msg(
-                "The VM keeps running with unreplicated writes; this is recorded, so the stale copy is never treated "
-                "as current."
-            ),
-            msg(
-                "A later failure would bring the stale copy online and lose all writes from now on (rolling disaster)."
-            ),
-            "docs/model/storage.md#decision-table row D7, docs/model/failures.md",
-        ),
-        PairTrigger.FAIL_OVER: (
-            msg(
-                "{pair}: {source} is write-disabled, {target} becomes writable", pair=pair, source=source, target=target
-            ),
-            msg("No host is writing and the copies are in sync, so the writable side can change without data loss."),
-            msg("The disk could not come online on the other side, where the copy is write-disabled."),
-            "docs/model/storage.md#decision-table row D3; S30, S34",
-        ),
-        PairTrigger.SWAP: (
-            msg(
-                "{pair}: R1 and R2 are swapped, and replication runs from {target} to {source}",
-                pair=pair,
-                source=source,
-                target=target,
-            ),
-            msg("The link and both arrays are up, so reverse replication protects the pair immediately."),
-            msg("The VM would run on an unprotected copy."),
-            "docs/model/storage.md#decision-table row D3; S31, S35",
-        ),
-        PairTrigger.SYNCHRONIZED: (
-            msg("{pair}: the copies are in sync again", pair=pair),
-            msg("All outstanding writes have been copied."),
-            msg("Failover to the other array would be impossible, because its copy would be incomplete."),
-            "docs/model/storage.md; S26",
-        ),
-        PairTrigger.TAKE_OVER: (
-            msg("{pair}: {target} is made writable without {source}", pair=pair, source=source, target=target),
-            msg(
-                "The other array is unreachable, and the pair was Synchronized until then: no acknowledged write is "
-                "missing."
-            ),
-            msg("The VM would stay down until the other array is back."),
-            "docs/model/storage.md#decision-table row D6; S34",
-        ),
-        PairTrigger.TAKE_OVER_BESIDE: (
-            msg(
-                "{pair}: {target} is made writable while hosts could still write to {source}",
-                pair=pair,
-                source=source,
-                target=target,
-            ),
-            msg(
-                "The nodes on the other side dropped out of the cluster but kept writing for seconds after the link "
-                "failed; those writes exist only there."
-            ),
-            msg(
-                "The VM would stay down until the link is restored. The trade-off is a split pair: one side's writes "
-                "will be discarded."
-            ),
-            "docs/model/storage.md#decision-table row D6, docs/model/failures.md",
-        ),
-        PairTrigger.TAKE_BACK: (
-            msg("{pair}: {source} is made writable again without {target}", pair=pair, source=source, target=target),
-            msg("{target} has failed before any host wrote to it: no data is missing.", target=target),
-            msg("The VM would stay down until the other array is back."),
-            "docs/model/migration.md, docs/model/storage.md#decision-table row D6; S34",
-        ),
-        PairTrigger.TAKE_BACK_BESIDE: (
-            msg(
-                "{pair}: {source} is made writable again while hosts could still write to {target}",
-                pair=pair,
-                source=source,
-                target=target,
-            ),
-            msg("{target} is unreachable, and no host had written to it yet.", target=target),
-            msg("The VM would stay down until the link is restored. The trade-off is a split pair."),
-            "docs/model/storage.md#decision-table row D6, docs/model/failures.md",
-        ),
-        PairTrigger.RESUME: (
-            msg("{pair}: replication is resumed from {source} to {target}", pair=pair, source=source, target=target),
-            msg("Changes since the interruption are copied; the remote copy is unusable until the resync completes."),
-            msg("The pair would stay suspended, and the copy would be stale at the next failure."),
-            "docs/model/storage.md#decision-table; S34, S62",
-        ),
-        PairTrigger.UPDATE: (
-            msg("{pair}: changes are copied back from {target} to {source}", pair=pair, source=source, target=target),
-            msg("Only R2 has the writes since the storage failover; R1 is updated from it."),
-            msg("R1 would keep the data from the time of the failure."),
-            "docs/model/storage.md; S30",
-        ),
-        PairTrigger.RETURN: (
-            msg("{pair}: {source} becomes the writable side again", pair=pair, source=source, target=target),
-            msg("The group fails back to the R1 side; the changes on R2 are copied."),
-            msg("The group could not run on this side."),
-            "docs/model/storage.md#decision-table row D10; S30, S34",
-        ),
-        PairTrigger.HALT: (
-            msg("{pair}: domino mode makes both sides not ready", pair=pair, source=source, target=target),
-            msg(
-                "A write could not be mirrored. In domino mode neither side may continue alone, so the copies cannot "
-                "diverge."
-            ),
-            msg("The VM would keep running with unreplicated writes."),
-            "docs/model/storage.md, docs/model/links.md; S32, S35, S59",
-        ),
-        PairTrigger.LINE_BACK: (
-            msg("{pair}: the arrays are reconnected, but replication stays suspended", pair=pair),
-            msg(
-                "Resync does not start automatically when the link is restored: it needs an administrator or auto "
-                "link recovery."
-            ),
-            msg("A copy is unusable during resync, so an administrator chooses the time."),
-            "docs/model/storage.md#decision-table; S34, S62",
-        ),
-        PairTrigger.SPLIT: (
-            msg(
-                "{pair}: an administrator splits the pair; {source} and {target} are both writable",
-                pair=pair,
-                source=source,
-                target=target,
-            ),
-            msg("Each side now accepts its own writes, and the copies diverge."),
-            msg("The pair would keep replicating."),
-            "docs/model/storage.md#decision-table row D8; S30",
-        ),
-        PairTrigger.CAUGHT_UP: (
-            msg("{pair}: the asynchronous copy has caught up", pair=pair),
-            msg("Everything older than two cycles is on both sides."),
-            msg("Failover to the other array would be impossible, because its copy would be incomplete."),
-            "docs/model/storage.md, docs/model/links.md; S32",
-        ),
-        PairTrigger.PROMOTE_TARGET: (
-            msg("{pair}: an administrator promotes the copy on {target}", pair=pair, target=target),
-            msg("The administrator accepts the loss of data that exists only on {source}.", source=source),
-            msg("The group would stay down: no automatic choice between the copies is safe."),
-            "docs/model/storage.md#decision-table rows D7, D8; S30, S33",
-        ),
-        PairTrigger.PROMOTE_SOURCE: (
-            msg("{pair}: an administrator promotes the copy on {source}", pair=pair, source=source),
-            msg("The administrator accepts the loss of data that exists only on {target}.", target=target),
-            msg("The group would stay down: no automatic choice between the copies is safe."),
-            "docs/model/storage.md#decision-table rows D7, D8; S30, S33",
-        ),
-    }
-    return Narration(*texts[PairTrigger(trigger)], _KINDS[PairTrigger(trigger)])
-
-
-def explain_replica_transition(pair: str, trigger: str, source: str, target: str) -> Narration:
-    """Like :func:`explain_transition`, in Storage Replica's terms where they differ."""
-    texts: dict[PairTrigger, tuple[Message, Message, Message, str]] = {
-        PairTrigger.FAIL_OVER: (
-            msg(
-                "{pair}: its disk moves to the other site; the volume on {source} is dismounted and the one on "
-                "{target} replaces it",
-                pair=pair,
-                source=source,
-                target=target,
-            ),
-            msg("Storage Replica replicates from the site that owns the disk. The log volumes move with it."),
-            msg("The disk could not come online at the other site, where its volume is kept dismounted."),
-            "docs/model/storage.md#decision-table row D3, docs/model/links.md; S56",
-        ),
-        PairTrigger.SWAP: (
-            msg(
-                "{pair}: Storage Replica now replicates from {target} to {source}",
-                pair=pair,
-                source=source,
-                target=target,
-            ),
-            msg("The sites are connected, so reverse replication protects the pair immediately."),
-            msg("The VM would run on an unprotected copy."),
-            "docs/model/links.md; S56",
-        ),
-        PairTrigger.TAKE_OVER: (
-            msg(
-                "{pair}: the volume on {target} comes online without {source}", pair=pair, source=source, target=target
-            ),
-            msg("The other side has failed and no acknowledged write is missing, so a stretched cluster fails over."),
-            msg("The VM would stay down until the other array is back."),
-            "docs/model/storage.md#decision-table row D6, docs/model/links.md; S56",
-        ),
-    }
-    parts = texts.get(PairTrigger(trigger))
-    return (
-        explain_transition(pair, trigger, source, target)
-        if parts is None
-        else Narration(*parts, _KINDS[PairTrigger(trigger)])
-    )
+R1_R2_PROMOTION = msg(
+    "This is a storage failover by hand. The R1/R2 roles are swapped only if the other array is reachable."
+)
 
 
 def explain_partition(pair: str, left: str, suspended: str) -> Narration:
@@ -395,10 +172,10 @@ def explain_manual_resume(pair: str) -> Narration:
     )
 
 
-def explain_manual_promote(pair: str, array: str) -> Narration:
+def explain_manual_promote(pair: str, array: str, why: Message = R1_R2_PROMOTION) -> Narration:
     return Narration(
         msg("An administrator makes the copy of {pair} on {array} writable", pair=pair, array=array),
-        msg("This is a storage failover by hand. The R1/R2 roles are swapped only if the other array is reachable."),
+        why,
         msg("That copy would stay inaccessible to hosts."),
         "docs/model/storage.md, docs/model/timings.md; S30",
         StepKind.MANUAL_PROMOTION,
@@ -456,4 +233,15 @@ def explain_swap_failed(pair: str, writable: str, other: str) -> Narration:
         msg("{array} would stay up to date and be available for the next failover.", array=other),
         "docs/model/storage.md#decision-table row D4; S35",
         StepKind.REVERSAL_FAILED,
+    )
+
+
+def explain_former_source(volume: str, former: str) -> Narration:
+    """Explain that the side which lost quorum becomes the destination when the sites are reconnected."""
+    return Narration(
+        msg("{volume}: the former source on {former} becomes the destination", volume=volume, former=former),
+        msg("The side that kept quorum owns the volume; writes that only the other side has are discarded."),
+        msg("The two copies would stay different, and the volume unprotected."),
+        "docs/storage/storage-replica.md; S56",
+        StepKind.FORMER_SOURCE_DEMOTED,
     )

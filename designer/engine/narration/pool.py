@@ -84,13 +84,3 @@ def explain_no_room(node: str) -> Narration:
         "S100",
         StepKind.POOL_REPAIR_BLOCKED,
     )
-
-
-def explain_storage_check(vm: str, target: str) -> Narration:
-    return Narration(
-        msg("Check: {target} can use the volumes of {vm}", vm=vm, target=target),
-        msg("Every node uses the same pool, so only memory is copied."),
-        msg("The migration would be refused."),
-        "S87",
-        StepKind.STORAGE_CHECKED,
-    )

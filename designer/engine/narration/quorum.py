@@ -102,8 +102,8 @@ def explain_manual_start(vm: str) -> Narration:
 def explain_service_stop(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} goes down: {node} must stop its Cluster service", vm=vm, node=node),
-        msg("No clustered VM may run outside the partition with quorum, because another node may start it."),
-        msg("The VM would run on both sides, on diverging copies (split brain)."),
+        msg("No role may run outside the partition with quorum, because another node may start it."),
+        msg("{vm} would run on both sides, on diverging copies (split brain).", vm=vm),
         "docs/model/quorum.md, docs/model/failures.md",
         StepKind.VM_DOWN,
     )

@@ -62,7 +62,7 @@ def explain_resource_restart(resource: str, vm: str, node: str, *, settings: Res
     )
 
 
-def explain_group_failover(resource: str, vm: str, node: str) -> Narration:
+def explain_group_failover(resource: str, vm: str, node: str, *, is_vm: bool = True) -> Narration:
     return Narration(
         msg(
             "Restart attempts of {resource} are exhausted: the group of {vm} fails over from {node}",
@@ -70,7 +70,9 @@ def explain_group_failover(resource: str, vm: str, node: str) -> Narration:
             vm=vm,
             node=node,
         ),
-        msg("Dependents go offline first, then providers; a running VM is saved, according to its offline action."),
+        msg("Dependents go offline first, then providers; a running VM is saved, according to its offline action.")
+        if is_vm
+        else msg("Dependents go offline first, then providers; a running service is stopped."),
         msg("The resource would be restarted endlessly on a node that cannot bring it online."),
         _RULE,
         StepKind.RESTARTS_EXHAUSTED,

@@ -21,6 +21,7 @@ from designer.engine.narration.pair import (
     explain_manual_suspend,
     explain_rejection,
 )
+from designer.engine.narration.storage import wording_of
 from designer.engine.transfer.resync import is_changing, lacks_changes, start_copying
 from designer.model.array import PairState
 from designer.model.products import words_of
@@ -90,9 +91,9 @@ def _resume(turn: EventContext, loss: Loss) -> None:
     elif not ready:
         reason = msg("There is nothing to resume in the state {state}.", state=_state_name(turn, pair))
     elif not all(replicates(turn.plan, down, member) for member in ready):
-        reason = msg("The arrays have no connectivity to each other.")
+        reason = wording_of(turn.plan.design, turn.plan.luns[loss.id]).disconnected
     elif any(is_changing(turn, member) and not _is_copying(turn, member) for member in ready):
-        reason = msg("A role swap of the pair is in progress.")
+        reason = msg("Replication is being reversed.")
     else:
         narration = explain_manual_resume(turn.plan.name(loss.id))
         turn.record(narration, phase=Phase.MANUAL, subject=loss.id, before=pair.state.value, after=pair.state.value)
@@ -115,7 +116,9 @@ def _update(turn: EventContext, loss: Loss) -> None:
             turn, loss, turn.pair(loss.id), msg("Only a pair in the Failed Over state has changes to copy back.")
         )
     elif not all(replicates(turn.plan, down, member) for member in members):
-        _record_rejection(turn, loss, turn.pair(loss.id), msg("The arrays have no connectivity to each other."))
+        _record_rejection(
+            turn, loss, turn.pair(loss.id), wording_of(turn.plan.design, turn.plan.luns[loss.id]).disconnected
+        )
     else:
         start_copying(turn, members, (_T.UPDATE, _T.SYNCHRONIZED))
 
@@ -129,7 +132,8 @@ def _request_promotion(turn: EventContext, loss: Loss) -> None:
     timings = turn.plan.timings
     together = all(_NEEDS_BOTH_ARRAYS.intersection(way) for way in ways.values())
     time_us = (timings.takeover_link_up_ms if together else timings.takeover_link_down_ms) * US_PER_MS
-    narration = explain_manual_promote(turn.plan.name(lun_id), turn.plan.name(array_id))
+    why = wording_of(turn.plan.design, turn.plan.luns[lun_id]).promotion_why
+    narration = explain_manual_promote(turn.plan.name(lun_id), turn.plan.name(array_id), why)
     state = turn.pair(lun_id).state.value
     turn.record(narration, phase=Phase.MANUAL, subject=lun_id, before=state, after=state, duration_us=time_us)
     turn.call(Promote(loss), Priority.STORAGE, time_us)
@@ -161,7 +165,7 @@ def _promotions(turn: EventContext, loss: Loss) -> dict[str, tuple[PairTrigger, 
     if turn.state.array(array_id).health is Health.DOWN:
         reason = msg("The array is down.")
     elif any(is_changing(turn, member) and not _is_copying(turn, member) for member in members):
-        reason = msg("A role swap of the pair is in progress.")
+        reason = msg("Replication is being reversed.")
     elif not ways:
         reason = msg("The state {state} does not allow it.", state=_state_name(turn, pair))
     else:

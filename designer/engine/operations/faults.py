@@ -65,7 +65,7 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
     turn.cause = cause
     for vm in lost:
         node = turn.plan.name(vm.node)
-        narration = explain_node_crash(turn.plan.name(vm.id), node)
+        narration = explain_node_crash(turn.plan.name(vm.id), node, is_vm=turn.plan.is_vm(vm.id))
         turn.cause = cause
         turn.record(narration, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
     turn.cause = cause

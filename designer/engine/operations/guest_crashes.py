@@ -72,7 +72,7 @@ def _try_disk(turn: EventContext, vm_id: str) -> None:
 
 def _record_crash(turn: EventContext, before: VmState) -> None:
     name = turn.plan.name(before.id)
-    narration = explain_guest_crash(name)
+    narration = explain_guest_crash(name, is_vm=turn.plan.is_vm(before.id))
     turn.record(narration, phase=Phase.DETECT, subject=before.id, before=before.condition.value, after="failed")
 
 
@@ -93,7 +93,7 @@ def _end_movement(turn: EventContext, movement: Procedure) -> None:
         turn.drop(movement)
         _settle_pending(turn, vm_id)
     reason = msg("{vm} is not in the Running state", vm=turn.plan.name(vm_id))
-    narration = explain_failed_move(turn.plan.name(vm_id), reason)
+    narration = explain_failed_move(turn.plan.name(vm_id), reason, is_vm=turn.plan.is_vm(vm_id))
     phase = movement.phase or Phase.PRE_CHECK
     turn.record(narration, phase=phase, subject=vm_id, before="moving", after=turn.vm(vm_id).condition.value)
     turn.call(MoveNext(), Priority.WORKLOAD)

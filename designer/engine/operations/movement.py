@@ -53,6 +53,7 @@ from designer.engine.narration.movement import (
     explain_refusal,
 )
 from designer.engine.narration.roles import explain_not_a_vm
+from designer.engine.narration.storage import wording_for_move
 from designer.engine.operations.volume_move import abort_volume_move, fail_volumes_back, move_volume, volume_moves
 from designer.engine.transfer.resync import drain_us, saved_kib
 from designer.model.scenario import Movement, MovementKind
@@ -156,7 +157,10 @@ def _cancel_waiting(turn: EventContext, vm_id: str) -> None:
     turn.conclude(vm_id, Outcome.CANCELLED)
     state, name = turn.vm(vm_id).condition.value, turn.plan.name
     narration = explain_cancellation(
-        name(vm_id), name(turn.vm(vm_id).node), msg("an administrator requested it before it started")
+        name(vm_id),
+        name(turn.vm(vm_id).node),
+        msg("an administrator requested it before it started"),
+        is_vm=turn.plan.is_vm(vm_id),
     )
     turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state)
 
@@ -231,7 +235,7 @@ def _reevaluate_migration(turn: EventContext, procedure: Procedure) -> None:
     if vm.condition is VmCondition.SAVING and not has_storage(plan, state, vm.id, procedure.source):
         # The saved state file is on that disk, so there is nothing to restore.
         turn.crash(vm.id)
-        fail_movement(turn, procedure, msg("the VM lost its disk"))
+        fail_movement(turn, procedure, msg("the group lost its disk"))
         return
     if phase not in _COPYING:
         return
@@ -259,7 +263,7 @@ def _reason_to_stop(turn: EventContext, procedure: Procedure, phase: Phase) -> M
             target=plan.name(procedure.target),
         )
     if not has_storage(plan, state, procedure.subject, procedure.source):
-        return msg("the VM lost its disk")
+        return msg("the group lost its disk")
     if phase is Phase.PRE_CHECK and not _has_checked_storage(procedure):
         return None  # the check will find it
     return movement_obstacle(plan, state, procedure.subject, source=procedure.source, target=procedure.target)
@@ -291,7 +295,7 @@ def _reevaluate_at_target(turn: EventContext, procedure: Procedure) -> None:
     starting = turn.vm(vm_id).condition is VmCondition.STARTING
     whole = is_up(state, procedure.source) and not lacks_enabler(state, vm_id, procedure.source)
     if not starting and whole and has_storage(plan, state, vm_id, procedure.source):
-        start_roll_back(turn, procedure, msg("the R1/R2 roles cannot be swapped"))
+        start_roll_back(turn, procedure, wording_for_move(plan.design, plan.vms[vm_id]).irreversible)
         return
     turn.crash(vm_id)
     fail_movement(turn, procedure, msg("the disk cannot come online on {node}", node=plan.name(procedure.target)))
@@ -405,7 +409,7 @@ def _unshared_bps(turn: EventContext, vm_id: str, source: str, target: str) -> i
 def _refusal_reason(turn: EventContext, vm_id: str, target: str) -> Message | None:
     vm, plan = turn.vm(vm_id), turn.plan
     if plan.group(vm_id) is None:
-        return msg("it is not a clustered VM")
+        return msg("it is not a clustered VM") if plan.is_vm(vm_id) else msg("it has no cluster group")
     if vm.condition is not VmCondition.RUNNING:
         return msg("it is not running")
     if vm.node == target:
@@ -421,7 +425,7 @@ def _refusal_reason(turn: EventContext, vm_id: str, target: str) -> Message | No
 
 
 def _refuse(turn: EventContext, vm_id: str, reason: Message) -> None:
-    _refuse_with(turn, vm_id, explain_refusal(turn.plan.name(vm_id), reason))
+    _refuse_with(turn, vm_id, explain_refusal(turn.plan.name(vm_id), reason, is_vm=turn.plan.is_vm(vm_id)))
 
 
 def _refuse_with(turn: EventContext, vm_id: str, narration: Narration) -> None:

@@ -84,7 +84,12 @@ def _wait(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 def _clean_up(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     turn.put_procedure(replace(procedure, reserved_mib=0))
     heard = are_connected(turn.plan, turn.state, procedure.source, procedure.target)
-    narration = explain_cleanup(turn.plan.name(procedure.subject), turn.plan.name(procedure.source), heard=heard)
+    narration = explain_cleanup(
+        turn.plan.name(procedure.subject),
+        turn.plan.name(procedure.source),
+        heard=heard,
+        is_vm=turn.plan.is_vm(procedure.subject),
+    )
     turn.record_stage(narration, stage, subject=procedure.subject, before="running")
 
 
@@ -118,7 +123,7 @@ def _finish(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         turn.conclude(vm_id, Outcome.FAILED)
         node = plan.name(procedure.source)
         turn.record(
-            explain_rollback_end(plan.name(vm_id), node),
+            explain_rollback_end(plan.name(vm_id), node, is_vm=plan.is_vm(vm_id)),
             phase=stage.phase,
             subject=vm_id,
             before="running",
@@ -128,7 +133,11 @@ def _finish(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         turn.conclude(vm_id, Outcome.COMPLETED)
         before, after = plan.name(procedure.source), plan.name(procedure.target)
         turn.record(
-            explain_completion(plan.name(vm_id), after), phase=stage.phase, subject=vm_id, before=before, after=after
+            explain_completion(plan.name(vm_id), after, is_vm=plan.is_vm(vm_id)),
+            phase=stage.phase,
+            subject=vm_id,
+            before=before,
+            after=after,
         )
     turn.call(MoveNext(), Priority.WORKLOAD)
 

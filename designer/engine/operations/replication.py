@@ -10,7 +10,7 @@ from designer.engine.cluster.acts.pair import change_pair
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.cluster.redirection import redirect
 from designer.engine.cluster.waits import continue_if_updated
-from designer.engine.kernel.event_context import EventContext, Narration
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.machines.volume import UNILATERAL_TRIGGERS, PairTrigger
 from designer.engine.kernel.queries import (
@@ -36,23 +36,21 @@ from designer.engine.kernel.state import (
     VmState,
 )
 from designer.engine.kernel.tracking.storage import judged
-from designer.engine.narration.active_active import explain_auto_resume
 from designer.engine.narration.faults import explain_disk_response
 from designer.engine.narration.group import explain_service_back
 from designer.engine.narration.pair import (
-    explain_autolink,
+    explain_former_source,
     explain_limbo,
     explain_limbo_end,
     explain_rejection,
     explain_resumption,
     explain_resync_interrupted,
 )
-from designer.engine.narration.storage_replica import explain_former_source
+from designer.engine.narration.storage import wording_of
 from designer.engine.operations.movement import reevaluate_procedures
 from designer.engine.operations.volume_move import reevaluate_volume_moves
 from designer.engine.transfer.resync import is_changing, start_copying
-from designer.model.array import LunPair, PairState
-from designer.model.design import Design
+from designer.model.array import PairState
 from designer.resilience.cluster.condition import Case
 from designer.resilience.failover.options import is_tried_in_vain, neighbour_of
 from designer.resilience.storage.storage_replica import is_replica
@@ -144,7 +142,8 @@ def _drop_unstarted_resync(turn: EventContext, running: Procedure) -> None:
     turn.drop(running)
     name, state = turn.plan.name(running.subject), turn.pair(running.subject).state.value
     narration = explain_rejection(
-        msg("replication of {name}", name=name), msg("The arrays have no connectivity to each other.")
+        msg("replication of {name}", name=name),
+        wording_of(turn.plan.design, turn.plan.luns[running.subject]).disconnected,
     )
     turn.record(narration, phase=Phase.DETECT, subject=running.subject, before=state, after=state)
 
@@ -236,7 +235,8 @@ def _handle_restored_links(turn: EventContext, down: Down) -> None:
                 change_pair(turn, pair.id, PairTrigger.LINE_BACK, Phase.DETECT)
         elif resumes and turn.procedure_of(pair.id) is None and not is_changing(turn, pair.id):
             state = pair.state.value
-            narration = _explain_resume(turn.plan.design, turn.plan.luns[pair.id])
+            design, lun = turn.plan.design, turn.plan.luns[pair.id]
+            narration = wording_of(design, lun).explain_resume(design, lun)
             turn.record(narration, phase=Phase.RESYNC, subject=pair.id, before=state, after=state)
             start_copying(turn, (pair.id,), (PairTrigger.RESUME, PairTrigger.SYNCHRONIZED))
 
@@ -246,12 +246,6 @@ def _is_failing_over(turn: EventContext, pair_id: str) -> bool:
     procedures = turn.plan.procedures.about(turn.state, pair_id)
     ahead = (stage for procedure in procedures for stage in procedure.stages[procedure.index + 1 :])
     return any(stage.pair == pair_id and stage.trigger in UNILATERAL_TRIGGERS for stage in ahead)
-
-
-def _explain_resume(design: Design, lun: LunPair) -> Narration:
-    if is_replica(lun):
-        return explain_resumption(lun.name)
-    return explain_autolink(lun.name) if lun.autolink_recovery else explain_auto_resume(design, lun)
 
 
 def _reverse_replica(turn: EventContext, pair: PairCondition) -> None:

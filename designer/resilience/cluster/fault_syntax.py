@@ -19,12 +19,13 @@ from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node
-from designer.model.products import mediator_of
+from designer.model.products import mediator_of, product_of
 from designer.model.site import Site
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
 from designer.resilience.network.link_quality import Quality
 from designer.storage.arbitration import witness_mirror
+from designer.storage.lookup import kind_for
 from designer.storage.pair import handled_together
 from designer.topology.down import Down
 
@@ -538,10 +539,8 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
             return msg("replication of {name}", name=name)
         case LossKind.SPLIT:
             return msg("splitting {name}", name=name)
-        case LossKind.UPDATE:
-            return msg("R1 update of {name}", name=name)
-        case LossKind.SWAP:
-            return msg("R1/R2 swap of {name}", name=name)
+        case LossKind.UPDATE | LossKind.SWAP:
+            return _reversal_text(design, loss)
         case LossKind.RACE:
             return msg("race for the witness won by {name}", name=name)
         case LossKind.PROMOTE:
@@ -561,3 +560,13 @@ def _resource_text(design: Design, loss: Loss) -> Message:
     group = next(group for group in design.groups if group.id == group_id)
     called = resource_names(design.vm(group.vm), group)[name]
     return msg("{resource} of {group}", resource=called, group=group.name)
+
+
+def _reversal_text(design: Design, loss: Loss) -> Message:
+    lun = design.lun(loss.id)
+    updates = loss.kind is LossKind.UPDATE
+    if kind_for(product_of(design, lun)).has_r1_and_r2:
+        return msg("R1 update of {name}", name=lun.name) if updates else msg("R1/R2 swap of {name}", name=lun.name)
+    if updates:
+        return msg("update of the former source of {name}", name=lun.name)
+    return msg("reversal of the replication of {name}", name=lun.name)

@@ -13,7 +13,7 @@ from designer.app.widgets.parts import PADDING, plain_label, push_button
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
-from designer.help.role_wording import worded_for
+from designer.help.role_texts import has_only_vms
 
 _INDEX_ROLE = int(Qt.ItemDataRole.UserRole)
 _ICONS = {Role.ONLINE: "circle-check", Role.PENDING: "info-circle", Role.FAILED: "alert-triangle"}
@@ -77,7 +77,7 @@ class BranchesPanel(QWidget):
         timeline = branch.facts.timeline
         how = msg(
             "{outcome} {length} in total",
-            outcome=worded_for(branch.facts.design, outcome_text(timeline)),
+            outcome=outcome_text(timeline, only_vms=has_only_vms(branch.facts.design)),
             length=duration_text(timeline.total_us),
         )
         return f"{self._context.text(_branch_title(branch))}\n{self._context.text(how)}"

@@ -11,11 +11,10 @@ from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.memory_copy import boot_node, migration_way
 from designer.engine.kernel.queries import is_up, movement_obstacle, vms_on
 from designer.engine.kernel.state import Procedure, ProcedureKind, Stage, VmCondition
-from designer.engine.narration.movement import explain_check
-from designer.engine.narration.pool import explain_storage_check
+from designer.engine.narration.movement import explain_host_check, explain_memory_check, explain_state_check
+from designer.engine.narration.storage import wording_for_move
 from designer.resilience.cluster.admission import can_receive
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
-from designer.storage.pool_repair import uses_pool
 from designer.topology.down import Down
 
 
@@ -34,7 +33,7 @@ def check_state(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         turn,
         procedure,
         stage,
-        explain_check("state", name(vm), name(procedure.source), name(target)),
+        explain_state_check(name(vm), name(procedure.source), name(target)),
         problem=problem,
     )
 
@@ -42,7 +41,7 @@ def check_state(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 def check_hosts(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Check CPU compatibility and, for a live migration, that a network connects the nodes."""
     plan, source, target = turn.plan, procedure.source, procedure.target
-    vm, first, second = plan.name(procedure.subject), plan.nodes[source], plan.nodes[target]
+    first, second = plan.nodes[source], plan.nodes[target]
     if procedure.kind not in {ProcedureKind.LIVE, ProcedureKind.QUICK}:
         return
     problem = cpu_obstacle(boot_node(plan, turn.vm(procedure.subject)), second)
@@ -54,7 +53,7 @@ def check_hosts(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     way = migration_way(plan, turn.down, procedure.subject, source=source, target=target)
     if problem is None and way is None:
         problem = msg("no live migration network connects {source} and {target}", source=first.name, target=second.name)
-    narration = explain_check("hosts", vm, first.name, second.name, network="" if way is None else way.network.name)
+    narration = explain_host_check(first.name, second.name, "" if way is None else way.network.name)
     _record_or_cancel(turn, procedure, stage, narration, problem=problem)
 
 
@@ -68,9 +67,7 @@ def check_memory(turn: EventContext, procedure: Procedure, stage: Stage) -> None
         problem = msg(
             "{node} does not have {memory} available for it", node=plan.name(target), memory=memory_text(held)
         )
-    narration = explain_check(
-        "memory", plan.name(vm_id), plan.name(procedure.source), plan.name(target), memory=memory_text(held)
-    )
+    narration = explain_memory_check(plan.name(vm_id), plan.name(target), memory_text(held), is_vm=plan.is_vm(vm_id))
     _record_or_cancel(turn, procedure, stage, narration, problem=problem)
 
 
@@ -78,9 +75,7 @@ def check_storage(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     """Check that the storage can move to the target."""
     plan, vm_id, target = turn.plan, procedure.subject, procedure.target
     problem = movement_obstacle(plan, turn.state, vm_id, source=procedure.source, target=target)
-    narration = explain_check("storage", plan.name(vm_id), plan.name(procedure.source), plan.name(target))
-    if uses_pool(plan.design, plan.vms[vm_id]):
-        narration = explain_storage_check(plan.name(vm_id), plan.name(target))
+    narration = wording_for_move(plan.design, plan.vms[vm_id]).explain_check(plan.name(vm_id), plan.name(target))
     _record_or_cancel(turn, procedure, stage, narration, problem=problem)
 
 

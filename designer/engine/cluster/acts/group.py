@@ -54,7 +54,13 @@ def move_resource(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     status = turn.resource_does(vm_id, stage.resource, trigger)
     name = plan.resource_name(vm_id, stage.resource)
     narration = explain_resource_change(
-        plan.name(vm_id), plan.name(group.owner), stage.resource, stage.trigger, phase=stage.phase, name=name
+        plan.name(vm_id),
+        plan.name(group.owner),
+        stage.resource,
+        stage.trigger,
+        phase=stage.phase,
+        name=name,
+        is_vm=plan.is_vm(vm_id),
     )
     turn.record(
         narration,

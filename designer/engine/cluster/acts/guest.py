@@ -80,7 +80,13 @@ def shut_down(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     vm_id = procedure.subject
     turn.vm_does(vm_id, VmTrigger.SHUT_DOWN)
     turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.TAKE_OFFLINE)
-    turn.record_stage(explain_shutdown(turn.plan.name(vm_id)), stage, subject=vm_id, before="running", after="stopping")
+    turn.record_stage(
+        explain_shutdown(turn.plan.name(vm_id), is_vm=turn.plan.is_vm(vm_id)),
+        stage,
+        subject=vm_id,
+        before="running",
+        after="stopping",
+    )
 
 
 def switch_off(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -96,6 +102,7 @@ def switch_off(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         ResourceTrigger.REPORT_OFFLINE,
         phase=stage.phase,
         name=turn.plan.resource_name(vm_id, ResourceKind.VM),
+        is_vm=turn.plan.is_vm(vm_id),
     )
     turn.record(
         narration,
@@ -133,7 +140,7 @@ def boot(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
     memory = turn.plan.vms[vm_id].memory.startup_mib
     turn.put_vm(replace(turn.vm(vm_id), restarted=True, assigned_mib=memory))
-    narration = explain_boot(turn.plan.name(vm_id), turn.plan.name(turn.vm(vm_id).node))
+    narration = explain_boot(turn.plan.name(vm_id), turn.plan.name(turn.vm(vm_id).node), is_vm=turn.plan.is_vm(vm_id))
     turn.record_stage(narration, stage, subject=vm_id, before=before, after="starting")
 
 
@@ -164,7 +171,9 @@ def restart_guest(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     turn.resource_does(procedure.subject, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
     _power_on(turn, procedure.subject)
     turn.put_vm(replace(turn.vm(procedure.subject), restarted=True))
-    narration = explain_boot(turn.plan.name(procedure.subject), turn.plan.name(procedure.source))
+    narration = explain_boot(
+        turn.plan.name(procedure.subject), turn.plan.name(procedure.source), is_vm=turn.plan.is_vm(procedure.subject)
+    )
     turn.record_stage(narration, stage, subject=procedure.subject, before="failed", after="starting")
 
 

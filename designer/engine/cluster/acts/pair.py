@@ -7,21 +7,15 @@ from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.machines.volume import PAIR, PairTrigger
 from designer.engine.kernel.queries import replicates
 from designer.engine.kernel.state import MOVEMENTS, Act, Phase, Procedure, ProcedureKind, Stage
-from designer.engine.narration.active_active import explain_active_transition
 from designer.engine.narration.pair import (
     explain_copy_back,
     explain_pending_writes,
-    explain_r1_updated,
-    explain_replica_transition,
     explain_running_resync,
     explain_swap_failed,
-    explain_transition,
     loss_text,
 )
+from designer.engine.narration.storage import wording_of
 from designer.model.array import PairState, ReplicationMode
-from designer.model.products import product_of
-from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.storage_replica import is_replica
 from designer.storage.access import reachable_arrays
 from designer.storage.pair import R2_WRITABLE
 
@@ -123,16 +117,9 @@ def change_pair(
     """Apply a transition to a pair and record it with any data loss; ``saying`` overrides the explanation."""
     pair, name, before = turn.pair(pair_id), turn.plan.name, turn.writes(pair_id)
     turn.pair_does(pair_id, trigger)
-    ends = (name(pair.source), name(pair.target or pair.source))
-    if saying is None and pair.state is PairState.R1_UPDATING and trigger is PairTrigger.SYNCHRONIZED:
-        saying = explain_r1_updated(name(pair_id), *ends)
-    if saying is None and is_active_active(turn.plan.luns[pair_id]):
-        saying = explain_active_transition(turn.plan.design, turn.down, pair, trigger)
-    explain = explain_replica_transition if is_replica(turn.plan.luns[pair_id]) else explain_transition
-    explanation = saying or explain(name(pair_id), trigger, *ends)
-    if is_replica(lun := turn.plan.luns[pair_id]):
-        sources = ", ".join(product_of(turn.plan.design, lun).sources)
-        explanation = replace(explanation, source=f"docs/storage/storage-replica.md; {sources}")
+    design, lun = turn.plan.design, turn.plan.luns[pair_id]
+    wording = wording_of(design, lun)
+    explanation = wording.cite(design, lun, saying or wording.explain_change(design, turn.down, pair, trigger))
     account = turn.writes(pair_id)
     if account.lost > before.lost:
         old, within_us = name(pair.writable or pair.source), account.lost_us - before.lost_us

@@ -20,7 +20,6 @@ from designer.base.units import US_PER_S, duration_text, percent_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import PairWrites, VmState
 from designer.help.role_texts import has_only_vms
-from designer.help.role_wording import worded_for
 from designer.resilience.network.migration_options import saving_percent
 
 _NONE = "–"
@@ -34,7 +33,7 @@ def lost_mib(account: PairWrites) -> float:
 def ending_texts(facts: RunFacts) -> tuple[Message, ...]:
     """Return the parts of the summary: outcome, data loss, VMs down, dropped sessions and duration."""
     timeline = facts.timeline
-    texts = [worded_for(facts.design, outcome_text(timeline))]
+    texts = [outcome_text(timeline, only_vms=has_only_vms(facts.design))]
     texts += _losses(facts)
     texts.append(msg("{length} in total", length=duration_text(timeline.total_us)))
     if timeline.rounds and (saving := saving_percent(facts.design)):

@@ -228,11 +228,25 @@ def votes_figure(quorum: QuorumState) -> Figure:
     return Figure(msg("votes"), msg("{held} of {n}", held=quorum.votes_held, n=quorum.total), Role.TEXT, origin)
 
 
-def outcome_text(timeline: Timeline) -> Message:
+def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
     if timeline.is_idle:
         return msg("There was nothing to move.")
     if timeline.outcome is Outcome.STOPPED and not timeline.still_down:
-        return msg("All VMs run again after manual intervention or a repair.")
+        return (
+            msg("All VMs run again after manual intervention or a repair.")
+            if only_vms
+            else msg("All roles run again after manual intervention or a repair.")
+        )
+    if not only_vms:
+        return {
+            Outcome.COMPLETED: msg("Completed: all roles are running at their destination."),
+            Outcome.CANCELLED: msg("Cancelled: the role kept running at the source without interruption."),
+            Outcome.FAILED: msg("The move failed; the role was interrupted."),
+            Outcome.REFUSED: msg("Rejected: the move did not start."),
+            Outcome.UNAFFECTED: msg("No role was affected."),
+            Outcome.RECOVERED: msg("All roles recovered automatically."),
+            Outcome.STOPPED: msg("Roles stay down until manual intervention or a repair."),
+        }[timeline.outcome]
     return {
         Outcome.COMPLETED: msg("Completed: all VMs are running at their destination."),
         Outcome.CANCELLED: msg("Cancelled: the VM kept running at the source without interruption."),
