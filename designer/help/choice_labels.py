@@ -55,6 +55,7 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (ReplicationLicence.MIRRORVIEW_A, "MirrorView/A"),
     (ReplicationLicence.SRDF_S, "SRDF/S"),
     (ReplicationLicence.SRDF_A, "SRDF/A"),
+    (ReplicationLicence.SRDF_METRO, "SRDF/Metro"),
     (ReplicationMode.SYNC, msg("Synchronous")),
     (ReplicationMode.ASYNC, msg("Asynchronous")),
     (ReplicationTechnology.ARRAY, msg("Array-based (SRDF, MirrorView)")),

@@ -44,6 +44,7 @@ class ReplicationLicence(StrEnum):
     MIRRORVIEW_A = "mirrorview-a"
     SRDF_S = "srdf-s"
     SRDF_A = "srdf-a"
+    SRDF_METRO = "srdf-metro"
 
 
 class Array(Frozen):

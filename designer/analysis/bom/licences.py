@@ -25,6 +25,7 @@ LICENCE_LABELS: dict[ReplicationLicence, str] = {
     ReplicationLicence.MIRRORVIEW_A: "MirrorView/A",
     ReplicationLicence.SRDF_S: "SRDF/S",
     ReplicationLicence.SRDF_A: "SRDF/A",
+    ReplicationLicence.SRDF_METRO: "SRDF/Metro",
 }
 ENABLER_LABELS: dict[EnablerProduct, str] = {
     one.enabler: one.label for one in PRODUCTS if one.enabler is not EnablerProduct.NONE

@@ -103,7 +103,7 @@ SRDF_METRO = StorageProduct(
     array=(ArrayFamily.POWERMAX, "PowerMax 2500"),
     arbitration=Arbitration("Witness", io_pause_s=Limit(15, (), _ASSUMED)),
     max_rtt_us=limits.SRDF_METRO_RTT_US,
-    licences=_SRDF_LICENCES,
+    licences=((_SYNC, ReplicationLicence.SRDF_METRO),),
 )
 
 VPLEX_METRO = StorageProduct(
