@@ -11,8 +11,8 @@ from typing import Generic
 
 from designer.base.memoize import memoize_recent
 from designer.model.design import Design
+from designer.model.node import Node
 from designer.model.pool import StoragePool
-from designer.storage.capacity.pool_capacity import racks_of
 from designer.topology.algebra import BOOLEANS, Truth
 from designer.topology.down import Down, Failure
 from designer.topology.links import Links
@@ -145,5 +145,14 @@ def serves_pool(design: Design, down: Down, node_ids: Collection[str]) -> bool:
 
 
 @memoize_recent
+def racks_of(design: Design) -> dict[str, tuple[Node, ...]]:
+    """Return the nodes that have drives, by site, in design order."""
+    racks: dict[str, tuple[Node, ...]] = {}
+    for node in design.nodes:
+        if node.drives:
+            racks[node.site] = (*racks.get(node.site, ()), node)
+    return racks
+
+
 def _quorum_in(design: Design, down: Down) -> PoolQuorum[bool]:
     return PoolQuorum(Links(design, BOOLEANS, down.is_up), design.pool)

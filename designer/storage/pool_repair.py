@@ -10,8 +10,7 @@ from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S, mib_per_seco
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.workload import VirtualMachine
-from designer.storage.capacity.pool_capacity import racks_of
-from designer.storage.pool_quorum import complete_racks, copies_per_node, copies_per_rack, serves_pool
+from designer.storage.pool_quorum import complete_racks, copies_per_node, copies_per_rack, racks_of, serves_pool
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 

@@ -4,8 +4,14 @@ from collections.abc import Collection
 
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
-from designer.storage.capacity.pool_capacity import racks_of
-from designer.storage.pool_quorum import complete_racks, drive_votes, has_half_of_drives, has_pool_quorum, serves_pool
+from designer.storage.pool_quorum import (
+    complete_racks,
+    drive_votes,
+    has_half_of_drives,
+    has_pool_quorum,
+    racks_of,
+    serves_pool,
+)
 from designer.storage.pool_repair import is_pool_unprotected, settled_pool
 from designer.topology.down import Down
 

@@ -57,5 +57,10 @@ def is_campus(design: Design) -> bool:
     return design.pool is not None
 
 
+def has_racks(design: Design) -> bool:
+    """Whether the design is a campus cluster without arrays, so that texts speak of racks instead of sites."""
+    return is_campus(design) and not design.arrays
+
+
 def _pairs(design: Design, matches: Callable[[StorageKind], bool]) -> tuple[LunPair, ...]:
     return tuple(lun for lun in design.luns if lun.r2 is not None and matches(configured_kind(lun)))

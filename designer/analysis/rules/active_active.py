@@ -23,11 +23,11 @@ from designer.topology.links import connected_sites
 
 def preferences_differ(design: Design) -> Iterator[Observation]:
     """ST39: cluster and arrays arbitrate independently; when the sites lose contact, both must choose the same one."""
-    luns = arbitrated_volumes(design)
-    site = site_with_quorum_after_split(design, set(_array_sites(design))) if luns else None
+    volumes = arbitrated_volumes(design)
+    site = site_with_quorum_after_split(design, set(_array_sites(design))) if volumes else None
     if site is None:
         return
-    luns = [lun for lun in luns if any(design.array(array).site == site for array in lun.arrays)]
+    luns = [lun for lun in volumes if any(design.array(array).site == site for array in lun.arrays)]
     racing = [lun for lun in luns if lacks_preference(lun)]
     wrong = [lun for lun in luns if not lacks_preference(lun) and design.array(lun.writable_array).site != site]
     if racing:

@@ -21,8 +21,9 @@ from designer.model.witness import WitnessKind
 from designer.planning.storage_plans import plan_of
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.capacity.pool_capacity import pool_capacity, racks_of
+from designer.storage.capacity.pool_capacity import pool_capacity
 from designer.storage.lookup import kind_for
+from designer.storage.pool_quorum import racks_of
 
 _RACKS = 2
 _PORT_MBIT = 10_000

@@ -115,7 +115,7 @@ def both_sites_storage_visible(design: Design) -> Iterator[Observation]:
         )
 
 
-def _fits_standard(luns: list[LunPair]) -> bool:
+def _fits_standard(luns: tuple[LunPair, ...]) -> bool:
     return len(luns) == 1 and luns[0].r1.size_gib <= limits.STANDARD_REPLICA_GIB.value
 
 

@@ -12,13 +12,12 @@ from designer.model.reference.limits import Standing
 from designer.report.by_kind import texts_for
 from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.sections.hld.architecture import has_racks
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.resync import entered_mib_s
 from designer.resilience.network.migration_options import SMB_CONNECTIONS, saving_percent, transport_of
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
-from designer.storage.selection import mirrored_volumes
+from designer.storage.selection import has_racks, mirrored_volumes
 
 _ESTIMATED, _DOCUMENTED, _MEASURED = "J", "V", "F"
 _MIGRATION_TIMINGS: dict[str, Message] = {

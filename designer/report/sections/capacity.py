@@ -31,11 +31,11 @@ from designer.report.content import (
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import merge_identical_rows
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
-from designer.report.sections.hld.architecture import has_racks
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.verdict import Verdict
+from designer.storage.selection import has_racks
 
 _SHORT_OF_MEMORY = 100
 

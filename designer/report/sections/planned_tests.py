@@ -12,10 +12,10 @@ from designer.model.design import Design
 from designer.model.witness import WitnessKind
 from designer.report.content import Cell, Column, Landscape, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign, typical_migration
-from designer.report.sections.hld.architecture import has_racks
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row as FailureRow
+from designer.storage.selection import has_racks
 
 MIGRATION = "migration"
 """The event of the live migration test."""

@@ -36,10 +36,11 @@ from designer.report.origins import assumed_note
 from designer.report.page_fit import PageRuler
 from designer.report.paper import sheets_of
 from designer.report.sections.comparison import against_figures
-from designer.report.sections.hld.architecture import has_racks, layout_text
+from designer.report.sections.hld.architecture import layout_text
 from designer.report.sections.inventory.products import product_names
 from designer.report.sections.requirements import availability_caveat
 from designer.report.sections.variants import alt_text
+from designer.storage.selection import has_racks
 
 _RISKS, _ASSESSED_RISKS, _ALTERNATIVES = 4, 3, 4
 _HEADING, _AROUND_DIAGRAM, _MARGIN = 32.0, 32.0, 14.0

@@ -2,8 +2,8 @@
 
 from designer.base.record import record
 from designer.model.design import Design
-from designer.model.node import Node
 from designer.model.pool import StoragePool
+from designer.storage.pool_quorum import racks_of
 
 MOST_RESERVE_DRIVES = 4
 """Microsoft advises leaving one drive of each node unallocated, up to this number (S100)."""
@@ -27,15 +27,6 @@ class PoolCapacity:
     def free_gib(self) -> int:
         """The room for further volumes; negative if the volumes exceed the usable capacity."""
         return self.usable_gib - self.volumes_gib
-
-
-def racks_of(design: Design) -> dict[str, tuple[Node, ...]]:
-    """Return the nodes that have drives, by site, in design order."""
-    racks: dict[str, tuple[Node, ...]] = {}
-    for node in design.nodes:
-        if node.drives:
-            racks[node.site] = (*racks.get(node.site, ()), node)
-    return racks
 
 
 def capacity_of(design: Design, pool: StoragePool) -> PoolCapacity:

@@ -22,7 +22,7 @@ from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.outcome import Outcome
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.lookup import kind_of
-from designer.storage.selection import is_campus
+from designer.storage.selection import has_racks
 
 
 def architecture_section(studied: AnalysedDesign) -> Section | None:
@@ -45,11 +45,6 @@ def layout_text(design: Design) -> Message:
     if has_racks(design):
         return msg("{primary} in the first rack and {secondary} in the second, {witness}.", **parts)
     return msg("{primary} at the primary site and {secondary} at the secondary site, {witness}.", **parts)
-
-
-def has_racks(design: Design) -> bool:
-    """Whether the design's two sides are the racks of a campus cluster."""
-    return is_campus(design) and not design.arrays
 
 
 def _witness(design: Design) -> Message:

@@ -12,10 +12,10 @@ from designer.model.reference import limits
 from designer.model.witness import WitnessKind
 from designer.model.workload import ServiceRole
 from designer.report.content import Block, Paragraph, Section
-from designer.report.sections.hld.architecture import has_racks
 from designer.report.sections.inventory.infrastructure import network_tables
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites
+from designer.storage.selection import has_racks
 
 _CONTROLLERS = frozenset({ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DOMAIN_CONTROLLER_AND_DNS})
 

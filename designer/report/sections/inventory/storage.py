@@ -17,7 +17,6 @@ from designer.report.by_kind import texts_for
 from designer.report.content import Align, Block, Cell, Column, Origin, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names
-from designer.report.sections.hld.architecture import has_racks
 from designer.report.sections.inventory.products import explained_products, product_blocks
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.report.terms import ENABLER, POLICY, pair_state_text
@@ -26,7 +25,7 @@ from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.usage import VolumeUsage, volume_usage
 from designer.storage.lookup import kind_of, kinds_of
-from designer.storage.selection import is_campus
+from designer.storage.selection import has_racks, is_campus
 
 _TYPED = Origin.TYPED
 
