@@ -63,7 +63,7 @@ def test_the_matrix_says_who_is_kept_from_its_only_other_owner():
     verdict = row(of, "node:p1").verdict
 
     assert [vm.outcome for vm in verdict.vms] == [Outcome.O, Outcome.N]
-    assert "another VM holds their shared storage" in str(verdict.reason)
+    assert "shared storage is in use on the other side" in str(verdict.reason)
     assert differences(of, "node:p1") == []
 
 
