@@ -164,14 +164,15 @@ def planned_obstacle(
     down = plan.down(state)
     reached = reachable_arrays(plan.design, down, plan.nodes[node_id])
     changes = role_changes(plan, state, vm_id, node_id)
-    unable = _swap_obstacle(plan, state, vm_id, changes, target=node_id)
+    replicated = tuple(lun for lun in changes if plan.luns[lun].r2 is not None)
+    unable = _swap_obstacle(plan, state, vm_id, replicated, target=node_id)
     if unable is not None:
         return unable
     for lun in changes:
         other = _other_vm_in_consistency_group(plan, state, vm_id, lun)
         if other is not None:
             return msg(
-                "the R1/R2 swap would also affect {lun}, which {other} is running on",
+                "reversing replication would also affect {lun}, which {other} is running on",
                 lun=plan.name(lun),
                 other=plan.name(other),
             )
