@@ -17,10 +17,10 @@ class FirstChoices:
     def __init__(self, design: Design, mib_of: Callable[[VirtualMachine], int]) -> None:
         self._design = design
         self._first_of = design.classes.vms.of
-        self._mib: defaultdict[str, int] = defaultdict(int)
+        self._mib = {
+            first: sum(map(mib_of, design.vms_by_id(vm_ids))) for first, vm_ids in design.classes.vms.members.items()
+        }
         self._loads: dict[frozenset[str], tuple[str, ...]] = {}
-        for vm, first in zip(design.vms, self._first_of.values(), strict=True):
-            self._mib[first] += mib_of(vm)
 
     def granted(self, wishes: Mapping[str, str]) -> dict[str, tuple[str, ...]] | None:
         """Return the VM ids by node, in design order, with each VM on the node that ``wishes`` gives its class.

@@ -93,16 +93,16 @@ class Condition:
 
 
 def per_case(
-    key: Callable[..., Hashable] = lambda *arguments: arguments,
+    key: Callable[..., Hashable] = lambda _, *arguments: arguments,
 ) -> Callable[[Callable[Concatenate["Case", _Arguments], _Answer]], Callable[Concatenate["Case", _Arguments], _Answer]]:
-    """Cache a function's answers on the case that is its first argument, by the ``key`` of its other arguments."""
+    """Cache a function's answers on the case that is its first argument, by the ``key`` of its arguments."""
 
     def decorate(
         compute: Callable[Concatenate["Case", _Arguments], _Answer],
     ) -> Callable[Concatenate["Case", _Arguments], _Answer]:
         @wraps(compute)
         def cached(case: "Case", /, *arguments: _Arguments.args, **named: _Arguments.kwargs) -> _Answer:
-            question = cached, key(*arguments, **named)
+            question = cached, key(case, *arguments, **named)
             answer: _Answer = case.answers.get(question, _UNKNOWN)
             if answer is _UNKNOWN:
                 answer = case.answers[question] = compute(case, *arguments, **named)
@@ -150,12 +150,17 @@ class Case:
         """Return the running nodes that are not among these."""
         return self.design.node_ids.difference(node_ids, self.down.nodes)
 
-    @per_case(lambda lun: lun.make)
+    @per_case(lambda _, lun: lun.make)
     def replicates(self, lun: LunPair) -> bool:
         """Whether both arrays of the pair are up and a replication link between them works."""
         return replication_up(self.design, self.down, lun)
 
-    @per_case(lambda lun: lun.id)
+    def state_of(self, lun: LunPair) -> Hashable:
+        """Return the LUN's settings and state. LUNs for which these are equal fail over alike."""
+        pair = self.before.pair(lun.id)
+        return lun.make, pair.state, pair.writable, pair.copy, pair.halted, lun.id in self.down.swaps
+
+    @per_case(state_of)
     def sides(self, lun: LunPair) -> tuple[str, ...]:
         """Return the arrays on which the LUN is writable: one, or both for a synchronized active-active pair."""
         pair = self.before.pair(lun.id)
@@ -164,7 +169,7 @@ class Case:
             pair = replace(pair, writable=favoured_array(self.design, self.down, lun, pair.writable))
         return kind_of(self.design, lun).writable_stores(self.design, self.down, lun, pair, replicating=replicating)
 
-    @per_case(lambda vm, node_id: (vm.luns, node_id))
+    @per_case(lambda _, vm, node_id: (vm.luns, node_id))
     def reaches_disks(self, vm: VirtualMachine, node_id: str) -> bool:
         """Whether the node has host paths of its own to a writable side of all LUNs of the VM."""
         return self._reaches(node_id, map(self.sides, map(self.design.lun, vm.luns)))

@@ -105,7 +105,7 @@ def notice_us(case: Case, quorum: Quorum, vm: VirtualMachine) -> int:
     return _missed_us(case, quorum) + (timings.regroup_ms + arbitration) * US_PER_MS
 
 
-@per_case(lambda quorum: quorum.living)
+@per_case(lambda _, quorum: quorum.living)
 def _missed_us(case: Case, quorum: Quorum) -> int:
     """Return the microseconds of missed heartbeats."""
     lost = [member for member in case.before.votes.members if not quorum.lives(member)]

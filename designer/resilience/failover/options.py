@@ -37,7 +37,7 @@ def options(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> tuple[
     return _options_among(case, vm, group, node_ids)
 
 
-@per_case(lambda vm, group, node_ids: (vm.luns, vm.node, group.make, node_ids))
+@per_case(lambda _, vm, group, node_ids: (vm.luns, vm.node, group.make, node_ids))
 def _options_among(
     case: Case, vm: VirtualMachine, group: ResourceGroup, node_ids: tuple[str, ...]
 ) -> tuple[Option, ...]:
@@ -79,7 +79,7 @@ def _redirected_after_resync(
     ]
 
 
-@per_case(lambda vm, group, outside: (vm.luns, vm.node, group.make, outside))
+@per_case(lambda _, vm, group, outside: (vm.luns, vm.node, group.make, outside))
 def _direct_options(case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]) -> list[Option]:
     """Return the options in order, whether or not their nodes are up. Nodes in ``outside`` have no quorum."""
     by_node = _option_by_node(case, vm, group, outside)
@@ -91,10 +91,10 @@ def _policy_key(group: ResourceGroup) -> Hashable:
     return group.policy, group.cluster_enabler_resource, group.disk_depends_on_enabler
 
 
-@per_case(lambda vm, group, outside: (vm.luns, _policy_key(group), outside))
+@per_case(lambda _, vm, group, outside: (vm.luns, _policy_key(group), outside))
 def _option_by_node(case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]) -> dict[str, Option]:
     """Return how the VM's storage would come online on each node with paths to it, possible owner or not."""
-    found = {}
+    found: dict[str, Option] = {}
     for (arrays, policy), node_ids in _nodes_by_access(case, group).items():
         plan = storage_plan(case, vm, policy, arrays, outside)
         if plan is not None:
@@ -103,7 +103,7 @@ def _option_by_node(case: Case, vm: VirtualMachine, group: ResourceGroup, outsid
     return found
 
 
-@per_case(_policy_key)
+@per_case(lambda _, group: _policy_key(group))
 def _nodes_by_access(case: Case, group: ResourceGroup) -> dict[tuple[tuple[str, ...], FailoverPolicy], list[str]]:
     """Group the nodes by the arrays that they reach and the policy in effect on them."""
     found: dict[tuple[tuple[str, ...], FailoverPolicy], list[str]] = {}
@@ -112,7 +112,7 @@ def _nodes_by_access(case: Case, group: ResourceGroup) -> dict[tuple[tuple[str, 
     return found
 
 
-@per_case(lambda group: group.make)
+@per_case(lambda _, group: group.make)
 def _owners(case: Case, group: ResourceGroup) -> tuple[str, ...]:
     return owners_of(case.design, group)
 

@@ -31,10 +31,7 @@ def _key(case: Case, vm: VirtualMachine) -> Hashable:
     design, home = case.design, case.before.node_of(vm.id)
     if home is None or case.copied or vm.id in case.down.vms or not vm.is_vm:
         return vm.id
-    key: list[Hashable] = [design.classes.vms.of[vm.id], home]
-    for lun_id in vm.luns:
-        if design.consistency_groups and design.lun(lun_id).consistency_group is not None:
-            return vm.id
-        pair = case.before.pair(lun_id)
-        key += (pair.state, pair.writable, pair.copy, pair.halted, lun_id in case.down.swaps)
-    return tuple(key)
+    luns = [design.lun(lun_id) for lun_id in vm.luns]
+    if any(lun.consistency_group for lun in luns):
+        return vm.id
+    return design.classes.vms.of[vm.id], home, *map(case.state_of, luns)
