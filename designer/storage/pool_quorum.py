@@ -144,7 +144,6 @@ def serves_pool(design: Design, down: Down, node_ids: Collection[str]) -> bool:
     return design.pool is not None and _quorum_in(design, down).serves(dict.fromkeys(node_ids, True))
 
 
-@memoize_recent
 def racks_of(design: Design) -> dict[str, tuple[Node, ...]]:
     """Return the nodes that have drives, by site, in design order."""
     racks: dict[str, tuple[Node, ...]] = {}
@@ -154,5 +153,6 @@ def racks_of(design: Design) -> dict[str, tuple[Node, ...]]:
     return racks
 
 
+@memoize_recent
 def _quorum_in(design: Design, down: Down) -> PoolQuorum[bool]:
     return PoolQuorum(Links(design, BOOLEANS, down.is_up), design.pool)
