@@ -415,6 +415,10 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "Flips": "analysis.version_change:VersionChange",
         "flips": "analysis.version_change:version_change_effects",
     },
+    "assessment.outcome_words": {
+        "BRIEF_WORDS": "compat.outcome_tables:LABELS",
+        "SHORT_WORDS": "compat.outcome_tables:LABELS",
+    },
     "base.memoize": {
         "kept_for_last": "base.memoize:memoize_last",
         "kept_for_same": "base.memoize:memoize_by_identity",
@@ -463,10 +467,6 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "is_survived": "compat.criteria_ranking:is_survived",
         "outcome_words": "compat.outcome_tables:outcome_words",
         "recommend": "compat.criteria_ranking:recommend",
-    },
-    "comparison.short_words": {
-        "BRIEF_WORDS": "compat.outcome_tables:LABELS",
-        "SHORT_WORDS": "compat.outcome_tables:LABELS",
     },
     "comparison.sweep": {
         "judge": "comparison.sweep:evaluate_shape",
