@@ -255,7 +255,7 @@ MOVED_MODULES: dict[str, str] = {
     "report.sections.sizing": "report.sections.inventory.sizing",
     "report.sections.storage": "report.sections.inventory.storage",
     "report.typography": "report.typesetting.typography",
-    "resilience.active": "resilience.storage.active_active",
+    "resilience.active": "compat.storage_kinds",
     "resilience.admission": "resilience.cluster.admission",
     "resilience.bonds": "resilience.cluster.storage_affinity",
     "resilience.broken": "resilience.failover.failed_resources",
@@ -275,7 +275,7 @@ MOVED_MODULES: dict[str, str] = {
     "resilience.precopy": "resilience.network.precopy",
     "resilience.quality": "resilience.network.link_quality",
     "resilience.reasons": "resilience.evaluation.reasons",
-    "resilience.replica": "resilience.storage.storage_replica",
+    "resilience.replica": "compat.storage_kinds",
     "resilience.roles": "storage.failover_table",
     "resilience.shared_volumes": "resilience.cluster.shared_volumes",
     "resilience.shares": "resilience.network.fair_share",
@@ -869,6 +869,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "resilience.cluster.condition": {
         "Ground": "compat.retired:no_ground",
         "R2_WRITABLE": "storage.pair:R2_WRITABLE",
+        "REPLICATING_STATES": "storage.pair:REPLICATING_STATES",
         "Tenants": "resilience.evaluation.staying:NodeVms",
         "as_groups": "storage.pair:apply_consistency_groups",
         "by_hand": "storage.pair:after_manual_change",
@@ -939,13 +940,6 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "resilience.network.precopy": {
         "Begun": "resilience.network.precopy:PrecopyProgress",
         "Law": "resilience.network.precopy:DirtyPageModel",
-    },
-    "resilience.storage.active_active": {
-        "is_active": "resilience.storage.active_active:is_active_active",
-    },
-    "resilience.storage.storage_replica": {
-        "resumes_by_itself": "storage.pair:resumes_automatically",
-        "turns_with_owner": "resilience.storage.storage_replica:reverses_automatically",
     },
     "runbook.cmdlets": {
         "add_disks": "compat.runbook_commands:add_disks",

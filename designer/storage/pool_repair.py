@@ -9,15 +9,9 @@ from dataclasses import replace
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S, mib_per_second
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.workload import VirtualMachine
 from designer.storage.pool_quorum import complete_racks, copies_per_node, copies_per_rack, racks_of, serves_pool
 from designer.topology.down import Down
 from designer.topology.reach import partitions
-
-
-def uses_pool(design: Design, vm: VirtualMachine) -> bool:
-    """Whether a disk of the VM is on a volume of the pool."""
-    return bool(design.pools) and any(design.is_pooled(design.lun(lun_id)) for lun_id in vm.luns)
 
 
 def left_behind(design: Design, down: Down, living: Collection[str]) -> frozenset[str]:
