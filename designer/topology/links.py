@@ -37,6 +37,8 @@ class Links(Generic[Truth]):
         edges: dict[str, list[tuple[str, Truth]]] = {}
         for link in self.design.network_links:
             works = self.ip_link_works(link)
+            if works == self.logic.true and {link.a, link.b} == {first, second}:
+                return works
             edges.setdefault(link.a, []).append((link.b, works))
             edges.setdefault(link.b, []).append((link.a, works))
         return reachable_from(self.logic, first, edges).get(second, self.logic.false)
