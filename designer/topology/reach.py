@@ -3,14 +3,15 @@
 from collections.abc import Callable, Mapping
 from functools import cached_property
 from operator import and_
+from typing import Generic
 
 from designer.base.memoize import memoize_recent
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.topology.algebra import BOOLEANS, Truth, reachable_from
+from designer.topology.algebra import BOOLEANS, Algebra, Truth, reachable_from
 from designer.topology.down import Down
-from designer.topology.links import Links
+from designer.topology.links import IsUp, Links
 
 _Vertex = int | tuple[str, str]
 """A node class by its index, or the segment of a cluster network inside one site as (network id, site id)."""
@@ -25,11 +26,35 @@ class NodeClass:
     nodes: tuple[Node, ...]
 
 
-class Reach(Links[Truth]):
-    """The network partitions, worked out by node class so that the graph does not grow with the number of nodes.
+class Adapters(Generic[Truth]):
+    """The nodes' network adapters, and the node classes that follow from them. A node with none is on every network.
 
     An adapter that is certainly down puts its node into another class. Those that may be up must fail together.
     """
+
+    def __init__(self, design: Design, logic: Algebra[Truth], up: IsUp[Truth]) -> None:
+        self.networks = tuple(network.id for network in design.networks) or ("",)
+        self.any_works: dict[str, Truth] = {}
+        found: dict[tuple[str, tuple[str, ...]], list[Node]] = {}
+        for node in design.nodes:
+            own = {nic.network: up("nics", (node.id, nic.network)) for nic in node.nics}
+            own = own or dict.fromkeys(self.networks, logic.true)
+            self.any_works[node.id] = logic.some(own.values())
+            networks = sorted(network for network, works in own.items() if works != logic.false)
+            found.setdefault((node.site, tuple(networks)), []).append(node)
+        self.classes = tuple(NodeClass(site, networks, tuple(nodes)) for (site, networks), nodes in found.items())
+        self.class_of = {node.id: at for at, node_class in enumerate(self.classes) for node in node_class.nodes}
+
+
+class Reach(Links[Truth]):
+    """The network partitions, worked out by node class so that the graph does not grow with the number of nodes."""
+
+    def __init__(
+        self, design: Design, logic: Algebra[Truth], up: IsUp[Truth], adapters: Adapters[Truth] | None = None
+    ) -> None:
+        super().__init__(design, logic, up)
+        self._adapters = adapters or Adapters(design, logic, up)
+        self.classes, self.class_of = self._adapters.classes, self._adapters.class_of
 
     def is_isolated(self, node: Node) -> Truth:
         """Whether the node is up but on no network, and so a partition of its own."""
@@ -38,24 +63,11 @@ class Reach(Links[Truth]):
     @cached_property
     def connected(self) -> dict[str, Truth]:
         """Whether each node is up and on some network, by node id in design order."""
-        logic, up, adapters = self.logic, self.up, self._adapters
+        logic, up, adapters = self.logic, self.up, self._adapters.any_works
         return {
-            node.id: logic.every((up("nodes", node.id), up("sites", node.site), logic.some(adapters[node.id].values())))
+            node.id: logic.every((up("nodes", node.id), up("sites", node.site), adapters[node.id]))
             for node in self.design.nodes
         }
-
-    @cached_property
-    def classes(self) -> tuple[NodeClass, ...]:
-        found: dict[tuple[str, tuple[str, ...]], list[Node]] = {}
-        for node in self.design.nodes:
-            networks = [network for network, works in self._adapters[node.id].items() if works != self.logic.false]
-            found.setdefault((node.site, tuple(sorted(networks))), []).append(node)
-        return tuple(NodeClass(site, networks, tuple(nodes)) for (site, networks), nodes in found.items())
-
-    @cached_property
-    def class_of(self) -> dict[str, int]:
-        """The index of each node's class."""
-        return {node.id: at for at, node_class in enumerate(self.classes) for node in node_class.nodes}
 
     @cached_property
     def any_connected(self) -> list[Truth]:
@@ -93,15 +105,6 @@ class Reach(Links[Truth]):
                 found[node.id] = logic.either(logic.both(self.connected[node.id], together), alone)
         return found
 
-    @cached_property
-    def _adapters(self) -> dict[str, dict[str, Truth]]:
-        """Whether each adapter works, by node id and network. A node with none entered is on every network."""
-        up, everywhere = self.up, dict.fromkeys(self._networks, self.logic.true)
-        return {
-            node.id: {nic.network: up("nics", (node.id, nic.network)) for nic in node.nics} or everywhere
-            for node in self.design.nodes
-        }
-
     def _edges(self) -> dict[_Vertex, list[tuple[_Vertex, Truth]]]:
         """Join each class to its segments, and segments by inter-site links. One with no networks entered has all."""
         edges: dict[_Vertex, list[tuple[_Vertex, Truth]]] = {}
@@ -111,21 +114,21 @@ class Reach(Links[Truth]):
                 edges.setdefault((network, node_class.site), []).append((at, self.logic.true))
         for link in self.design.network_links:
             works = self.ip_link_works(link)
-            for network in link.networks or self._networks:
+            for network in link.networks or self._adapters.networks:
                 edges.setdefault((network, link.a), []).append(((network, link.b), works))
                 edges.setdefault((network, link.b), []).append(((network, link.a), works))
         return edges
 
-    @cached_property
-    def _networks(self) -> tuple[str, ...]:
-        """The ids of the cluster networks; a design without any has one that is nameless."""
-        return tuple(network.id for network in self.design.networks) or ("",)
+
+@memoize_recent
+def _adapters_in(design: Design, failed: frozenset[tuple[str, str]]) -> Adapters[bool]:
+    return Adapters(design, BOOLEANS, Down(nics=failed).is_up)
 
 
 @memoize_recent
 def reach_in(design: Design, down: Down) -> Reach[bool]:
     """Return the reachability for one set of failures."""
-    return Reach(design, BOOLEANS, down.is_up)
+    return Reach(design, BOOLEANS, down.is_up, _adapters_in(design, down.nics))
 
 
 def partitions(design: Design, down: Down) -> tuple[tuple[str, ...], ...]:
