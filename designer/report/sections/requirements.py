@@ -71,7 +71,7 @@ def _result(check: TargetCheck) -> Message:
     """The result, with the failure that decides it if the result is a recovery time or misses the target."""
     if check.effect is None or not (check.is_met is False or check.is_estimate):
         return check.result
-    return msg("Failure: {event}. {why}", event=check.effect.title, why=check.result)
+    return msg("{result}; worst failure: {event}", result=check.result, event=check.effect.title)
 
 
 def _blackout_note(studied: AnalysedDesign) -> Message | None:
