@@ -67,7 +67,8 @@ class VolumeWording:
         """Explain that replication resumes without an administrator."""
         if lun.autolink_recovery:
             return explain_autolink(lun.name)
-        return self.cite(design, lun, explain_automatic_resync(lun.name, product_of(design, lun).label))
+        product = product_of(design, lun)
+        return replace(explain_automatic_resync(lun.name, product.label), source=", ".join(product.sources))
 
     def cite(self, design: Design, lun: LunPair, narration: Narration) -> Narration:
         if not self.manual_page:
