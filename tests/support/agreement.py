@@ -1,15 +1,23 @@
 """Engine against evaluator: one event, two ways to an answer, and where they differ."""
 
-from designer.engine.kernel.state import VmCondition, Waiting
-from designer.engine.kernel.timeline import Timeline
+from collections.abc import Sequence
+
+from designer.engine.kernel.state import ClusterState, VmCondition, Waiting
+from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.run import run
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
-from designer.resilience.cluster.outcome import Outcome, worst_outcome
+from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.condition import Case, at_start
+from designer.resilience.cluster.fault_syntax import parse_target
+from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, worst_outcome
 from designer.resilience.evaluation.matrix import row
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.evaluation.verdict import Verdict, apply_instant
+from designer.resilience.failover.options import keeps_storage
+from designer.storage.access import reachable_arrays
+from designer.storage.lookup import kind_of
 from designer.storage.pair import R2_WRITABLE
-from tests.support.scripts import fails, script
+from tests.support.scripts import fails, repairs, script
 
 ENDS = {Outcome.N: "unaffected", Outcome.L: "recovered", Outcome.X: "recovered"}
 ENDS |= {Outcome.T: "recovered", Outcome.T_SPLIT: "recovered"}
@@ -64,7 +72,9 @@ def differences(design: Design, event: str) -> list[str]:
     for pair, judged in zip(timeline.end.pairs, verdict.after.pairs, strict=True):
         if (pair.writable, pair.state, pair.copy) != (judged.writable, judged.state, judged.copy):
             found.append(f"pair: {pair}, {judged}")
-    return found + _times(design, timeline, verdict, event)
+    if timeline.io_pause_us != verdict.io_pause_us:
+        found.append(f"I/O pause: {timeline.io_pause_us}, {verdict.io_pause_us}")
+    return found + _times(design, timeline, event)
 
 
 def _gave_up(timeline: Timeline) -> set[str]:
@@ -80,13 +90,81 @@ def _gave_up(timeline: Timeline) -> set[str]:
     return found
 
 
-def _times(design: Design, timeline: Timeline, verdict: Verdict, event: str) -> list[str]:
-    """The time of the last VM, of one event that finds all VMs running; what isolated nodes are waited for is in it."""
-    all_ran = all(vm.condition.value == "running" for vm in timeline.start.vms)
-    if timeline.outcome.value != "recovered" or ">" in event or not all_ran:
+def _times(design: Design, timeline: Timeline, event: str) -> list[str]:
+    """The recovery time and the downtime after the event's last instant, if that finds all VMs running."""
+    earlier, _, last = event.rpartition(">")
+    before = row(design, earlier).verdict.after if earlier else at_start(design)
+    if any(node is None for _, node in before.vms):
         return []
-    last = max(step.time_us for step in timeline.steps if step.after == "running" != step.before)
-    # Shares of a line are whole bits in the one and whole KiB in the other.
-    late = 1000 if any(lun.stale_s or lun.state in R2_WRITABLE for lun in design.luns) else 0
-    judged = max(vm.rto_us or 0 for vm in verdict.vms if vm.started)
-    return [] if abs(last - judged) <= late else [f"time: {last}, {judged}"]
+    verdict = row(design, last, before).verdict
+    skipped = len(run(design, script(None, fails(earlier))).steps) if earlier else 0
+    if verdict.is_manual:
+        return [] if earlier else _manual_times(design, event, verdict, timeline.end)
+    if worst_outcome(verdict.vms) not in AUTOMATIC or not verdict.rto_us:
+        return []
+    steps = timeline.steps[skipped:]
+    began_us, outages = (
+        steps[0].time_us,
+        _outages(timeline.steps[skipped - 1].state if skipped else timeline.start, steps),
+    )
+    if not outages:  # the VMs only waited for their disks
+        return [] if timeline.blackout_us == verdict.rto_us else [f"downtime: {timeline.blackout_us}, {verdict.rto_us}"]
+    back_us = max(until for _, until in outages.values()) - began_us
+    found = [] if abs(back_us - verdict.rto_us) <= _rounding_us(design) else [f"time: {back_us}, {verdict.rto_us}"]
+    case, _ = apply_instant(design, before, parse_target(last, design)[0])
+    return found + [
+        f"downtime of {vm_id}: begins after {since - began_us}"
+        for vm_id, (since, _) in outages.items()
+        if (since > began_us) != _works_on(case, design.vm(vm_id))
+    ]
+
+
+def _outages(before: ClusterState, steps: Sequence[Step]) -> dict[str, tuple[int, int]]:
+    """When each VM that came back went down, and when it ran again."""
+    found = {}
+    for step in steps:
+        for old, new in zip(before.vms, step.state.vms, strict=True):
+            if old.down_since_us is not None and new.down_since_us is None:
+                found[new.id] = old.down_since_us, step.time_us
+        before = step.state
+    return found
+
+
+def _works_on(case: Case, vm: VirtualMachine) -> bool:
+    """Whether the VM works until the cluster stops it: it keeps its node, and its disks complete writes."""
+    design, node = case.design, case.design.node(case.before.node_of(vm.id))
+    if node.id in case.down.nodes or vm.id in case.down.vms or not keeps_storage(case, vm, node):
+        return False
+    return not any(kind_of(design, design.lun(lun)).spans_racks for lun in vm.luns)
+
+
+def _manual_times(design: Design, event: str, verdict: Verdict, stopped: ClusterState) -> list[str]:
+    """The time of the last VM when an administrator does what the verdict says, as late as the timings assume."""
+    waiting = [vm for vm in verdict.vms if vm.outcome in MANUAL and vm.started]
+    if not waiting or any(vm.by_settings for vm in waiting):
+        return []  # a scenario has no action that moves a failed group
+    timings, actions = design.cluster.timings, [fails(event)]
+    if not verdict.quorum.living:
+        actions.append(repairs(f"quorum:{waiting[0].node}", timings.manual_decision_ms / 1000))
+    for vm in waiting:
+        is_checked = vm.outcome is Outcome.QT or (vm.outcome is Outcome.M_T and vm.row == "D7")
+        at_ms = timings.manual_decision_ms + (timings.manual_storage_ms if is_checked else 0)
+        reached = reachable_arrays(design, verdict.after.down, design.node(vm.node))
+        for lun in map(design.lun, design.vm(vm.vm).luns):
+            if vm.outcome is not Outcome.Q and not set(reached) & set(stopped.pair(lun.id).arrays_writable):
+                actions += [repairs(f"promote:{lun.id}/{array}", at_ms / 1000) for array in reached[:1]]
+    timeline = run(design, script(None, *dict.fromkeys(actions)))
+    outages = _outages(timeline.start, timeline.steps)
+    if off := [vm.vm for vm in waiting if vm.vm not in outages]:
+        return [f"not started by hand: {off}"]
+    back_us = max(until for _, until in outages.values())
+    return (
+        []
+        if abs(back_us - verdict.rto_us) <= _rounding_us(design)
+        else [f"manual {verdict.outcome}: {back_us - verdict.rto_us}"]
+    )
+
+
+def _rounding_us(design: Design) -> int:
+    """Shares of a link are whole bits in the engine and whole KiB in the evaluator."""
+    return 1000 if any(lun.stale_s or lun.state in R2_WRITABLE for lun in design.luns) else 0

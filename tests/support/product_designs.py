@@ -2,6 +2,7 @@
 
 from hypothesis import strategies as st
 
+from designer.model.array import ReplicationTechnology
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
@@ -30,3 +31,10 @@ def offered_designs(draw: st.DrawFn) -> Design:
     witness = draw(st.sampled_from(witnesses_for(Era.W2025, storage.product)))
     vms, spread = draw(st.integers(1, 4)), draw(st.booleans())
     return build(Blueprint(nodes, nodes, witness, era=Era.W2025, vms=vms, storage=storage, spread=spread))
+
+
+def with_two_kinds(design: Design, technology: ReplicationTechnology) -> Design:
+    """The design with every second LUN replicated by another technology."""
+    return design.evolve(
+        luns=tuple(lun.evolve(technology=technology) if place % 2 else lun for place, lun in enumerate(design.luns))
+    )
