@@ -1,5 +1,7 @@
 """The engine and the evaluator agree on designs drawn at random, from every start, whatever is lost."""
 
+from itertools import cycle
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -17,7 +19,7 @@ from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.topology.down import Down
 from tests.support.agreement import differences
 from tests.support.clusters import varied
-from tests.support.product_designs import offered_designs
+from tests.support.product_designs import offered_designs, with_two_kinds
 from tests.support.scripts import fails, script
 
 BLUEPRINTS = st.builds(
@@ -41,7 +43,7 @@ TECHNOLOGIES = (
 
 @st.composite
 def cases(draw: st.DrawFn) -> tuple[Design, str]:
-    """A design whose pairs start each in a state of its own, and one of the events of the failure matrix.
+    """A design whose pairs start each in a state of its own, on one or two kinds of storage, and an event.
 
     Some VMs are drawn where they cannot run; now and then nobody has a vote.
     """
@@ -51,12 +53,12 @@ def cases(draw: st.DrawFn) -> tuple[Design, str]:
         design = design.evolve(
             nodes=tuple(node.evolve(votes=0) for node in design.nodes), cluster=design.cluster.evolve(quorum=quorum)
         )
-    technology = draw(st.sampled_from(TECHNOLOGIES))
+    technologies = cycle(draw(st.lists(st.sampled_from(TECHNOLOGIES), min_size=1, max_size=2)))
     shared = draw(st.integers(0, 3)) == 0
     alone, threshold = draw(st.booleans()), draw(st.sampled_from((None, None, 0, 1)))
     luns = tuple(
         lun.evolve(
-            technology=technology,
+            technology=next(technologies),
             csv=shared or lun.csv,
             state=draw(st.sampled_from(PairState)),
             mode=draw(st.sampled_from(ReplicationMode)),
@@ -105,6 +107,18 @@ def test_the_engine_and_the_evaluator_come_to_the_same_end(case: tuple[Design, s
 @given(offered_designs(), st.data())
 def test_they_agree_on_every_offered_storage_product(design: Design, data: st.DataObject) -> None:
     assert differences(design, data.draw(st.sampled_from(events_of(design)))) == []
+
+
+@given(offered_designs(), st.none() | st.sampled_from(TECHNOLOGIES), st.data())
+def test_they_agree_on_any_two_failures_at_once_or_in_turn(
+    design: Design, second: ReplicationTechnology | None, data: st.DataObject
+) -> None:
+    if second is not None and design.arrays:
+        design = with_two_kinds(design, second)
+    singles = [event for event in events_of(design) if not {"+", ">"} & set(event)]
+    both = data.draw(st.lists(st.sampled_from(singles), min_size=2, max_size=2, unique=True))
+
+    assert differences(design, data.draw(st.sampled_from("+>")).join(both)) == []
 
 
 @pytest.mark.parametrize("event", ["node:p1", "site:site-p"])

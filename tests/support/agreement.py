@@ -145,7 +145,8 @@ def _manual_times(design: Design, event: str, verdict: Verdict, stopped: Cluster
         return []  # a scenario has no action that moves a failed group
     timings, actions = design.cluster.timings, [fails(event)]
     if not verdict.quorum.living:
-        actions.append(repairs(f"quorum:{waiting[0].node}", timings.manual_decision_ms / 1000))
+        forced_ms = timings.manual_decision_ms - timings.regroup_ms  # the decision time includes the regroup
+        actions.append(repairs(f"quorum:{waiting[0].node}", forced_ms / 1000))
     for vm in waiting:
         is_checked = vm.outcome is Outcome.QT or (vm.outcome is Outcome.M_T and vm.row == "D7")
         at_ms = timings.manual_decision_ms + (timings.manual_storage_ms if is_checked else 0)
@@ -157,12 +158,13 @@ def _manual_times(design: Design, event: str, verdict: Verdict, stopped: Cluster
     outages = _outages(timeline.start, timeline.steps)
     if off := [vm.vm for vm in waiting if vm.vm not in outages]:
         return [f"not started by hand: {off}"]
-    back_us = max(until for _, until in outages.values())
-    return (
-        []
-        if abs(back_us - verdict.rto_us) <= _rounding_us(design)
-        else [f"manual {verdict.outcome}: {back_us - verdict.rto_us}"]
-    )
+    late_us = max(until for _, until in outages.values()) - verdict.rto_us
+    # The matrix queues the promotions and reboots every VM; a scenario promotes all at once, and paused VMs continue.
+    saved_ms = (len(waiting) - 1) * timings.storage_per_group_ms
+    if not all(timeline.end.vm(vm.vm).restarted for vm in waiting):
+        saved_ms += timings.disk_online_ms + timings.config_online_ms + timings.vm_boot_ms
+    rounding_us = _rounding_us(design)
+    return [] if -saved_ms * 1000 - rounding_us <= late_us <= rounding_us else [f"{verdict.outcome}: {late_us} late"]
 
 
 def _rounding_us(design: Design) -> int:

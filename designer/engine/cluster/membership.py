@@ -189,7 +189,7 @@ def arbitrate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  
     turn.record_stage(narration, stage, subject=CLUSTER, before=state)
 
 
-def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
+def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Apply the regroup result: nodes join or leave, and VMs outside the partition with quorum stop or pause."""
     count = _count(turn)
     note_losses(turn, count.living)
@@ -197,6 +197,7 @@ def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # n
     before = _membership_text(turn)
     held = turn.state.quorum.living
     stopped = _apply(turn, count)
+    _backdate_outages(turn, procedure, held)
     after = _membership_text(turn)
     waiting = _by_votes(turn).living
     if count.living:
@@ -215,6 +216,17 @@ def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # n
         _keep_off(turn)
     turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
     turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+
+
+def _backdate_outages(turn: EventContext, regrouping: Procedure, members: tuple[str, ...]) -> None:
+    """Count the downtime of cut-off VMs from the cut if their writes needed the drives of the other nodes."""
+    plan = turn.plan
+    cut_us = turn.now_us - sum(stage.duration_us for stage in regrouping.stages[: regrouping.index])
+    cut_off = {node for nodes in turn.state.quorum.partitions if not {*members} <= {*nodes} for node in nodes}
+    for vm in turn.state.vms:
+        is_stopped = vm.down_since_us == turn.now_us and vm.node in cut_off
+        if is_stopped and any(plan.kinds[lun].spans_racks for lun in plan.vms[vm.id].luns):
+            turn.put_vm(replace(vm, down_since_us=cut_us))
 
 
 def _keep_off(turn: EventContext) -> None:

@@ -49,6 +49,8 @@ from designer.storage.failover_table import CopyAge
 from designer.storage.pair import R2_WRITABLE
 from designer.storage.pair import PairCondition as JudgedPair
 from designer.storage.volumes import pairs_at_start
+from designer.storage.kind import StorageKind
+from designer.storage.lookup import kind_of
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 
@@ -100,6 +102,11 @@ class Plan:
     @cached_property
     def active_active(self) -> tuple[LunPair, ...]:
         return tuple(filter(is_active_active, self.design.luns))
+
+    @cached_property
+    def kinds(self) -> dict[str, StorageKind]:
+        """The kind of storage of each LUN."""
+        return {lun.id: kind_of(self.design, lun) for lun in self.design.luns}
 
     @cached_property
     def carriers(self) -> frozenset[str]:

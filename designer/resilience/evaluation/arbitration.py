@@ -11,6 +11,7 @@ from designer.resilience.cluster.array_race import ruling_on
 from designer.resilience.cluster.condition import Case, Condition, per_case
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
+from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.pausing import pause_us
 from designer.storage.arbitration import Ruling
 from designer.storage.io_pause import (
@@ -38,7 +39,7 @@ def _active_luns(case: Case) -> tuple[LunPair, ...]:
 
 
 def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
-    """Add the I/O pause to the VMs that stay on their nodes. A pause beyond the disk timeout is downtime."""
+    """Add the I/O pause to the VMs that use the array that continues. A pause beyond the disk timeout is downtime."""
     design = case.design
     continuing = (design.lun(lun_id) for lun_id, ruling in rulings(case).items() if ruling.continues)
     pauses = {lun.id: kind_of(design, lun).io_pause_us(design, lun) for lun in continuing}
@@ -46,15 +47,23 @@ def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, .
         return vms
     return tuple(
         _paused(case, verdict, max((pauses.get(lun_id, 0) for lun_id in design.vm(verdict.vm).luns), default=0))
-        if verdict.outcome is Outcome.N
+        if verdict.outcome is Outcome.N or _outlives_failure(case, design.vm(verdict.vm))
         else verdict
         for verdict in vms
     )
 
 
+def _outlives_failure(case: Case, vm: VirtualMachine) -> bool:
+    """Whether the VM keeps its node and its disks, even if the cluster stops it later for lack of quorum."""
+    node_id = case.before.node_of(vm.id)
+    if node_id is None or node_id in case.down.nodes or vm.id in case.down.vms:
+        return False
+    return keeps_storage(case, vm, case.design.node(node_id))
+
+
 def _paused(case: Case, verdict: VmVerdict, time_us: int) -> VmVerdict:
     verdict, vm = replace(verdict, io_pause_us=time_us), case.design.vm(verdict.vm)
-    if not exceeds_disk_timeout(case.design, time_us):
+    if verdict.outcome is not Outcome.N or not exceeds_disk_timeout(case.design, time_us):
         return verdict
     if outlasts(case.design, vm, time_us):
         return replace(verdict, outcome=Outcome.L, rto_us=time_us, paused=True)
