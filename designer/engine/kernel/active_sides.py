@@ -10,8 +10,8 @@ from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import Access, PairCondition
 from designer.model.array import LunPair, PairState
 from designer.resilience.cluster.array_race import favoured_array
-from designer.resilience.storage.active_active import is_active_active, open_sides
 from designer.storage.arbitration import arbitration_of
+from designer.storage.pair import healthy_pair
 from designer.topology.down import Down
 from designer.topology.links import arrays_connected
 
@@ -26,8 +26,8 @@ def with_open_sides(
     The winning side is R1 from then on (S28), or until the copies are in sync where the preference is a setting (S80).
     Other pairs, and those halted by domino mode, are returned unchanged.
     """
-    lun = plan.luns[after.id]
-    if not is_active_active(lun) or not after.arrays_writable:
+    lun, kind = plan.luns[after.id], plan.kinds[after.id]
+    if not kind.has_mediator or not after.arrays_writable:
         return after
     if after.state is PairState.SYNCHRONIZED:
         if arbitration_of(plan.design, lun).keeps_preference:
@@ -37,10 +37,11 @@ def with_open_sides(
     if after.state is PairState.FAILED_OVER:
         winner = after.writable or preferred  # an administrator has promoted the suspended side
     elif before.state is PairState.SYNCHRONIZED and after.state in _NOT_REPLICATING:
-        connected = isinstance(lost, Down) and arrays_connected(plan.design, lost, lun)  # suspended by hand
-        if isinstance(lost, Down) and not connected:
-            preferred = favoured_array(plan.design, lost, lun, preferred)
-        sides = open_sides(plan.design, lun, before.state, preferred, lost, replicating=connected)
+        down = lost if isinstance(lost, Down) else Down(arrays=frozenset(lost))
+        connected = down is lost and arrays_connected(plan.design, down, lun)  # suspended by hand
+        if not connected:
+            preferred = favoured_array(plan.design, down, lun, preferred)
+        sides = kind.writable_stores(plan.design, down, lun, healthy_pair(lun, preferred), replicating=connected)
         if not sides:
             return replace(after, source_access=Access.NOT_READY, target_access=Access.NOT_READY)
         winner = sides[0]

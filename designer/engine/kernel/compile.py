@@ -34,6 +34,7 @@ from designer.model.design import Design
 from designer.model.era import Era, EraFacts, facts
 from designer.model.node import Node
 from designer.model.policy import Timings
+from designer.model.pool import StoragePool
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import share_out
@@ -43,14 +44,13 @@ from designer.resilience.cluster.storage_affinity import StorageAffinity, storag
 from designer.resilience.cluster.votes import Quorum, Votes, count_votes, initial_votes
 from designer.resilience.failover.dependencies import Chain, group_chain
 from designer.resilience.failover.resync import backlog_kib, write_rate_kib_s
-from designer.resilience.storage.active_active import is_active_active
 from designer.storage.access import reachable_arrays
 from designer.storage.failover_table import CopyAge
+from designer.storage.kind import StorageKind
+from designer.storage.lookup import kind_of
 from designer.storage.pair import R2_WRITABLE
 from designer.storage.pair import PairCondition as JudgedPair
 from designer.storage.volumes import pairs_at_start
-from designer.storage.kind import StorageKind
-from designer.storage.lookup import kind_of
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 
@@ -101,12 +101,19 @@ class Plan:
 
     @cached_property
     def active_active(self) -> tuple[LunPair, ...]:
-        return tuple(filter(is_active_active, self.design.luns))
+        """The LUNs whose arrays arbitrate when they lose contact."""
+        return tuple(lun for lun in self.design.luns if self.kinds[lun.id].has_mediator)
 
     @cached_property
     def kinds(self) -> dict[str, StorageKind]:
         """The kind of storage of each LUN."""
         return {lun.id: kind_of(self.design, lun) for lun in self.design.luns}
+
+    @cached_property
+    def pool_of(self) -> dict[str, StoragePool]:
+        """The pool to which the drives of each node belong."""
+        design = self.design
+        return {node.id: pool for pool in design.pools for node in design.nodes if pool.site in {None, node.site}}
 
     @cached_property
     def carriers(self) -> frozenset[str]:
@@ -264,7 +271,7 @@ def compile_design(design: Design, begins_at_min: int = 0) -> tuple[Plan, Cluste
     if not quorum.living:
         raise _no_quorum_error(design, quorum)
     starts = pairs_at_start(design)
-    pairs = tuple(_initial_pair(lun, start) for lun, start in zip(design.luns, starts, strict=True))
+    pairs = tuple(_initial_pair(plan, lun, start) for lun, start in zip(design.luns, starts, strict=True))
     idle = idle_vms(design, quorum.living, starts)
     running = {vm.id for vm in design.vms} - {*idle}
     case = Case(design, Condition(Down(), Votes((), 0, quorum.living), starts, ()), Down())
@@ -369,7 +376,7 @@ def _initial_quorum(plan: Plan) -> QuorumState:
     )
 
 
-def _initial_pair(lun: LunPair, start: JudgedPair) -> PairCondition:
+def _initial_pair(plan: Plan, lun: LunPair, start: JudgedPair) -> PairCondition:
     """Build a pair's initial state. The R1/R2 personalities follow from its pair state and its writable side."""
     if lun.r2 is None:
         return PairCondition(lun.id, lun.state, lun.r1.array, None, Access.READ_WRITE, Access.NOT_READY, lun.r1.array)
@@ -380,7 +387,7 @@ def _initial_pair(lun: LunPair, start: JudgedPair) -> PairCondition:
     rw, wd = Access.READ_WRITE, Access.WRITE_DISABLED
     if start.state in R2_WRITABLE:
         return PairCondition(lun.id, start.state, other, here, wd, rw, here, start.copy, stale, by_hand)
-    in_step = is_active_active(lun) and start.state is PairState.SYNCHRONIZED
+    in_step = not plan.kinds[lun.id].has_one_source and start.state is PairState.SYNCHRONIZED
     target_access = rw if in_step or start.state is PairState.SPLIT else wd
     return PairCondition(lun.id, start.state, here, other, rw, target_access, here, start.copy, stale, by_hand)
 

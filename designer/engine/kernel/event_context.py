@@ -3,7 +3,6 @@
 Every state change goes through here, and through a transition table of :mod:`designer.engine.kernel.machines`.
 """
 
-from bisect import bisect_left
 from collections.abc import Iterable
 from dataclasses import replace
 from itertools import chain
@@ -40,7 +39,6 @@ from designer.engine.kernel.state import (
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome, Step
 from designer.engine.kernel.tracking.differences import spliced
-from designer.engine.kernel.tracking.procedures import serial_of
 from designer.engine.kernel.write_accounting import STORAGE_PATHS, after_change, swapped_by, updated_writes, writing
 from designer.model.array import PairState
 from designer.storage.failover_table import CopyAge
@@ -320,10 +318,7 @@ class EventContext:
 
     def _exchange(self, serial: int, new: Procedure | None, **parts: int) -> None:
         """Add, replace or remove the procedure with this serial number."""
-        before = self.state.procedures
-        place = bisect_left(before, serial, key=serial_of)
-        removed = int(place < len(before) and before[place].serial == serial)
-        self.set(procedures=spliced(before, place, removed, *(() if new is None else (new,))), **parts)
+        self.set(procedures=self.plan.procedures.edited(self.state, serial, new), **parts)
 
     def conclude(self, vm_id: str, outcome: Outcome) -> None:
         """Record the outcome of a VM's migration."""

@@ -23,8 +23,6 @@ from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.storage_plan import moved_together
-from designer.resilience.storage.active_active import is_active_active
-from designer.resilience.storage.storage_replica import is_replica, reverses_automatically
 from designer.storage.access import reachable_arrays, replication_up
 from designer.storage.failover_table import Request, RoleAction, RoleDecision, Situation, decide
 from designer.storage.volumes import leaves_volumes_behind
@@ -190,8 +188,8 @@ def planned_obstacle(
 
 def _pool_obstacle(plan: Plan, state: ClusterState, vm_id: str, node_id: str) -> Message | None:
     """Return why the node cannot use the VM's volumes in the storage pool, or None."""
-    for lun in filter(plan.design.is_pooled, map(plan.luns.__getitem__, plan.vms[vm_id].luns)):
-        if access(storage_case(plan, state), lun, node_id) is VolumeAccess.NONE:
+    for lun in (plan.luns[lun_id] for lun_id in plan.vms[vm_id].luns):
+        if plan.kinds[lun.id].spans_racks and access(storage_case(plan, state), lun, node_id) is VolumeAccess.NONE:
             return msg("{node} has no path to any copy of {lun}", node=plan.name(node_id), lun=lun.name)
     return None
 
@@ -215,11 +213,12 @@ def _swap_obstacle(
     """Return why neither Storage Replica nor Cluster Enabler can swap the roles of these LUNs with the group."""
     others = []
     for lun in (plan.luns[lun_id] for lun_id in changes):
-        if is_active_active(lun):
+        kind = plan.kinds[lun.id]
+        if not kind.has_one_source:
             return msg("only one side of {lun} is writable until both are synchronized again", lun=lun.name)
-        if not is_replica(lun):
+        if not kind.replicates_by_nodes:
             others.append(lun)
-        elif not reverses_automatically(plan.design, lun):
+        elif not kind.reverses_automatically(plan.design, lun):
             return _REPLICA_OBSTACLES[lun.mode]
         elif lun.csv and (other := _other_vm_on(plan, state, lun.id, without=vm_id)) is not None:
             return msg(

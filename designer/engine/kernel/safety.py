@@ -12,7 +12,7 @@ from typing import TypeVar
 
 from designer.base.record import record
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S, mib_per_second
-from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import ON_A_NODE as ON_A_NODE  # noqa: PLC0414 - a public name of this module
 from designer.engine.kernel.state import (
     Act,
@@ -31,7 +31,6 @@ from designer.engine.kernel.tracking.differences import changed_places
 from designer.model.array import PairState
 from designer.resilience.cluster.admission import held_at_least_mib
 from designer.resilience.cluster.votes import has_dynamic_witness
-from designer.resilience.storage.active_active import is_active_active
 from designer.storage.pool_quorum import complete_racks
 
 _Part = TypeVar("_Part", PairCondition, PairWrites, GroupState, VmState)
@@ -130,7 +129,7 @@ def a_vm_runs_once(change: Change) -> Iterator[tuple[str, str]]:
 def one_side_writes(change: Change) -> Iterator[tuple[str, str]]:
     """No storage split brain: only one side of a LUN is writable, unless Split or synchronized active-active."""
     for pair in change.pairs:
-        in_step = pair.state is PairState.SYNCHRONIZED and is_active_active(change.plan.luns[pair.id])
+        in_step = pair.state is PairState.SYNCHRONIZED and not change.plan.kinds[pair.id].has_one_source
         if len(pair.arrays_writable) > 1 and pair.state is not PairState.SPLIT and not in_step:
             yield "one-side-writes", pair.id
 
@@ -270,18 +269,15 @@ def a_vm_starts_on_its_storage(change: Change) -> Iterator[tuple[str, str]]:
 def pool_copies_are_repaired_by_copying(change: Change) -> Iterator[tuple[str, str]]:
     """A pool's copies become current only through a repair from a complete copy, and fall behind only beside one."""
     design = change.plan.design
-    if design.pool is None:
-        return
-    old, new = down_of(change.before), down_of(change.after)
-    if (old.stale, old.unrebuilt) == (new.stale, new.unrebuilt):
-        return
-    repair = change.before.procedure_of(design.pool.id)
-    has_source = bool(complete_racks(design, old, design.node_ids - old.nodes))
-    for node_id in sorted((old.stale - new.stale) | (old.unrebuilt - new.unrebuilt)):
-        if repair is None or repair.target != node_id or not has_source:
-            yield "pool-copies-are-repaired-by-copying", node_id
-    if new.stale - old.stale and not complete_racks(design, new, design.node_ids - new.nodes):
-        yield "pool-copies-are-repaired-by-copying", design.pool.id
+    old, new = change.plan.down(change.before), change.plan.down(change.after)
+    for pool in design.pools:
+        own = {node_id for node_id, its in change.plan.pool_of.items() if its is pool}
+        repair = change.before.procedure_of(pool.id)
+        for node_id in sorted(((old.stale - new.stale) | (old.unrebuilt - new.unrebuilt)) & own):
+            if repair is None or repair.target != node_id or not complete_racks(design, old, own - old.nodes):
+                yield "pool-copies-are-repaired-by-copying", node_id
+        if (new.stale - old.stale) & own and not complete_racks(design, new, own - new.nodes):
+            yield "pool-copies-are-repaired-by-copying", pool.id
 
 
 Check = Callable[[Change], Iterator[tuple[str, str]]]

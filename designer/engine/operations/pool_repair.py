@@ -1,6 +1,6 @@
-"""A Storage Spaces Direct pool during a run: failed drives, copies that miss writes, and their repair.
+"""Storage Spaces Direct pools during a run: failed drives, copies that miss writes, and their repair.
 
-The pool repairs one node at a time, at its full repair rate (docs/storage/s2d-campus.md).
+Each pool repairs one node at a time, at its full repair rate (docs/storage/s2d-campus.md).
 """
 
 from dataclasses import replace
@@ -20,6 +20,7 @@ from designer.engine.narration.pool import (
     explain_repair_end,
 )
 from designer.model.design import Design
+from designer.model.pool import StoragePool
 from designer.resilience.network.fair_share import BITS_PER_KIB
 from designer.storage.access import nodes_with_pool
 from designer.storage.pool_quorum import serves_pool
@@ -50,25 +51,22 @@ def record_without_room(turn: EventContext, down: Down) -> None:
     """Record which of the drives that have just failed cannot be rebuilt for lack of space."""
     for node_id in sorted(down.drives):
         if not can_rebuild(turn.plan.design, turn.down, turn.plan.nodes[node_id]):
-            _tell(
-                turn,
-                explain_no_room(turn.plan.name(node_id)),
-                Phase.DETECT,
-                before=pool_health(turn.plan.design, turn.state),
+            before = pool_health(turn.plan.design, turn.state)
+            _record(
+                turn, turn.plan.pool_of[node_id], explain_no_room(turn.plan.name(node_id)), Phase.DETECT, before=before
             )
 
 
 def evaluate_pool(turn: EventContext) -> None:
     """Follow the cluster's membership: take the volumes offline or online, mark absent copies, and repair."""
-    if not turn.plan.design.pools:
-        return
     cause = turn.cause
-    _interrupt_repair(turn)
-    if turn.state.quorum.settled:
-        _switch_volumes(turn)
-        _mark_absent(turn)
-        _start_repair(turn)
-    turn.cause = cause
+    for pool in turn.plan.design.pools:
+        _interrupt_repair(turn, pool)
+        if turn.state.quorum.settled:
+            _switch_volumes(turn, pool)
+            _mark_absent(turn, pool)
+            _start_repair(turn, pool)
+        turn.cause = cause
 
 
 def begin_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -80,54 +78,53 @@ def begin_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None
 
 def end_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Mark the repaired copies as current."""
-    node = turn.state.node(procedure.target)
+    node, pool = turn.state.node(procedure.target), turn.plan.pool_of[procedure.target]
     if _job_of(turn, node) is None:  # a failure at this very instant
-        _tell(turn, explain_interrupted_repair(turn.plan.name(node.id)), stage.phase, before="In Service")
+        _record(turn, pool, explain_interrupted_repair(turn.plan.name(node.id)), stage.phase, before="In Service")
         return
     turn.put_node(replace(node, unrebuilt=False) if stage.trigger == _DRIVE else replace(node, missed_us=()))
-    _tell(turn, explain_repair_end(turn.plan.name(node.id)), stage.phase, before="In Service")
+    _record(turn, pool, explain_repair_end(turn.plan.name(node.id)), stage.phase, before="In Service")
 
 
-def _switch_volumes(turn: EventContext) -> None:
+def _switch_volumes(turn: EventContext, pool: StoragePool) -> None:
     design, quorum, down = turn.plan.design, turn.state.quorum, turn.down
     offline = not serves_pool(design, down, quorum.living)
     if offline is turn.state.pool_offline:
         return
-    before, name = pool_health(turn.plan.design, turn.state), design.pools[0].name
+    before, name = pool_health(turn.plan.design, turn.state), pool.name
     turn.set(pool_offline=offline)
     why = offline_text(design, down, quorum.living) if quorum.living else msg("The cluster has no quorum.")
-    _tell(turn, explain_offline(name, why) if offline else explain_online(name), Phase.REGROUP, before=before)
+    _record(turn, pool, explain_offline(name, why) if offline else explain_online(name), Phase.REGROUP, before=before)
 
 
-def _mark_absent(turn: EventContext) -> None:
+def _mark_absent(turn: EventContext, pool: StoragePool) -> None:
     plan, down = turn.plan, turn.down
     absent = left_behind(plan.design, down, turn.state.quorum.living) - down.stale
-    nodes = [node for node in turn.state.nodes if node.id in absent]
+    nodes = [node for node in _nodes_of(turn, pool) if node.id in absent]
     if not nodes:
         return
     before = pool_health(plan.design, turn.state)
     for node in nodes:
         turn.put_node(replace(node, missed_us=(turn.now_us,)))
-    narration = explain_left_behind(plan.design.pools[0].name, tuple(plan.name(node.id) for node in nodes))
-    _tell(turn, narration, Phase.REGROUP, before=before)
+    narration = explain_left_behind(pool.name, tuple(plan.name(node.id) for node in nodes))
+    _record(turn, pool, narration, Phase.REGROUP, before=before)
 
 
-def _interrupt_repair(turn: EventContext) -> None:
+def _interrupt_repair(turn: EventContext, pool: StoragePool) -> None:
     """End a repair that has lost its source or target, or whose rate has changed."""
-    running = turn.state.procedure_of(turn.plan.design.pools[0].id)
+    running = turn.state.procedure_of(pool.id)
     if running is None:
         return
     node = turn.state.node(running.target)
     if _job_of(turn, node) is None or _rate_kib_s(turn, node) * BITS_PER_KIB != running.rate_bps:
         turn.drop(running)
-        _tell(turn, explain_interrupted_repair(turn.plan.name(node.id)), Phase.RESYNC, before="In Service")
+        _record(turn, pool, explain_interrupted_repair(turn.plan.name(node.id)), Phase.RESYNC, before="In Service")
 
 
-def _start_repair(turn: EventContext) -> None:
-    pool = turn.plan.design.pools[0]
+def _start_repair(turn: EventContext, pool: StoragePool) -> None:
     if turn.state.procedure_of(pool.id) is not None:
         return
-    for node in turn.state.nodes:
+    for node in _nodes_of(turn, pool):
         job = _job_of(turn, node)
         if job is not None:
             (trigger, kib), rate = job, _rate_kib_s(turn, node)
@@ -141,6 +138,10 @@ def _start_repair(turn: EventContext) -> None:
             return
 
 
+def _nodes_of(turn: EventContext, pool: StoragePool) -> list[NodeState]:
+    return [node for node in turn.state.nodes if turn.plan.pool_of.get(node.id) is pool]
+
+
 def _job_of(turn: EventContext, node: NodeState) -> tuple[str, int] | None:
     """Return what can be repaired on the node now and its size in KiB, or None."""
     plan, down = turn.plan, turn.down
@@ -150,7 +151,8 @@ def _job_of(turn: EventContext, node: NodeState) -> tuple[str, int] | None:
     if node.id not in nodes_with_pool(design, down) or not serves_pool(design, down, turn.state.quorum.living):
         return None
     if node.missed_us:
-        rate = sum(rate_kib_s(plan, lun, plan.vms_of_lun[lun.id]) for lun in design.luns if design.is_pooled(lun))
+        volumes = (lun for lun in design.luns if plan.pool_of[node.id].id in lun.arrays)
+        rate = sum(rate_kib_s(plan, lun, plan.vms_of_lun[lun.id]) for lun in volumes)
         return _WRITES, missed_kib(design, designed, rate, absent_us=turn.now_us - node.missed_us[0])
     return (_DRIVE, drive_kib(design, designed)) if can_rebuild(design, down, designed) else None
 
@@ -159,6 +161,6 @@ def _rate_kib_s(turn: EventContext, node: NodeState) -> int:
     return repair_kib_s(turn.plan.design, turn.down, turn.plan.nodes[node.id], turn.state.quorum.living)
 
 
-def _tell(turn: EventContext, narration: Narration, phase: Phase, *, before: str) -> None:
+def _record(turn: EventContext, pool: StoragePool, narration: Narration, phase: Phase, *, before: str) -> None:
     after = pool_health(turn.plan.design, turn.state)
-    turn.record(narration, phase=phase, subject=turn.plan.design.pools[0].id, before=before, after=after)
+    turn.record(narration, phase=phase, subject=pool.id, before=before, after=after)

@@ -222,10 +222,11 @@ def _handle_restored_links(turn: EventContext, down: Down) -> None:
     for pair in _pairs_in(turn, {PairState.SPLIT, PairState.FAILED_OVER, *_APART}):
         if pair.target is None or pair.id not in replicating:
             continue
-        if pair.state is PairState.SPLIT and pair.writable == pair.target and is_replica(turn.plan.luns[pair.id]):
+        follows_owner = turn.plan.kinds[pair.id].replicates_by_nodes
+        if pair.state is PairState.SPLIT and pair.writable == pair.target and follows_owner:
             narration = explain_former_source(turn.plan.name(pair.id), turn.plan.name(pair.source))
             change_pair(turn, pair.id, PairTrigger.PROMOTE_TARGET, Phase.RESYNC, saying=narration)
-        if is_replica(turn.plan.luns[pair.id]) and turn.pair(pair.id).state is PairState.FAILED_OVER:
+        if follows_owner and turn.pair(pair.id).state is PairState.FAILED_OVER:
             _reverse_replica(turn, turn.pair(pair.id))
         if pair.state not in _APART:
             continue

@@ -29,10 +29,8 @@ from designer.engine.narration.volume_move import (
 from designer.engine.transfer.resync import drain_us
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.policy import EnablerProduct
-from designer.model.products import product_of, switching_of
-from designer.model.storage.product import Switching
+from designer.model.products import product_of
 from designer.resilience.cluster.shared_volumes import carries
-from designer.resilience.storage.storage_replica import is_replica, reverses_automatically
 from designer.storage.failover_table import RoleAction
 
 _SUBJECT = "{}/owner"
@@ -61,7 +59,8 @@ def fail_volumes_back(turn: EventContext) -> None:
     plan, cause = turn.plan, turn.cause
     done: set[str] = set()
     for lun in plan.design.luns:
-        if lun.id in done or not (lun.csv and is_replica(lun)) or turn.pair(lun.id).writable == lun.writable_array:
+        is_away = turn.pair(lun.id).writable != lun.writable_array
+        if lun.id in done or not (is_away and plan.kinds[lun.id].stays_behind(lun)):
             continue
         case = case_of(plan, turn.state)
         there = plan.design.nodes_in(plan.design.array(lun.writable_array).site)
@@ -80,7 +79,7 @@ def volume_moves(state: ClusterState) -> tuple[Procedure, ...]:
 
 def reevaluate_volume_moves(turn: EventContext) -> None:
     """Abort the volume moves that a fault has made impossible."""
-    for procedure in volume_moves(turn.state):
+    for procedure in turn.plan.procedures.of_kind(turn.state, ProcedureKind.VOLUME):
         reason = _obstacle(turn.plan, turn.state, procedure.source, procedure.target)
         if reason is not None:
             abort_volume_move(turn, procedure, reason)
@@ -209,8 +208,9 @@ def _reversal_obstacle(plan: Plan, state: ClusterState, lun: LunPair, node_id: s
 
 
 def _can_reverse(plan: Plan, state: ClusterState, lun: LunPair, node_id: str) -> bool:
-    if switching_of(lun) is not Switching.ENABLER:
-        return reverses_automatically(plan.design, lun)
+    kind = plan.kinds[lun.id]
+    if not kind.needs_enabler:
+        return kind.reverses_automatically(plan.design, lun)
     has_product = plan.design.cluster.enabler.product is not EnablerProduct.NONE
     return has_product and plan.nodes[node_id].cluster_enabler_installed and state.node(node_id).enabler
 

@@ -36,7 +36,7 @@ from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.model.workload import ResourceGroup
 from designer.resilience.cluster.fault_syntax import Instant, parse_target
 from designer.resilience.failover.dependencies import WORDS, group_chain, kinds_of
-from designer.resilience.storage.storage_replica import is_replica
+from designer.storage.lookup import kind_of
 
 STEPS_PER_RUN = 20_000
 """A run with more steps counts as non-terminating."""
@@ -204,12 +204,12 @@ def _blocks(targets: tuple[str, ...]) -> Iterator[tuple[tuple[str, ...], tuple[s
 def single_faults(design: Design) -> tuple[str, ...]:
     """Return every single fault of the design as a target of the event grammar."""
     sites = [site.id for site in design.sites]
-    at_site = ("site",) if design.pools and not design.arrays else ("path", "fabric", "site")
+    at_site = ("path", "fabric", "site") if design.arrays or not design.pool_nodes else ("site",)
     across = (*(link.id for link in design.network_links), *(link.id for link in design.replication_links))
     return (
         *(f"node:{node.id}" for node in design.nodes),
         *(f"array:{array.id}" for array in design.arrays),
-        *(f"drive:{node.id}" for node in design.nodes if design.pools and node.drives),
+        *(f"drive:{node.id}" for node in design.pool_nodes),
         *(f"{kind}:{site}" for site in sites for kind in at_site if design.nodes_in(site)),
         *(f"link:{link.id}" for link in design.links()),
         *(f"link:{link}~{BAD_LINE}" for link in across),
@@ -286,7 +286,7 @@ def _movements(design: Design) -> Iterator[Movement]:
         others = [node.id for node in design.nodes if node.site != site]
         if others and design.group_of(vm.id) is not None:
             yield Movement(kind=MovementKind.LIVE if vm.is_vm else MovementKind.MOVE, vm=vm.id, to=others[0])
-            volumes = (lun for lun in map(design.lun, vm.luns) if lun.csv and is_replica(lun))
+            volumes = (lun for lun in map(design.lun, vm.luns) if kind_of(design, lun).stays_behind(lun))
             if volume := next(volumes, None):
                 yield Movement(kind=MovementKind.MOVE_VOLUME, lun=volume.id, to=others[0])
 

@@ -1,10 +1,11 @@
 """The procedures of a state by subject, kind and target."""
 
+from bisect import bisect_left
 from collections import Counter, defaultdict
 from operator import attrgetter
 
 from designer.engine.kernel.state import Act, ClusterState, Procedure, ProcedureKind
-from designer.engine.kernel.tracking.differences import exchanged
+from designer.engine.kernel.tracking.differences import exchanged, spliced
 
 serial_of = attrgetter("serial")
 """The sort key of a state's procedures: they are listed in the order in which they started."""
@@ -87,11 +88,20 @@ class ProcedureIndex:
         self._follow(state)
         return len(self._by_subject)
 
+    def edited(self, state: ClusterState, serial: int, new: Procedure | None) -> tuple[Procedure, ...]:
+        """Return the state's procedures after adding, replacing or removing the one with this serial number."""
+        old = self.numbered(state, serial)
+        gone, come = [old] if old else [], [new] if new else []
+        place = bisect_left(state.procedures, serial, key=serial_of)
+        self._apply(spliced(state.procedures, place, len(gone), *come), gone, come)
+        return self._procedures
+
     def _follow(self, state: ClusterState) -> None:
-        if state.procedures is self._procedures:
-            return
-        gone, come = exchanged(self._procedures, state.procedures)
-        self._procedures = state.procedures
+        if state.procedures is not self._procedures:
+            self._apply(state.procedures, *exchanged(self._procedures, state.procedures))
+
+    def _apply(self, procedures: tuple[Procedure, ...], gone: list[Procedure], come: list[Procedure]) -> None:
+        self._procedures = procedures
         self._revisions.update(procedure.target for procedure in (*gone, *come))
         for procedure in gone:
             for table in self._tables(procedure):
