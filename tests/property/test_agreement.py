@@ -12,7 +12,9 @@ from designer.model.array import PairState, ReplicationMode, ReplicationTechnolo
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy, QuorumMode
+from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_choice import StorageChoice
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.resilience.evaluation.matrix import events_of, matrix, row
@@ -127,4 +129,27 @@ def test_a_site_that_no_line_has_ever_joined_does_not_take_over_by_itself(event:
     design = build(Blueprint(2, 2, WitnessPlace.THIRD)).evolve(network_links=())
 
     assert row(design, event).verdict.is_manual
+    assert differences(design, event) == []
+
+
+def spread_on(product_id: str) -> Design:
+    storage = StorageChoice(next(product for product in OFFERED if product.id == product_id))
+    return build(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025, vms=4, spread=True, storage=storage))
+
+
+@pytest.mark.parametrize(("product_id", "works_on_s"), [("s2d-campus", 0), ("activecluster", 24)])
+def test_a_lan_cut_stops_a_vm_at_once_only_if_its_writes_need_the_lan(product_id: str, works_on_s: int) -> None:
+    """Detection takes 20 s of missed heartbeats, 2 s of regroup and 2 s of arbitration."""
+    design, event = spread_on(product_id), "link:link-lan"
+    downtime_us = run(design, script(None, fails(event))).blackout_us
+
+    assert row(design, event).verdict.rto_us - downtime_us == works_on_s * 1_000_000
+    assert differences(design, event) == []
+
+
+def test_the_arrays_pause_io_even_if_the_cluster_loses_quorum_later() -> None:
+    design, event = spread_on("activecluster"), "link:link-replication+link:link-lan+witness"
+    verdict = row(design, event).verdict
+
+    assert (verdict.is_manual, verdict.io_pause_us) == (True, 30_000_000)
     assert differences(design, event) == []

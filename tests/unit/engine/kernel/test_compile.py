@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from designer.base.errors import SimulationRefused, UnknownElement
-from designer.engine.kernel.compile import compile_design, down_of
+from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.state import FabricCondition, GroupStatus, Health, NodeCondition, ResourceKind
 from designer.engine.run import run
 from designer.model.array import PairState
@@ -95,7 +95,7 @@ def test_a_name_that_the_design_does_not_have_is_told_before_anything_runs(scena
 
 def test_what_is_down_is_read_anew_whenever_a_part_it_is_read_from_has_changed():
     """A new part of the state that says what is down has to be named where the answer is remembered."""
-    _, state = compile_design(with_share())
+    plan, state = compile_design(with_share())
     gone = {
         "nodes": (replace(state.nodes[0], condition=NodeCondition.DOWN), *state.nodes[1:]),
         "arrays": (replace(state.arrays[0], health=Health.DOWN), *state.arrays[1:]),
@@ -106,7 +106,7 @@ def test_what_is_down_is_read_anew_whenever_a_part_it_is_read_from_has_changed()
         "silent": (state.links[0].id,),
     }
 
-    assert down_of(state) == Down()
     for part, value in gone.items():
-        assert down_of(replace(state, **{part: value})) != Down(), part
-    assert down_of(state) is down_of(replace(state, queue=("vm-01",)))
+        assert plan.down(state) == Down()
+        assert plan.down(replace(state, **{part: value})) != Down(), part
+    assert plan.down(state) is plan.down(replace(state, queue=("vm-01",)))
