@@ -269,8 +269,8 @@ def a_vm_starts_on_its_storage(change: Change) -> Iterator[tuple[str, str]]:
 def pool_copies_are_repaired_by_copying(change: Change) -> Iterator[tuple[str, str]]:
     """A pool's copies become current only through a repair from a complete copy, and fall behind only beside one."""
     design = change.plan.design
-    old, new = change.plan.down(change.before), change.plan.down(change.after)
     for pool in design.pools:
+        old, new = change.plan.down(change.before), change.plan.down(change.after)
         own = {node_id for node_id, its in change.plan.pool_of.items() if its is pool}
         repair = change.before.procedure_of(pool.id)
         for node_id in sorted(((old.stale - new.stale) | (old.unrebuilt - new.unrebuilt)) & own):
