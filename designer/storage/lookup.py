@@ -31,7 +31,7 @@ def kind_of(design: Design, lun: LunPair) -> StorageKind:
         return _KINDS[Switching.POOL] if design.is_pooled(lun) else _UNREPLICATED
     switching = switching_of(lun)
     lags = switching is Switching.BOTH_ACTIVE and lun.mode is ReplicationMode.ASYNC
-    return _KINDS[Switching.EXTERNAL if lags else switching]
+    return _KINDS[Switching.EXTERNAL if lags or switching is Switching.POOL else switching]  # a pool has no R2
 
 
 def kinds_of(design: Design) -> tuple[StorageKind, ...]:

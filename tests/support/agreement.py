@@ -13,7 +13,7 @@ from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, worst_outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict, apply_instant
-from designer.resilience.failover.options import keeps_storage
+from designer.resilience.failover.options import is_started_by_hand, keeps_storage
 from designer.storage.access import reachable_arrays
 from designer.storage.lookup import kind_of
 from designer.storage.pair import R2_WRITABLE
@@ -141,8 +141,8 @@ def _works_on(case: Case, vm: VirtualMachine) -> bool:
 def _manual_times(design: Design, event: str, verdict: Verdict, stopped: ClusterState) -> list[str]:
     """The time of the last VM when an administrator does what the verdict says, as late as the timings assume."""
     waiting = [vm for vm in verdict.vms if vm.outcome in MANUAL and vm.started]
-    if not waiting or any(vm.by_settings for vm in waiting):
-        return []  # a scenario has no action that moves a failed group
+    if not waiting or any(vm.by_settings or is_started_by_hand(design, design.vm(vm.vm)) for vm in waiting):
+        return []  # these need more than forced quorum and a promotion
     timings, actions = design.cluster.timings, [fails(event)]
     if not verdict.quorum.living:
         forced_ms = timings.manual_decision_ms - timings.regroup_ms  # the decision time includes the regroup

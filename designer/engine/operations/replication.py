@@ -53,7 +53,6 @@ from designer.engine.transfer.resync import is_changing, start_copying
 from designer.model.array import PairState
 from designer.resilience.cluster.condition import Case
 from designer.resilience.failover.options import is_tried_in_vain, neighbour_of
-from designer.resilience.storage.storage_replica import is_replica
 from designer.storage.failover_table import CopyAge
 from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES, halts, resumes_automatically
 from designer.topology.down import Down
