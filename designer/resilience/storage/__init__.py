@@ -1,1 +1,0 @@
-"""Storage failover decisions for each kind of replication."""
