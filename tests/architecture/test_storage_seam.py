@@ -1,6 +1,7 @@
-"""Only the catalogue names storage products; all other code reads their records."""
+"""Only the catalogue names storage products, and few modules name their kinds."""
 
 import ast
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -66,3 +67,14 @@ def test_no_module_outside_the_catalogue_names_a_product() -> None:
 
 def test_the_runbook_has_commands_only_for_known_products() -> None:
     assert {*ARRAY_COMMANDS, *TOOLS} <= IDS
+
+
+def test_few_modules_know_the_kind_of_storage() -> None:
+    asks = re.compile(
+        r"\bSwitching\.|\bswitching_of\b|\bis_active_active\b|\bis_pooled\b|design\.pool\b|storage\.kinds\."
+    )
+    sources = {path.relative_to(PACKAGE).as_posix(): path.read_text("utf-8") for path in PACKAGE.rglob("*.py")}
+    found = sorted(name for name, source in sources.items() if not name.startswith("compat/") and asks.search(source))
+
+    assert "storage/lookup.py" in found
+    assert len(found) <= 25, "\n".join(found)
