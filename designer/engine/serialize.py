@@ -13,6 +13,7 @@ from designer.engine.operations.pool_repair import pool_health
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import words_of
+from designer.storage.lookup import kind_of
 
 FORMAT = "geocluster/run/1"
 
@@ -119,7 +120,7 @@ def _end_json(timeline: Timeline, design: Design | None) -> dict[str, Any]:
 
 def _pool_json(pair: PairCondition, end: ClusterState, design: Design | None) -> dict[str, Any]:
     """Give a pool's volume the status of the pool, unless that is healthy."""
-    if design is None or not design.is_pooled(design.lun(pair.id)):
+    if design is None or not kind_of(design, design.lun(pair.id)).spans_racks:
         return {}
     health = pool_health(design, end)
     return {} if health == "Healthy" else {"state": health, "writable": None if end.pool_offline else pair.writable}

@@ -153,3 +153,10 @@ def test_the_arrays_pause_io_even_if_the_cluster_loses_quorum_later() -> None:
 
     assert (verdict.is_manual, verdict.io_pause_us) == (True, 30_000_000)
     assert differences(design, event) == []
+
+
+def test_volumes_of_two_kinds_share_one_queue_after_forced_quorum() -> None:
+    storage = StorageChoice(next(product for product in OFFERED if product.id == "srdf-metro"), volumes=2)
+    design = build(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025, vms=3, storage=storage))
+
+    assert differences(with_two_kinds(design, ReplicationTechnology.STORAGE_REPLICA), "site:site-p+site:site-w") == []

@@ -100,7 +100,7 @@ class Plan:
         return {lun.id: lun for lun in self.design.luns}
 
     @cached_property
-    def active_active(self) -> tuple[LunPair, ...]:
+    def mediated(self) -> tuple[LunPair, ...]:
         """The LUNs whose arrays arbitrate when they lose contact."""
         return tuple(lun for lun in self.design.luns if self.kinds[lun.id].has_mediator)
 

@@ -22,10 +22,10 @@ from designer.topology.links import arrays_connected
 
 def consult_mediator(turn: EventContext) -> None:
     """Update what the arrays know, and end the deadlocks that the mediator can now decide."""
-    if not turn.plan.active_active:
+    if not turn.plan.mediated:
         return
     design, down, cause = turn.plan.design, turn.down, turn.cause
-    for lun in turn.plan.active_active:
+    for lun in turn.plan.mediated:
         if not turn.pair(lun.id).arrays_writable and not lun.domino:
             _end_deadlock(turn, lun.id)
     known = remembered(design, down)
@@ -40,11 +40,11 @@ def consult_mediator(turn: EventContext) -> None:
 def begin_io_pauses(turn: EventContext, before: ClusterState) -> None:
     """Pause I/O to the volumes in use that have been arbitrated since ``before`` and have a serving side."""
     plan = turn.plan
-    if not plan.active_active or before.pairs is turn.state.pairs:
+    if not plan.mediated or before.pairs is turn.state.pairs:
         return
     down = turn.down
     pauses: dict[int, list[str]] = {}
-    for lun in plan.active_active:
+    for lun in plan.mediated:
         old, serving = before.pairs[plan.pair_index[lun.id]], turn.pair(lun.id).arrays_writable
         if old.state is not PairState.SYNCHRONIZED or len(serving) != 1 or serving[0] in down.arrays:
             continue

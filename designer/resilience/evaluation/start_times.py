@@ -14,6 +14,7 @@ from designer.resilience.evaluation.vm_verdicts import (
 from designer.resilience.failover.durations import (
     start_queue_us,
 )
+from designer.resilience.failover.options import after_forced_quorum
 from designer.resilience.failover.resync_wait import copied_back_us
 
 
@@ -35,7 +36,8 @@ def time_starts(recovery: Recovery, starts: Sequence[Start]) -> None:
     on_node, queued = Counter[tuple[int, str]](), Counter[tuple[int, bool]]()
     last: dict[tuple[int, FailoverKind], int] = {}
     for start, at_us in zip(starts, begins, strict=True):
-        queue = at_us, start.option.effort >= FailoverKind.MANUAL_SWAP
+        option = start.option if recovery.quorum.winners else after_forced_quorum(start.option)
+        queue = at_us, option.effort >= FailoverKind.MANUAL_SWAP
         on_node[at_us, start.option.node] += 1
         queued[queue] += 1
         last[at_us, start.option.effort] = queued[queue]

@@ -203,7 +203,7 @@ def end_tries(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 def _is_served_to_no_node(turn: EventContext, vm_id: str) -> bool:
     """Whether the VM has an active-active volume, and no member of the cluster can use its storage."""
     plan, state = turn.plan, turn.state
-    if not any(lun.id in plan.vms[vm_id].luns for lun in plan.active_active):
+    if not any(lun.id in plan.vms[vm_id].luns for lun in plan.mediated):
         return False
     return not any(is_up(state, node_id) and has_storage(plan, state, vm_id, node_id) for node_id in plan.nodes)
 
