@@ -1,7 +1,7 @@
 """Compile a design into a run's lookup tables (``Plan``) and its initial state. Layout is not read."""
 
 from collections.abc import Iterable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import cached_property
 from operator import attrgetter
 
@@ -55,18 +55,20 @@ from designer.topology.down import Down
 from designer.topology.reach import partitions
 
 
+@dataclass(eq=False)
 class Plan:
     """A design with the lookup tables and caches of one run. Its answers are constant, but it suits one thread.
 
     ``begins_at_min`` is the time of day at which the run begins, in minutes after midnight.
     """
 
-    def __init__(self, design: Design, begins_at_min: int = 0) -> None:
-        self.design = design
-        self.begins_at_min = begins_at_min
+    design: Design
+    begins_at_min: int = 0
+
+    def __post_init__(self) -> None:
         self.procedures = ProcedureIndex()
-        self.residents = Residents(design, self.procedures)
-        self.storage = StorageAnswers(design, self.down)
+        self.residents = Residents(self.design, self.procedures)
+        self.storage = StorageAnswers(self.design, self.down)
         self._last_down: tuple[object, Down] = (None, Down())
         self._quorums: dict[tuple[Votes, Down], Quorum] = {}
         self._reached: dict[tuple[Down, str], tuple[str, ...]] = {}
