@@ -96,7 +96,7 @@ class Storage:
         return [array.id for array in self._design.arrays_in(site_id) if array.id in self._used]
 
     def _spans_sites(self, lun: LunPair) -> bool:
-        sites = {self._design.array(array).site for array in lun.arrays}
+        sites = {self._design.store(array).site for array in lun.arrays}
         return len(sites) > 1 and sites == {site.id for site in self._layout.sites}
 
     def _array_items(self, site: SiteBox, state: ClusterState) -> Iterator[SceneItem]:
@@ -217,7 +217,7 @@ class Storage:
         elif sender is None:
             marks = directed((start, end), Stroke(Role.REPLICATION, 2.4, (7.0, 5.0)), forward=False, backward=False)
         else:
-            if self._design.array(sender).site == right.id:
+            if self._design.store(sender).site == right.id:
                 start, end = end, start
             tip = towards(start, end, max(round(abs(end.x - start.x) * share), _SHORTEST_ARROW))
             pair = state.pair(lun.id)

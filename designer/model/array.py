@@ -86,6 +86,7 @@ class ReplicationTechnology(StrEnum):
     SNAPMIRROR_ACTIVE_SYNC = "snapmirror-active-sync"
     POWERSTORE_METRO = "powerstore-metro"
     S2D_CAMPUS = "s2d-campus"
+    S2D_STRETCH = "s2d-stretch"
 
 
 class PairState(StrEnum):

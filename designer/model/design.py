@@ -12,7 +12,7 @@ from designer.base.errors import IntegrityBroken, UnknownElement
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.texts import Message, msg
-from designer.model.array import Array, ConsistencyGroup, LunPair
+from designer.model.array import Array, ConsistencyGroup, LunPair, ReplicationTechnology
 from designer.model.classes import Classes
 from designer.model.design_platform import Platform
 from designer.model.era import Era
@@ -81,7 +81,7 @@ class Design(Frozen):
     sites: tuple[Site, ...] = Field(default=(), fail_fast=True)
     nodes: tuple[Node, ...] = Field(default=(), fail_fast=True)
     arrays: tuple[Array, ...] = Field(default=(), fail_fast=True)
-    pools: tuple[StoragePool, ...] = Field(default=(), max_length=1)
+    pools: tuple[StoragePool, ...] = Field(default=(), max_length=2)
     mediators: tuple[Mediator, ...] = Field(default=(), max_length=1)
     luns: tuple[LunPair, ...] = Field(default=(), fail_fast=True)
     consistency_groups: tuple[ConsistencyGroup, ...] = Field(default=(), fail_fast=True)
@@ -119,15 +119,16 @@ class Design(Frozen):
 
     @property
     def pool(self) -> StoragePool | None:
-        return self.pools[0] if self.pools else None
+        """The pool that spans both racks of a campus cluster."""
+        return next((pool for pool in self.pools if pool.site is None), None)
 
     @property
     def mediator(self) -> Mediator | None:
         return self.mediators[0] if self.mediators else None
 
     def is_pooled(self, lun: LunPair) -> bool:
-        """Whether the LUN is a volume of the storage pool rather than of an array."""
-        return bool(self.pools) and lun.r1.array == self.pools[0].id
+        """Whether the LUN is a volume of the pool that spans racks."""
+        return bool(self.pools) and self.pool is not None and lun.r1.array == self.pool.id
 
     @cached_property
     def node_ids(self) -> frozenset[str]:
@@ -238,6 +239,10 @@ class Design(Frozen):
         found = self.by_id.get(store_id)
         return found if isinstance(found, StoragePool) else self.array(store_id)
 
+    def site_of(self, store_id: str) -> str:
+        """The id of the store's site; empty for a pool that spans racks."""
+        return self.store(store_id).site or ""
+
     def lun(self, lun_id: str) -> LunPair:
         """The LUN pair with this id; raises :class:`UnknownElement`."""
         return self._element_of_type(lun_id, LunPair)
@@ -312,6 +317,7 @@ def check_integrity(design: Design) -> None:
                 target,
             )
     _check_ends(design)
+    _check_pools(design)
     _check_groups(design)
 
 
@@ -376,6 +382,7 @@ def _place_references(design: Design) -> Iterator[_Reference]:
             yield node.id, _ITS_NETWORK, nic.network, (Network,)
     for array in design.arrays:
         yield array.id, _ITS_SITE, array.site, (Site,)
+    yield from ((pool.id, _ITS_SITE, pool.site, (Site,)) for pool in design.pools if pool.site is not None)
     for mediator in design.mediators:
         if mediator.site is not None:
             yield mediator.id, _ITS_SITE, mediator.site, (Site,)
@@ -385,8 +392,10 @@ def _place_references(design: Design) -> Iterator[_Reference]:
 
 def _storage_references(design: Design) -> Iterator[_Reference]:
     arrays = {array.id for array in design.arrays}
+    pools = {pool.id for pool in design.pools}
     for lun in design.luns:
-        if not lun.arrays <= arrays and not (design.is_pooled(lun) and lun.r2 is None):
+        fits_pools = lun.r2 is None or lun.technology is ReplicationTechnology.S2D_STRETCH
+        if not lun.arrays <= arrays and not (fits_pools and lun.arrays <= pools):
             yield from ((lun.id, _ITS_ARRAY, copy.array, (Array,)) for copy in lun.copies)
         if lun.consistency_group is not None:
             yield lun.id, _ITS_CONSISTENCY_GROUP, lun.consistency_group, (ConsistencyGroup,)
@@ -411,7 +420,7 @@ def _workload_references(design: Design) -> Iterator[_Reference]:
 def _link_references(design: Design) -> Iterator[_Reference]:
     for replication in design.replication_links:
         for end in (replication.a, replication.b):
-            yield replication.id, _ITS_END, end, (Array,)
+            yield replication.id, _ITS_END, end, (Array, StoragePool)
         if replication.carried_by is not None:
             yield replication.id, _ITS_CARRIER, replication.carried_by, (NetworkLink,)
     for link in design.network_links:
@@ -464,6 +473,15 @@ def _check_ends(design: Design) -> None:
             raise _broken(
                 "writable-elsewhere", msg("{lun} is writable on an array that has no copy of it.", lun=lun.name), lun.id
             )
+
+
+def _check_pools(design: Design) -> None:
+    if len(design.pools) > max(len({pool.site for pool in design.pools} - {None}), 1):
+        text = msg("A site can have only one storage pool.")
+        raise _broken("pools-overlap", text, *(pool.id for pool in design.pools))
+    for link in design.replication_links:
+        if design.pool is not None and design.pool.id in {link.a, link.b}:
+            raise _broken("pool-replicated", msg("A pool that spans racks has no replication link."), link.id)
 
 
 def _check_groups(design: Design) -> None:

@@ -1,12 +1,14 @@
-"""The Storage Spaces Direct pool of a campus cluster, made of the drives in all nodes."""
+"""A Storage Spaces Direct pool, made of the drives in the nodes of two racks or of one site."""
 
 from enum import StrEnum
-from typing import Literal
+from typing import Literal, Self
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
+
+Copies = Literal[2, 3, 4]
 
 
 class PoolPlatform(StrEnum):
@@ -17,19 +19,26 @@ class PoolPlatform(StrEnum):
 
 
 class StoragePool(Frozen):
-    """One pool over two racks, which are the primary and secondary site.
+    """The pool of one ``site``, or without one a pool over two racks, which are the primary and secondary site.
 
-    A volume in it is a LUN without R2 whose ``r1.array`` is the pool's id. Each rack holds half of its ``copies``.
+    The copies of a LUN name the pool's id as their ``array``. Each rack holds half of a pool's ``copies``.
     ``repair_mib_s`` is the assumed rate at which missing copies are rebuilt.
     """
 
     id: IdText = "pool"
     name: str = Field(min_length=1, max_length=120)
     platform: PoolPlatform = PoolPlatform.WINDOWS_SERVER
-    copies: Literal[2, 4] = 2
+    copies: Copies = 2
     repair_mib_s: int = Field(default=500, ge=1, le=1_000_000)
+    site: IdText | None = None
+
+    @model_validator(mode="after")
+    def _check_copies(self) -> Self:
+        if self.copies == (3 if self.site is None else 4):
+            raise ValueError("a pool over two racks keeps 2 or 4 copies, and that of one site 2 or 3")
+        return self
 
     @property
-    def site(self) -> str | None:
-        """The site that holds the whole pool; None for one that spans racks."""
-        return None
+    def site_copies(self) -> int:
+        """The number of copies in one rack or site."""
+        return self.copies // 2 if self.site is None else self.copies

@@ -7,6 +7,7 @@ from designer.base.texts import msg
 from designer.model.array import ArrayFamily, LunPair, ReplicationLicence, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.mediator import Mediator
+from designer.model.pool import StoragePool
 from designer.model.storage.catalogue import OFFERED, OTHER_ARRAYS, PRODUCTS
 from designer.model.storage.product import StorageProduct, Switching, Vocabulary
 
@@ -26,7 +27,7 @@ def product_for(technology: ReplicationTechnology, family: ArrayFamily = ArrayFa
 
 def product_of(design: Design, lun: LunPair) -> StorageProduct:
     """Return the product that replicates the LUN, or would if it had a second copy."""
-    if lun.technology is not ReplicationTechnology.ARRAY or design.is_pooled(lun):
+    if lun.technology is not ReplicationTechnology.ARRAY or isinstance(design.find(lun.r1.array), StoragePool):
         return product_for(lun.technology)
     return product_for(lun.technology, design.array(lun.r1.array).family)
 

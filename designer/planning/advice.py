@@ -79,12 +79,10 @@ def check_fit(blueprint: Blueprint) -> None:
 def _misfit(blueprint: Blueprint, choice: StorageChoice) -> Message | None:
     product, plan = choice.product, plan_for(choice.product)
     if not plan.allows(blueprint.primary, blueprint.secondary):
-        return msg(
-            "{product} needs two equal racks, from 1+1 to {most}+{most} nodes, not {label}.",
-            product=product.label,
-            most=plan.most_site_nodes(blueprint.era),
-            label=blueprint.label,
-        )
+        return plan.size_misfit(product, blueprint.label)
+    if plan.copy_counts and choice.copies not in plan.copy_counts:
+        fewer, more = plan.copy_counts
+        return msg("A pool of {product} keeps {fewer} or {more} copies.", product=product.label, fewer=fewer, more=more)
     if blueprint.witness is WitnessPlace.DISK and not plan.has_disk_witness:
         return msg("{product} has no disk witness; use a file share or a cloud witness.", product=product.label)
     return plan.volumes_misfit(product, choice.volumes) if blueprint.spread else None

@@ -18,6 +18,7 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import Waiver
 from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
+from designer.model.pool import Copies
 from designer.model.products import products_of
 from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
@@ -60,7 +61,7 @@ def with_enough_drives(design: Design) -> Design:
     """Return the design with enough equal drives for its pools' volumes; sufficient drives stay as they are."""
     for pool in design.pools if design.nodes else ():
         volumes_gib = sum(lun.r1.size_gib for lun in design.luns_on(pool.id))
-        need = volumes_gib, pool.copies, min(len(design.nodes_in(node.site)) for node in design.nodes)
+        need = volumes_gib, pool.site_copies, min(len(design.nodes_in(node.site)) for node in design.nodes)
         if any(node.drives < drives_needed(*need, node.drive_gib) for node in design.nodes):
             drives, drive_gib = drives_for(*need)
             design = design.evolve(
@@ -141,7 +142,7 @@ class _Change:
 
     def result(self) -> Design:
         design = self._design
-        pools, arrays = self._plan.pools(design, self._choice.copies, self._new_id), self._arrays()
+        pools, arrays = self._plan.pools(design, self._copies(), self._new_id), self._arrays()
         stores = Stores.of(self._product, self._ends.values(), arrays, pools)
         volumes = volumes_on(design, self._choice, stores)
         links, witness = self._replication_links(stores), self._witness()
@@ -167,6 +168,11 @@ class _Change:
         parts["notes"] = tuple(note if note.about in present else note.evolve(about=None) for note in design.notes)
         waivers = remaining_waivers(design.waivers, present)
         return design.evolve(**parts, witness=witness, cluster=self._cluster(witness), waivers=waivers, layout=Layout())
+
+    def _copies(self) -> Copies:
+        """Return the chosen number of copies, or the usual one if the product does not offer that."""
+        chosen, usual = self._choice.copies, self._plan.usual_copies(min(node_counts(self._design)))
+        return chosen if chosen in self._plan.copy_counts else usual
 
     def _new_id(self, wanted: str) -> str:
         wanted = wanted[:60]
@@ -231,6 +237,8 @@ class _Change:
             for link in design.replication_links
         )
         a, b = stores.by_site.values()
+        if self._kind.has_arrays == bool(design.pools):  # the stores are replaced, and the link joins the new ones
+            links = tuple(link.evolve(a=a, b=b) for link in links)
         if any({link.a, link.b} == {a, b} for link in links):
             return links
         rate = replication_mbit(len(design.vms), port_mbit(self._product, oldest_era(design)))

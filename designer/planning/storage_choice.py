@@ -2,12 +2,12 @@
 
 from dataclasses import replace
 from enum import StrEnum
-from typing import Literal
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.era import Era, facts
+from designer.model.pool import Copies
 from designer.model.products import mediator_of, products_of
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
@@ -40,7 +40,7 @@ class StorageChoice:
     volumes: int = USUAL_VOLUMES
     paths: HostPaths = HostPaths.UNIFORM
     mediator: MediatorPlace = MediatorPlace.THIRD
-    copies: Literal[2, 4] = 2
+    copies: Copies = 2
 
     def keeping(self, paths: HostPaths | None, mediator: MediatorPlace | None) -> "StorageChoice":
         """Return the choice with those of another product's options that this one offers too."""

@@ -6,16 +6,17 @@ The wizard, the change of product, drawing by hand and the import all ask ``plan
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import count
-from typing import ClassVar, Literal
+from typing import ClassVar
 
 from designer.base.texts import Message, msg
 from designer.model.array import Array, LunCopy, LunPair
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
-from designer.model.pool import StoragePool
+from designer.model.pool import Copies, StoragePool
 from designer.model.products import products_of
 from designer.model.reference import limits
+from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
@@ -24,11 +25,15 @@ from designer.storage.capacity.logs import log_volumes, possible_logs
 from designer.storage.kind import StorageKind
 from designer.storage.kinds.pool import CampusPool
 from designer.storage.kinds.storage_replica import StorageReplica
+from designer.storage.kinds.stretched_pools import StretchedPools
 from designer.storage.lookup import kind_for
 
 MOST_RACK_NODES = 5
 """The largest rack of a campus cluster (S87)."""
+STRETCH_SITE_NODES = range(2, 9)
+"""The nodes at each site of a stretch cluster with a pool at each."""
 CAMPUS_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), CampusPool))
+STRETCH_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), StretchedPools))
 
 
 class StoragePlan:
@@ -40,10 +45,10 @@ class StoragePlan:
     # Stores
 
     has_disk_witness: ClassVar[bool] = True
-    copy_counts: ClassVar[tuple[Literal[2, 4], ...]] = ()
+    copy_counts: ClassVar[tuple[Copies, ...]] = ()
     """The numbers of data copies to choose from."""
 
-    def pools(self, design: Design, copies: Literal[2, 4], new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
+    def pools(self, design: Design, copies: Copies, new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
         """Return one pool for both sites, or the primary's and the secondary's; existing ones are kept."""
         return ()
 
@@ -54,7 +59,7 @@ class StoragePlan:
         """Return a node of ``design``, which is on another product, with the hardware to reach these stores."""
         return node.evolve(hbas=node.hbas or (limits.MIN_HOST_PATHS.value if design.pools else 0), drives=0)
 
-    def usual_copies(self, site_nodes: int) -> Literal[2, 4]:
+    def usual_copies(self, site_nodes: int) -> Copies:
         return 2
 
     # Size of the cluster
@@ -64,6 +69,10 @@ class StoragePlan:
 
     def allows(self, primary: int, secondary: int) -> bool:
         return True
+
+    def size_misfit(self, product: StorageProduct, label: str) -> Message | None:
+        """Say why :meth:`allows` refuses these node counts."""
+        return None
 
     def wanted_nodes(self, counts: Iterable[int]) -> int:
         """Return the number of nodes that each site needs, given those that the sites have."""
@@ -108,7 +117,7 @@ class _ReplicatedByNodes(StoragePlan):
         lacking = Counter(store for store, _ in groups) - Counter(lun.r1.array for lun in possible_logs(luns, vms))
         ids, logs = set(taken), []
         for store, number in lacking.items():
-            free = free_ids(f"log-{store.removeprefix('array-')[:40]}-", ids)
+            free = free_ids(f"log-{store.removeprefix('array-').removeprefix('pool-')[:40]}-", ids)
             copy = LunCopy(array=store, size_gib=limits.REPLICA_LOG_GIB.value)
             logs += [LunPair(id=(key := next(free)), name=key.upper(), r1=copy) for _ in range(number)]
         return tuple(logs)
@@ -142,11 +151,11 @@ class _Campus(_OnDrives):
 
     copy_counts = (2, 4)
 
-    def pools(self, design: Design, copies: Literal[2, 4], new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
+    def pools(self, design: Design, copies: Copies, new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
         pool = design.pool or StoragePool(id=new_id("pool"), name="S2D pool")
         return (pool.evolve(copies=copies),)
 
-    def usual_copies(self, site_nodes: int) -> Literal[2, 4]:
+    def usual_copies(self, site_nodes: int) -> Copies:
         """Return two copies in each rack where it has two nodes to hold them, otherwise one."""
         return 4 if site_nodes > 1 else 2
 
@@ -156,6 +165,14 @@ class _Campus(_OnDrives):
     def allows(self, primary: int, secondary: int) -> bool:
         return primary == secondary <= MOST_RACK_NODES
 
+    def size_misfit(self, product: StorageProduct, label: str) -> Message:
+        return msg(
+            "{product} needs two equal racks, from 1+1 to {most}+{most} nodes, not {label}.",
+            product=product.label,
+            most=MOST_RACK_NODES,
+            label=label,
+        )
+
     def wanted_nodes(self, counts: Iterable[int]) -> int:
         return max((1, *counts))
 
@@ -164,8 +181,50 @@ class _Campus(_OnDrives):
         return rack_link_mbit(site_nodes, port_mbit)
 
 
+class _Stretch(_ReplicatedByNodes, _OnDrives):
+    """A pool at each of two equal sites."""
+
+    copy_counts = (2, 3)
+
+    def pools(self, design: Design, copies: Copies, new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
+        sites = {"P": design.site_with_role(SiteRole.PRIMARY), "S": design.site_with_role(SiteRole.SECONDARY)}
+        kept = {pool.site: pool.evolve(copies=copies) for pool in design.pools if pool.site is not None}
+        return tuple(
+            kept.get(site.id)
+            or StoragePool(id=new_id(f"pool-{letter.lower()}"), name=f"Pool {letter}", site=site.id, copies=copies)
+            for letter, site in sites.items()
+            if site is not None
+        )
+
+    def usual_copies(self, site_nodes: int) -> Copies:
+        """Return a three-way mirror where a site has three nodes to hold it, otherwise a two-way mirror."""
+        return 3 if site_nodes > 2 else 2
+
+    def most_site_nodes(self, era: Era) -> int:
+        return STRETCH_SITE_NODES[-1]
+
+    def allows(self, primary: int, secondary: int) -> bool:
+        return primary == secondary and primary in STRETCH_SITE_NODES
+
+    def size_misfit(self, product: StorageProduct, label: str) -> Message:
+        return msg(
+            "{product} needs two equal sites, from {least}+{least} to {most}+{most} nodes, not {label}.",
+            product=product.label,
+            least=STRETCH_SITE_NODES[0],
+            most=STRETCH_SITE_NODES[-1],
+            label=label,
+        )
+
+    def wanted_nodes(self, counts: Iterable[int]) -> int:
+        return max((STRETCH_SITE_NODES[0], *counts))
+
+
 _ON_ARRAYS = StoragePlan()
-_PLANS: dict[type[StorageKind], StoragePlan] = {StorageReplica: _ReplicatedByNodes(), CampusPool: _Campus()}
+_PLANS: dict[type[StorageKind], StoragePlan] = {
+    StorageReplica: _ReplicatedByNodes(),
+    CampusPool: _Campus(),
+    StretchedPools: _Stretch(),
+}
 
 
 def plan_for(product: StorageProduct | None) -> StoragePlan:
@@ -173,8 +232,10 @@ def plan_for(product: StorageProduct | None) -> StoragePlan:
 
 
 def plan_of(design: Design) -> StoragePlan:
-    """Return the plan of the design's pool, even an empty one, or else of its first product."""
-    return plan_for(CAMPUS_PRODUCT if design.pool is not None else next(iter(products_of(design)), None))
+    """Return the plan of the design's pools, even empty ones, or else of its first product."""
+    if design.pools:
+        return plan_for(STRETCH_PRODUCT if design.pool is None else CAMPUS_PRODUCT)
+    return plan_for(next(iter(products_of(design)), None))
 
 
 def free_ids(prefix: str, taken: set[str]) -> Iterator[str]:

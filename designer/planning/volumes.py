@@ -14,6 +14,7 @@ from designer.model.workload import VirtualMachine
 from designer.planning.sizing.packing import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, apportion, deal, volume_size_gib
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import free_ids, plan_for
+from designer.storage.capacity.logs import log_volumes
 from designer.storage.kind import StorageKind
 from designer.storage.lookup import kind_for, kind_of
 
@@ -81,10 +82,13 @@ def volumes_on(design: Design, choice: StorageChoice, stores: Stores) -> Volumes
     replaced = _replaced(design, choice, protected)
     plan = plan_for(stores.product)
     logs = plan.needless_logs(design)
+    if stores.kind.has_arrays == bool(design.pools):  # the logs go with the stores that are replaced
+        logs = log_volumes(design)
     protected_ids, sites = {lun.id for lun in protected}, _majority_sites(design)
     kept = [
         lun
-        if stores.kind.has_arrays and lun.id not in protected_ids
+        if lun.id not in protected_ids
+        and (lun.arrays <= set(stores.by_site.values()) or _stays_on_array(design, lun, stores))
         else _converted(design, lun, stores, sites.get(lun.id, ""))
         for lun in design.luns
         if lun.id not in replaced and lun.id not in logs
@@ -136,14 +140,18 @@ def _majority_sites(design: Design) -> dict[str, str]:
     return {lun_id: counts.most_common(1)[0][0] for lun_id, counts in sites.items()}
 
 
+def _stays_on_array(design: Design, lun: LunPair, stores: Stores) -> bool:
+    return stores.kind.has_arrays and kind_of(design, lun).has_arrays
+
+
 def _converted(design: Design, lun: LunPair, stores: Stores, site_id: str) -> LunPair:
     """Return a kept LUN on the new product, synchronized and without the old product's settings."""
     product = stores.product
     if kind_of(design, lun).is_protected and product_of(design, lun) == product:
         return lun
     copies = stores.copies(site_id, lun.r1.size_gib)
-    if lun.r2 is not None and stores.kind.has_arrays:
-        at_home = design.array(lun.r2.array).site == stores.home(site_id)
+    if lun.r2 is not None and _stays_on_array(design, lun, stores):
+        at_home = design.store(lun.r2.array).site == stores.home(site_id)
         copies = {"r1": lun.r2, "r2": lun.r1} if at_home else {"r1": lun.r1, "r2": lun.r2}
     return lun.evolve(
         **copies,

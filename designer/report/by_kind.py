@@ -26,6 +26,7 @@ from designer.storage.kinds.active_active import ActiveActive
 from designer.storage.kinds.cluster_enabler import ArrayPair, ClusterEnabler
 from designer.storage.kinds.pool import CampusPool
 from designer.storage.kinds.storage_replica import StorageReplica
+from designer.storage.kinds.stretched_pools import StretchedPools
 from designer.storage.lookup import kind_for
 from designer.storage.pool_quorum import has_four_copies
 
@@ -184,6 +185,7 @@ _TEXTS: dict[type[StorageKind], StorageTexts] = {
     StorageReplica: _ReplicaTexts(),
     ActiveActive: _ActiveActiveTexts(),
     CampusPool: _PoolTexts(),
+    StretchedPools: _ReplicaTexts(),
 }
 
 

@@ -69,7 +69,7 @@ def sides_text(design: Design, luns: list[LunPair]) -> Message:
         msg(
             "{array} at {site} ({volumes})",
             array=design.name_of(array),
-            site=design.name_of(design.array(array).site),
+            site=design.name_of(design.site_of(array)),
             volumes=named(design, (lun.id for lun in luns if lun.writable_array == array)),
         )
         for array in dict.fromkeys(lun.writable_array for lun in luns)

@@ -34,7 +34,8 @@ class Access(Generic[Truth]):
 
     def stores(self, node: Node) -> dict[str, Truth]:
         """Return, for each store that the node could use, whether the way to it works. For arrays, it may be down."""
-        return self.reach.host_paths(node) | {pool_id: nodes[node.id] for pool_id, nodes in self.pools.items()}
+        own = (pool.id for pool in self._design.pools if pool.site in {None, node.site})
+        return self.reach.host_paths(node) | {pool_id: self.pools[pool_id][node.id] for pool_id in own}
 
     def reaches(self, node: Node, store: str) -> Truth:
         """Whether the node is up and can use the array or pool."""
@@ -83,7 +84,7 @@ class Access(Generic[Truth]):
         Without those links one site's nodes leave the cluster and lose their disks.
         """
         logic, reach = self._logic, self.reach
-        sites = {copy.array: self._design.store(copy.array).site or "" for copy in pair.copies}
+        sites = {copy.array: self._design.site_of(copy.array) for copy in pair.copies}
         served = (
             logic.some(
                 logic.both(reach.connected[node.id], self.reaches(node, store)) for node in self._design.nodes_in(site)

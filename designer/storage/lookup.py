@@ -10,15 +10,19 @@ from designer.storage.kinds.active_active import ActiveActive
 from designer.storage.kinds.cluster_enabler import ArrayPair, ClusterEnabler
 from designer.storage.kinds.pool import CampusPool
 from designer.storage.kinds.storage_replica import StorageReplica
+from designer.storage.kinds.stretched_pools import SiteVolume, StretchedPools
 
-_UNREPLICATED = StorageKind()
+_UNREPLICATED, _SITE_VOLUME = StorageKind(), SiteVolume()
 _KINDS: dict[Switching, StorageKind] = {
     Switching.ENABLER: ClusterEnabler(),
     Switching.EXTERNAL: ArrayPair(),
     Switching.CLUSTER: StorageReplica(),
     Switching.BOTH_ACTIVE: ActiveActive(),
     Switching.POOL: CampusPool(),
+    Switching.CLUSTER_POOLS: StretchedPools(),
 }
+_ON_ARRAYS = {Switching.POOL: Switching.EXTERNAL, Switching.CLUSTER_POOLS: Switching.CLUSTER}
+"""How a pair of arrays behaves if it is set to a product of pools."""
 
 
 def kind_for(product: StorageProduct) -> StorageKind:
@@ -27,11 +31,15 @@ def kind_for(product: StorageProduct) -> StorageKind:
 
 def kind_of(design: Design, lun: LunPair) -> StorageKind:
     """Return the kind that the volume behaves as. Asynchronous replication has one source on any array."""
+    if design.pools and (pool := pool_of(design, lun)):
+        if pool.site is None:
+            return _KINDS[Switching.POOL]
+        return _SITE_VOLUME if lun.r2 is None else _KINDS[Switching.CLUSTER_POOLS]
     if lun.r2 is None:
-        return _KINDS[Switching.POOL] if design.is_pooled(lun) else _UNREPLICATED
+        return _UNREPLICATED
     switching = switching_of(lun)
     lags = switching is Switching.BOTH_ACTIVE and lun.mode is ReplicationMode.ASYNC
-    return _KINDS[Switching.EXTERNAL if lags or switching is Switching.POOL else switching]  # a pool has no R2
+    return _KINDS[Switching.EXTERNAL if lags else _ON_ARRAYS.get(switching, switching)]
 
 
 def kinds_of(design: Design) -> tuple[StorageKind, ...]:

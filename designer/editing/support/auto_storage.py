@@ -40,7 +40,7 @@ def has_storage_at_both_sites(design: Design) -> bool:
 
 def is_replicated(design: Design) -> bool:
     """Whether there is a pool, or arrays at different sites are linked and mirror the volumes, if there are any."""
-    linked = any(design.array(link.a).site != design.array(link.b).site for link in design.replication_links)
+    linked = any(design.store(link.a).site != design.store(link.b).site for link in design.replication_links)
     return spans_racks(design) or (linked and (not design.luns or any(lun.r2 for lun in design.luns)))
 
 
@@ -106,7 +106,7 @@ def with_node_storage(before: Design, design: Design, node: Node) -> Design:
 
 def _is_written_elsewhere(design: Design, volume: LunPair, site_id: str) -> bool:
     is_one_sided = volume.r2 is not None and kind_for(platform_of(design).product).has_one_source
-    return is_one_sided and design.array(volume.writable_array).site != site_id
+    return is_one_sided and design.store(volume.writable_array).site != site_id
 
 
 def _new_volume(design: Design, vm: VirtualMachine, product: StorageProduct, *, shared: bool) -> LunPair:

@@ -63,7 +63,7 @@ def fail_volumes_back(turn: EventContext) -> None:
         if lun.id in done or not (is_away and plan.kinds[lun.id].stays_behind(lun)):
             continue
         case = case_of(plan, turn.state)
-        there = plan.design.nodes_in(plan.design.array(lun.writable_array).site)
+        there = plan.design.nodes_in(plan.design.site_of(lun.writable_array))
         able = [n.id for n in there if is_up(turn.state, n.id) and lun.writable_array in case.arrays_reached(n.id)]
         if able:
             turn.cause = cause

@@ -1,5 +1,7 @@
 """One record for each storage product (docs/storage). No other module names a product."""
 
+from dataclasses import replace
+
 from designer.base.texts import msg, msg_in
 from designer.model.array import (
     MIRRORVIEW_FAMILIES,
@@ -225,6 +227,16 @@ S2D_CAMPUS = StorageProduct(
     first_era=Era.W2025,
 )
 
+S2D_STRETCH = replace(
+    STORAGE_REPLICA,
+    id="s2d-stretch",
+    label="Storage Spaces Direct stretch",
+    technology=ReplicationTechnology.S2D_STRETCH,
+    switching=Switching.CLUSTER_POOLS,
+    array=None,
+    first_era=Era.W2025,
+)
+
 RECOVERPOINT = StorageProduct(
     id="recoverpoint",
     label="RecoverPoint",
@@ -253,6 +265,7 @@ OFFERED: tuple[StorageProduct, ...] = (
     VPLEX_METRO,
     STORAGE_REPLICA,
     S2D_CAMPUS,
+    S2D_STRETCH,
     SRDF_CE,
     MIRRORVIEW_CE,
 )

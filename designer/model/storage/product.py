@@ -16,13 +16,15 @@ class Switching(StrEnum):
 
     ``ENABLER``: a Cluster Enabler resource swaps the arrays' roles. ``CLUSTER``: the nodes replicate, and the direction
     follows the volume's owner. ``BOTH_ACTIVE``: nobody, because both arrays present the volume. ``POOL``: nobody,
-    because the copies lie on the nodes' own drives in one pool. ``EXTERNAL``: a product outside the cluster.
+    because the copies lie on the nodes' own drives in one pool. ``CLUSTER_POOLS``: as ``CLUSTER``, between a pool at
+    each site. ``EXTERNAL``: a product outside the cluster.
     """
 
     ENABLER = "enabler"
     CLUSTER = "cluster"
     BOTH_ACTIVE = "both-active"
     POOL = "pool"
+    CLUSTER_POOLS = "cluster-pools"
     EXTERNAL = "external"
 
 

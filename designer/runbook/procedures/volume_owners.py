@@ -51,7 +51,7 @@ def _volumes(design: Design) -> list[LunPair]:
 
 def _usual_site(design: Design, lun: LunPair) -> str:
     """Return the site that runs most of the volume's VMs; in a tie, that of its preferred array."""
-    preferred = design.array(lun.writable_array).site
+    preferred = design.site_of(lun.writable_array)
     vms = Counter(design.node(vm.node).site for vm in design.vms if lun.id in vm.luns)
     return max((preferred, *vms), key=lambda site_id: vms[site_id])
 

@@ -9,6 +9,7 @@ from designer.storage.kind import StorageKind
 from designer.storage.kinds.active_active import ActiveActive
 from designer.storage.kinds.pool import CampusPool
 from designer.storage.kinds.storage_replica import StorageReplica
+from designer.storage.kinds.stretched_pools import StretchedPools
 from designer.storage.lookup import kinds_of
 from designer.storage.selection import is_campus
 
@@ -16,6 +17,7 @@ _STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
     CampusPool: (PoolSteps(),),
     ActiveActive: (ActiveActiveSteps(),),
     StorageReplica: (ReplicaSteps(),),
+    StretchedPools: (ReplicaSteps(),),
 }
 """A kind that combines others lists the steps of each. Array pairs need only the procedures' own steps."""
 

@@ -151,7 +151,7 @@ def reverse_manually(design: Design, vm: VirtualMachine, node: Node) -> tuple[Co
     ]
     if not stuck or any(not facts(member.os).storage_replica for member in design.nodes):
         return ()
-    at_home = design.array(stuck[0].r1.array).site == node.site
+    at_home = design.site_of(stuck[0].r1.array) == node.site
     mirrors = mirrors_of(design, (lun.id for lun in stuck))
     text = "\n".join(reverse_replica(mirror, design.cluster.name, home=at_home) for mirror in mirrors)
     return (Command(text, _SOURCES, by_hand=True, runs_on=ANY_NODE),)
@@ -165,7 +165,7 @@ def _volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site)
         design, msg("Replication resumes automatically, and its direction cannot be reversed until it has caught up.")
     )
     shared = (lun for lun in luns if lun.csv and kind_of(design, lun).reverses_automatically(design, lun))
-    volumes = list({lun.id: lun for lun in shared if design.array(lun.writable_array).site == home.id}.values())
+    volumes = list({lun.id: lun for lun in shared if design.site_of(lun.writable_array) == home.id}.values())
     nodes = design.nodes_in(to.id)[: len(volumes)]
     if nodes:
         yield Step(
@@ -314,8 +314,8 @@ def _groups(design: Design) -> tuple[tuple[LunPair, ...], ...]:
 def _ends(design: Design, luns: tuple[LunPair, ...]) -> tuple[str, str]:
     """Return a source node, preferably the VM's host, and a destination node."""
     written = luns[0].writable_array
-    here = design.array(written).site
-    there = next((design.array(copy.array).site for copy in luns[0].copies if copy.array != written), here)
+    here = design.site_of(written)
+    there = next((design.site_of(copy.array) for copy in luns[0].copies if copy.array != written), here)
     homes = [vm.node for vm in design.vms if luns[0].id in vm.luns and design.node(vm.node).site == here]
     return _first(design, [*homes, *(node.id for node in design.nodes_in(here))]), _first(
         design, [node.id for node in design.nodes_in(there)]

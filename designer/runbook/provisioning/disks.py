@@ -146,7 +146,7 @@ def resource_name(design: Design, lun: LunPair) -> str:
 
 def node_beside(design: Design, array_id: str) -> str:
     """Return the name of a node at the array's site."""
-    return (design.nodes_in(design.array(array_id).site) or design.nodes)[0].name
+    return (design.nodes_in(design.site_of(array_id)) or design.nodes)[0].name
 
 
 def _disk_count(design: Design) -> int:

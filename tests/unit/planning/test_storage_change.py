@@ -199,5 +199,5 @@ def test_sizes_by_arithmetic():
     assert node_memory_mib(made(ACTIVECLUSTER, vms=120, mix=GENERAL).vms, 3, 10) == 512 * 1024
     assert volume_size_gib(4740, shared=True) == 6000
     # Two copies of 10,000 GiB on two nodes fill six drives each, and one is spare.
-    assert drives_for(10_000, 4, 2) == (7, 1788)
+    assert drives_for(10_000, 2, 2) == (7, 1788)
     assert apportion({"p": 9, "s": 1, "none": 0}, 3) == ("p", "s", "p")
