@@ -141,7 +141,7 @@ def volume_size_gib(used_gib: float, *, shared: bool) -> int:
 
 
 def drives_needed(volumes_gib: int, copies: int, rack_nodes: int, drive_gib: int) -> int:
-    """Return the drives per node at which a rack or site holds this many copies, with a spare drive's space per node."""
+    """Return the drives per node at which a site holds this many copies, with a spare drive's space per node."""
     return max(_FEWEST_DRIVES, ceil(volumes_gib * copies / rack_nodes / drive_gib) + 1)
 
 
