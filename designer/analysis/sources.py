@@ -392,6 +392,14 @@ SOURCES: dict[str, Source] = {
         "www.dell.com/support/manuals/en-us/dell-emc-metro-node/vplex_pub_admin_guide_metro_node/"
         "auto-resume-at-loser?guid=guid-b060eb86-d9cc-456a-ad6c-6ce479020059",
     ),
+    "S197": Source(
+        "Microsoft: Create an Azure Stack HCI cluster using Windows PowerShell",
+        "github.com/MicrosoftDocs/azure-stack-docs, azure-stack/hci/deploy/create-cluster-powershell.md",
+    ),
+    "S198": Source(
+        "Microsoft: Create stretched cluster volumes and set up replication",
+        "github.com/MicrosoftDocs/azure-stack-docs, azure-stack/hci/manage/create-stretched-volumes.md",
+    ),
 }
 
 

@@ -37,8 +37,9 @@ from designer.film.closeup_layout import (
 )
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH, LunLook, lun_box, lun_marks
 from designer.film.closeup_surroundings import FAILED, card_marks
-from designer.model.array import LunPair, PairState
+from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
+from designer.model.pool import StoragePool
 from designer.model.products import product_of, words_of
 from designer.storage.access import reachable_arrays
 from designer.storage.arbitration import lacks_preference
@@ -93,15 +94,19 @@ class Storage:
             yield self._pair_label([lun for _, lun in mirrored], state)
 
     def _arrays(self, site_id: str) -> list[str]:
-        return [array.id for array in self._design.arrays_in(site_id) if array.id in self._used]
+        return [store for store in self._stores_at(site_id) if store in self._used]
+
+    def _stores_at(self, site_id: str) -> list[str]:
+        stores: tuple[Array | StoragePool, ...] = (*self._design.arrays, *self._design.pools)
+        return [store.id for store in stores if store.site == site_id]
 
     def _spans_sites(self, lun: LunPair) -> bool:
-        sites = {self._design.store(array).site for array in lun.arrays}
+        sites = {self._design.site_of(array) for array in lun.arrays}
         return len(sites) > 1 and sites == {site.id for site in self._layout.sites}
 
     def _array_items(self, site: SiteBox, state: ClusterState) -> Iterator[SceneItem]:
         design, down = self._design, down_of(state).arrays
-        arrays = self._arrays(site.id) or [array.id for array in design.arrays_in(site.id)]
+        arrays = self._arrays(site.id) or self._stores_at(site.id)
         if not arrays:
             return
         rows = [(row, lun) for row, lun in enumerate(self.luns) if lun.arrays.intersection(arrays)]
@@ -217,7 +222,7 @@ class Storage:
         elif sender is None:
             marks = directed((start, end), Stroke(Role.REPLICATION, 2.4, (7.0, 5.0)), forward=False, backward=False)
         else:
-            if self._design.store(sender).site == right.id:
+            if self._design.site_of(sender) == right.id:
                 start, end = end, start
             tip = towards(start, end, max(round(abs(end.x - start.x) * share), _SHORTEST_ARROW))
             pair = state.pair(lun.id)
@@ -241,7 +246,7 @@ class Storage:
         role = Role.FAILED if any(self._is_cut(lun, state) for lun in luns) else Role.REPLICATION
         marks = list(label(self._lettering, words, self._between(top + LUN_TOP - 8), role=role).marks)
         named = [lun for lun in luns if look_of(self._design, lun).names_product]
-        note: Message | str = product_of(self._design, named[0]).label if named else ""
+        note: Message | str = look_of(self._design, named[0]).replicator if named else ""
         if _is_swapping(state.procedure_of(self._migration.vm)):
             note = look_of(self._design, (named or luns)[0]).reversal
         if note:

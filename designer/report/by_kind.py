@@ -179,13 +179,39 @@ class _PoolTexts(StorageTexts):
         return msg("A drive or volume is not healthy, or a repair job does not finish.")
 
 
+class _StretchedPoolTexts(_ReplicaTexts):
+    def architecture(self, design: Design) -> Message:
+        return msg("At each site the nodes' own drives form a pool, and Storage Replica joins the two pools.")
+
+    def principle(self, product: StorageProduct) -> Message:
+        pools = msg("Storage Spaces Direct joins the drives of each site's nodes into a pool that only they can use.")
+        return sentences(pools, super().principle(product))
+
+    def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterator[Fact]:
+        yield from super().facts(design, product, luns)
+        for pool in design.pools:
+            copies = msg("Copies"), msg("mirror, {copies} copies", copies=pool.copies)
+            for label, value in (copies, *capacity_facts(design, pool)):
+                yield msg("{name} – {facts}", name=pool.name, facts=label), value
+
+    def quorum(self, design: Design, product: StorageProduct) -> Message:
+        return msg(
+            "The volumes come online at the site that has the cluster's quorum. Each pool also has a quorum of its "
+            "own: the site's surviving nodes need more than half of its drives, or exactly half and the owner of the "
+            "pool."
+        )
+
+    def alert(self, product: StorageProduct) -> Message:
+        return sentences(super().alert(product), _PoolTexts().alert(product))
+
+
 _TEXTS: dict[type[StorageKind], StorageTexts] = {
     ArrayPair: StorageTexts(),
     ClusterEnabler: StorageTexts(),
     StorageReplica: _ReplicaTexts(),
     ActiveActive: _ActiveActiveTexts(),
     CampusPool: _PoolTexts(),
-    StretchedPools: _ReplicaTexts(),
+    StretchedPools: _StretchedPoolTexts(),
 }
 
 

@@ -91,7 +91,9 @@ def paths_text(design: Design) -> Message:
 
 def capacity_facts(design: Design, pool: StoragePool) -> Iterator[Fact]:
     capacity = capacity_of(design, pool)
-    drives = msg_n("{n} drive", "{n} drives", sum(node.drives for node in design.nodes))
+    drives = msg_n(
+        "{n} drive", "{n} drives", sum(node.drives for node in design.nodes if pool.site in {None, node.site})
+    )
     yield msg("Raw capacity"), msg("{size} ({drives})", size=_size(capacity.raw_gib), drives=drives)
     yield msg("Reserve for repairs"), _size(capacity.reserve_gib)
     yield msg("Usable capacity"), _size(capacity.usable_gib)

@@ -22,8 +22,9 @@ OWN_WORDS = {
     r"MirrorView|naviseccli": {"mirrorview-ce"},
     r"\bR[12]\b(?<!20\d\d.R2)": {"srdf-ce", "mirrorview-ce", "srdf-metro"},
     r"Cluster Enabler|changes sides|\bswap": {"srdf-ce", "mirrorview-ce"},
-    r"Storage Replica\b|SRPartnership": {"storage-replica"},
-    r"Storage Spaces Direct|\bS2D\b": {"s2d-campus"},
+    r"Storage Replica\b|SRPartnership": {"storage-replica", "s2d-stretch"},
+    r"Storage Spaces Direct|\bS2D\b": {"s2d-campus", "s2d-stretch"},
+    r"\b[Rr]acks?\b": {"s2d-campus"},
     r"ActiveCluster|purepod": {"activecluster"},
     r"Peer Persistence|rcopy": {"peer-persistence"},
     r"[Ss]nap[Mm]irror": {"snapmirror-active-sync"},
@@ -43,6 +44,10 @@ def foreign_words(product: StorageProduct, text: str) -> list[str]:
     patterns = (pattern for pattern, owners in OWN_WORDS.items() if product.id not in owners)
     found = (match for pattern in patterns for match in re.finditer(pattern, text))
     return list(dict.fromkeys(text[max(0, match.start() - 50) : match.end() + 40] for match in found))
+
+
+def smallest(product: StorageProduct) -> str:
+    return "2+2" if product.id == "s2d-stretch" else "1+1"
 
 
 def strings_in(data: Any) -> Iterator[str]:
@@ -67,7 +72,7 @@ def product(request: pytest.FixtureRequest) -> StorageProduct:
 def project(product: StorageProduct, tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("product") / "design.geocluster"
     era = "2012r2" if product.switching is Switching.ENABLER else "2025"
-    options = ["--nodes", "1+1", "--vms", "2", "--era", era, "--witness", "third", "--storage", product.id]
+    options = ["--nodes", smallest(product), "--vms", "2", "--era", era, "--witness", "third", "--storage", product.id]
     assert main(["new", str(path), *options]) == 0
     return path
 
@@ -118,8 +123,8 @@ def test_the_availability_is_estimated(run: Run) -> None:
     assert re.search(r"99\.\d+\s%", run("availability"))
 
 
-def test_the_design_is_compared(run: Run) -> None:
-    assert "1+1" in run("compare")
+def test_the_design_is_compared(product: StorageProduct, run: Run) -> None:
+    assert smallest(product) in run("compare")
 
 
 def test_only_a_cluster_enabler_is_configured(
@@ -157,8 +162,8 @@ def test_no_single_fault_violates_an_invariant(run: Run) -> None:
 
 
 @pytest.mark.slow
-def test_the_shapes_are_swept(run: Run) -> None:
-    assert "1+1" in run("sweep", "--max", "1+1", "--executor", "none")
+def test_the_shapes_are_swept(product: StorageProduct, run: Run) -> None:
+    assert smallest(product) in run("sweep", "--max", smallest(product), "--executor", "none")
 
 
 @pytest.mark.slow

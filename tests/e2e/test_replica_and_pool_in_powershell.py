@@ -33,3 +33,14 @@ def test_every_partnership_is_restricted_to_the_replication_network(tmp_path: Pa
     assert [event for event in build.events if event.startswith("constrained: ")] == [
         f"constrained: {group} to {REPLICATION_SUBNET}" for group in ("CSV-01", "CSV-02")
     ]
+
+
+def test_each_sites_pool_gets_its_side_of_every_volume(tmp_path: Path) -> None:
+    design = life.on("s2d-stretch")
+
+    build = perform(design, {"build": {"Run": "Build"}}, tmp_path)["build"]
+
+    assert build.error is None
+    created = {event.removeprefix("created: ") for event in build.events if event.startswith("created: ")}
+    assert {"CSV-01 at site-p", "CSV-01 copy at site-s"} <= created
+    assert len(created) == 8  # two volumes, each with a data and a log volume at both sites

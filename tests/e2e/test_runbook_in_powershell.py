@@ -76,8 +76,17 @@ DESIGNS = {
     "srdf-metro": lambda: on("srdf-metro", witness=WitnessPlace.DISK),
     "storage-replica": lambda: tuned(on("storage-replica")),
     "s2d-campus": lambda: on("s2d-campus"),
+    "s2d-stretch": lambda: on("s2d-stretch"),
 }
-PROMOTED = ["article", "file-server", "srdf-ce", "mirrorview-ce-forced", "srdf-manual", "storage-replica"]
+PROMOTED = [
+    "article",
+    "file-server",
+    "srdf-ce",
+    "mirrorview-ce-forced",
+    "srdf-manual",
+    "storage-replica",
+    "s2d-stretch",
+]
 """The designs in which a command promotes a stale copy."""
 REFUSED = {
     "Get-ClusterNode -Site 'P1'": "parameter name 'Site'",

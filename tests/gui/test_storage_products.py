@@ -27,11 +27,20 @@ from designer.model.array import PairState
 from designer.model.era import Era
 from designer.model.products import products_of
 from designer.model.project import Project
-from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, SNAPMIRROR_ACTIVE_SYNC, STORAGE_REPLICA
+from designer.model.storage.catalogue import (
+    ACTIVECLUSTER,
+    OFFERED,
+    S2D_CAMPUS,
+    S2D_STRETCH,
+    SNAPMIRROR_ACTIVE_SYNC,
+    STORAGE_REPLICA,
+)
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_change import StorageChoice
 
-TODAY = pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS], ids=lambda one: one.id)
+TODAY = pytest.mark.parametrize(
+    "product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, S2D_STRETCH], ids=lambda one: one.id
+)
 
 
 def project_on(product) -> Project:

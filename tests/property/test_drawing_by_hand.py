@@ -24,6 +24,7 @@ from designer.model.storage.product import StorageProduct
 from designer.planning.advice import advised, products_for, todays_blueprint
 from designer.planning.blueprint import WitnessPlace, build
 from designer.planning.storage_choice import runs_on, usual_choice
+from designer.planning.storage_plans import plan_for
 from designer.resilience.evaluation.matrix import matrix
 
 DESIGN = "design-1"
@@ -85,7 +86,7 @@ def recovery_times_s(design: Design) -> dict[str, float]:
 @pytest.mark.parametrize("seed", SEEDS)
 def test_any_order_fails_like_the_wizards_design(product: StorageProduct, seed: int) -> None:
     chance, era = random.Random(f"{product.id}{seed}"), product.usual_era
-    shape = chance.choice([(1, 1), (2, 2)] + ([] if product.array is None else [(2, 1)]))
+    shape = chance.choice([shape for shape in ((1, 1), (2, 2), (2, 1)) if plan_for(product).allows(*shape)])
     usual = replace(todays_blueprint(), primary=shape[0], secondary=shape[1], vms=4, era=era, mix=None)
     storage, spread = usual_choice(product, *shape), chance.random() < 0.5
     wizards = build(advised(replace(usual, storage=storage, spread=spread, witness=WitnessPlace.THIRD)))

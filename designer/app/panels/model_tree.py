@@ -253,7 +253,7 @@ class ModelTree(QWidget):
 
 
 def _branches(design: Design) -> _Branches:
-    """Return the tree's structure. A LUN is listed under the array of its R1 copy."""
+    """Return the tree's structure. A LUN is listed under the array or pool of its first copy."""
     witness = () if design.witness is None else (design.witness,)
     storage: tuple[Element, ...] = (*design.pools, *design.mediators)
     members = (
@@ -271,11 +271,10 @@ def _branches(design: Design) -> _Branches:
         **{site.id: _ids((*design.nodes_in(site.id), *design.arrays_in(site.id))) for site in design.sites},
         **{node.id: _ids(design.vms_on(node.id)) for node in design.nodes},
         **{
-            array.id: _ids(lun for lun in design.luns_on(array.id) if lun.r1.array == array.id)
-            for array in design.arrays
+            store: _ids(lun for lun in design.luns_on(store) if lun.r1.array == store)
+            for store in _ids((*design.arrays, *design.pools))
         },
         **sections,
-        **{pool.id: _ids(design.luns_on(pool.id)) for pool in design.pools},
     }
 
 

@@ -84,7 +84,8 @@ def _pool_band(design: Design, pool: StoragePool, sites: dict[str, Rect], cards:
     """Return the pool's rectangle: across its sites, below their nodes."""
     racks = around([sites[site.id] for site in sites_of_pool(design, pool)] or [_EMPTY])
     top = max((cards[node.id].bottom for node in design.nodes), default=racks.y + SITE_HEAD) + POOL_GAP
-    return Rect(racks.x + SITE_PADDING, top, max(racks.width - 2 * SITE_PADDING, 2 * NODE_WIDTH), POOL_HEIGHT)
+    width = max(racks.width - 2 * SITE_PADDING, NODE_WIDTH * (1 if pool.site else 2))
+    return Rect(racks.x + SITE_PADDING, top, width, POOL_HEIGHT)
 
 
 def home_of_witness(design: Design) -> str | None:

@@ -49,7 +49,7 @@ class ReplicationLook:
         """The product's name, with the transport if hosts replicate; empty if no product is named."""
         if self.product is None:
             return ""
-        label = self.product.label
+        label = look_of(self.design, self.luns[0]).replicator
         return f"{label} · {self.link.protocol.value.upper()}" if self.is_between_hosts else label
 
     @property

@@ -23,7 +23,7 @@ from designer.model.products import product_of
 from designer.model.site import Site
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
-from designer.storage.capacity.pool_capacity import pool_capacity
+from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.usage import volume_usage
 
 _GIB_PER_TIB = 1024
@@ -85,10 +85,7 @@ class StorageCards:
         if not arrays.has_strip(self.lettering):
             return
         slots, log_slots = arrays.slots_with_logs(len(data), len(logs))
-        for lun, slot in zip(logs, log_slots, strict=False):
-            marks, place = arrays.log_volume(Rect(0, 0, slot.width, slot.height)), slot.moved(rect.x, rect.y)
-            hint = msg("{name} – {facts}", name=lun.name, facts=arrays.sign_name(arrays.VolumeSign.LOG))
-            yield placed(f"{lun.id}@{array.id}", marks, place, 2, part_of=array.id, element_id=lun.id, hint=hint)
+        yield from _log_items(array.id, rect, logs, log_slots)
         for lun, slot in zip(data, slots, strict=False):
             yield _lun_item(
                 lun.id,
@@ -115,7 +112,7 @@ class StorageCards:
         return msg("I/O stopped") if luns and has_lost and not serving else None
 
     def _pool(self, pool: StoragePool) -> Iterator[SceneItem]:
-        rect, volumes = self.placing.cards[pool.id], self.design.luns_on(pool.id)
+        rect = self.placing.cards[pool.id]
         racks = sorted(sites_of_pool(self.design, pool), key=lambda site: self.placing.sites[site.id].x)[:2]
         health = self.condition.health_of(pool.id)
         facts = pool_facts(self.design, pool)
@@ -126,17 +123,24 @@ class StorageCards:
         yield placed(pool.id, pools.pool_band(look, self.lettering), rect, arrays.RADIUS, hint=hint, title=pool.name)
         for shelf, rack in zip(shelves, racks, strict=True):
             state = health if health is Health.DOWN else self.condition.health_of(path_key(pool.id, rack.id))
-            slots = pools.volume_slots(shelf, [lun.name for lun in volumes], self.lettering)
-            if volumes and not slots:
-                count = msg_n("{n} volume", "{n} volumes", len(volumes))
-                marks = pools.volume_tile(count, shelf, None, health=state, lettering=self.lettering)
-                place, names = shelf.moved(rect.x, rect.y), msg("{items}", items=tuple(lun.name for lun in volumes))
-                yield placed(f"{pool.id}@{rack.id}", marks, place, 4, part_of=pool.id, element_id=pool.id, hint=names)
-            for lun, slot in zip(volumes, slots, strict=False):
-                fill = self._fills.get(lun.id)
-                marks = pools.volume_tile(lun.name, slot, fill, health=state, lettering=self.lettering)
-                place, words = slot.moved(rect.x, rect.y), _volume_hint(lun.name, fill)
-                yield placed(f"{lun.id}@{rack.id}", marks, place, 4, part_of=pool.id, element_id=lun.id, hint=words)
+            yield from self._shelf(pool, rack, shelf, state)
+
+    def _shelf(self, pool: StoragePool, rack: Site, shelf: Rect, state: Health) -> Iterator[SceneItem]:
+        rect, luns = self.placing.cards[pool.id], self.design.luns_on(pool.id)
+        logs, volumes = [lun for lun in luns if lun.id in self._logs], [lun for lun in luns if lun.id not in self._logs]
+        shelf, log_slots = pools.log_slots(shelf, len(logs))
+        yield from _log_items(pool.id, rect, logs, log_slots)
+        slots = pools.volume_slots(shelf, [lun.name for lun in volumes], self.lettering)
+        if volumes and not slots:
+            count = msg_n("{n} volume", "{n} volumes", len(volumes))
+            marks = pools.volume_tile(count, shelf, None, health=state, lettering=self.lettering)
+            place, names = shelf.moved(rect.x, rect.y), msg("{items}", items=tuple(lun.name for lun in volumes))
+            yield placed(f"{pool.id}@{rack.id}", marks, place, 4, part_of=pool.id, element_id=pool.id, hint=names)
+        for lun, slot in zip(volumes, slots, strict=False):
+            fill, writable = self._fills.get(lun.id), lun.r2 is None or self._is_written_at(lun, pool.id)
+            marks = pools.volume_tile(lun.name, slot, fill, health=state, lettering=self.lettering, writable=writable)
+            place, words = slot.moved(rect.x, rect.y), _volume_hint(lun.name, fill)
+            yield placed(f"{lun.id}@{rack.id}", marks, place, 4, part_of=pool.id, element_id=lun.id, hint=words)
 
     def _pool_state(self, pool: StoragePool) -> Message:
         health, done = self.condition.health_of(pool.id), self.condition.progress.get(pool.id)
@@ -148,13 +152,13 @@ class StorageCards:
 
     def _rack_caption(self, pool: StoragePool, rack: Site) -> Message:
         drives = msg_n("{n} drive", "{n} drives", sum(node.drives for node in self.design.nodes_in(rack.id)))
-        return msg("{name} · {facts}", name=_copies(pool.copies // (1 if pool.site else 2)), facts=drives)
+        role = role_label(self.design, pool.id, self.condition)
+        return msg("{name} · {facts}", name=role or _copies(pool.site_copies), facts=drives)
 
 
 def pool_facts(design: Design, pool: StoragePool) -> Message:
     """``4 volumes · 24 TiB usable of 56 TiB raw``."""
-    capacity = pool_capacity(design)
-    assert capacity is not None
+    capacity = capacity_of(design, pool)
     return msg(
         "{volumes} · {usable} usable of {raw} raw",
         volumes=msg_n("{n} volume", "{n} volumes", len(design.luns_on(pool.id))),
@@ -176,6 +180,13 @@ def role_label(design: Design, array_id: str, condition: Condition) -> Message |
     if isinstance(words.source, str):
         return f"{leading} {words.source} · {len(luns) - leading} {words.target}"
     return msg("{role} {n}/{total}", role=words.source, n=leading, total=len(luns))
+
+
+def _log_items(store_id: str, card: Rect, logs: Sequence[LunPair], slots: Sequence[Rect]) -> Iterator[SceneItem]:
+    for lun, slot in zip(logs, slots, strict=False):
+        marks, place = arrays.log_volume(Rect(0, 0, slot.width, slot.height)), slot.moved(card.x, card.y)
+        hint = msg("{name} – {facts}", name=lun.name, facts=arrays.sign_name(arrays.VolumeSign.LOG))
+        yield placed(f"{lun.id}@{store_id}", marks, place, 2, part_of=store_id, element_id=lun.id, hint=hint)
 
 
 def _size(gib: int) -> Message:

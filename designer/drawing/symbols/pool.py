@@ -1,4 +1,4 @@
-"""The storage pool: one band across both racks, with each rack's copies of the volumes."""
+"""The storage pool: one band across its site or both racks, with their copies of the volumes."""
 
 from collections.abc import Sequence
 from functools import lru_cache
@@ -26,6 +26,7 @@ _GAUGE_UP_TO, _CAPTIONS_UP_TO = 21.0, 22.0
 _MIDDLE = 120.0
 """Least width between the two racks' volumes, for the mirror's arrow."""
 _WIDEST_TILE, _NAMED_TILE = 132.0, 44.0
+_LOG_PITCH = 14.0
 _NAME = Style(13, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
 _TILE = Style(10.5, Face.MEDIUM)
@@ -96,8 +97,20 @@ def shelves_of(band: Rect, racks: Sequence[Rect], lettering: Lettering) -> tuple
         spare = max(_PADDING, (_MIDDLE - racks[1].x + racks[0].right) / 2)
         inner, outer = racks[0].right - band.x - spare, racks[1].x - band.x + spare
     height = max(_SHELF_HEIGHT, 1.25 * lettering.least)
-    spans = ((_PADDING, inner), (outer, band.width - _PADDING))[: len(racks)]
+    spans = (
+        ((_PADDING, inner), (outer, band.width - _PADDING))
+        if len(racks) > 1
+        else ((_PADDING, band.width - _PADDING),) * len(racks)
+    )
     return tuple(Rect(left, POOL_HEIGHT - _PADDING - height, right - left, height) for left, right in spans)
+
+
+def log_slots(shelf: Rect, count: int) -> tuple[Rect, tuple[Rect, ...]]:
+    """Return what is left of the shelf, and a narrow slot at its right end for each log volume."""
+    pitch = min(_LOG_PITCH, shelf.width / 4 / max(count, 1))
+    rest = Rect(shelf.x, shelf.y, shelf.width - count * pitch, shelf.height)
+    slots = (Rect(rest.right + (index + 0.3) * pitch, shelf.y, 0.7 * pitch, shelf.height) for index in range(count))
+    return rest, tuple(slots)
 
 
 def volume_slots(shelf: Rect, names: Sequence[str], lettering: Lettering) -> tuple[Rect, ...]:
@@ -113,13 +126,15 @@ def volume_slots(shelf: Rect, names: Sequence[str], lettering: Lettering) -> tup
 
 @lru_cache(maxsize=1024)
 def volume_tile(
-    name: Message | str, slot: Rect, fill: float | None, *, health: Health, lettering: Lettering
+    name: Message | str, slot: Rect, fill: float | None, *, health: Health, lettering: Lettering, writable: bool = True
 ) -> tuple[Mark, ...]:
-    """Draw one rack's copies of a volume, corner at the origin; dashed if they are missing or stale."""
+    """Draw the copies of a volume, corner at the origin; dashed if missing or stale, tinted if writable."""
     box = Rect(0, 0, slot.width, slot.height)
     whole = health is Health.UP
     stroke = Stroke(Role.REPLICATION, lettering.weight) if whole else Stroke(Role.OFFLINE, lettering.weight, (3.0, 2.0))
-    marks: list[Mark] = [card(box.grown(-0.5), _INSET, Role.REPLICATION_TINT if whole else Role.PANEL, stroke)]
+    marks: list[Mark] = [
+        card(box.grown(-0.5), _INSET, Role.REPLICATION_TINT if whole and writable else Role.PANEL, stroke)
+    ]
     room, size = box.width - 2 * _INSET, lettering.size(_TILE)
     has_gauge = size <= _GAUGE_UP_TO
     y = baseline(13 if fill is not None and has_gauge else box.centre.y, size)

@@ -6,6 +6,7 @@ from designer.base.texts import Message, msg
 from designer.drawing.symbols.display_state import PairLook
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
+from designer.model.products import product_of
 from designer.storage.arbitration import arbitration_of
 from designer.storage.kind import StorageKind
 from designer.storage.kinds.active_active import ActiveActive
@@ -33,6 +34,11 @@ class VolumeLook:
 
     def __init__(self, design: Design, lun: LunPair) -> None:
         self._design, self._lun = design, lun
+
+    @property
+    def replicator(self) -> str:
+        """The name of what replicates the volume."""
+        return product_of(self._design, self._lun).label
 
     @property
     def is_two_way(self) -> bool:
@@ -63,6 +69,10 @@ class _ClusterEnablerLook(VolumeLook):
 class _StorageReplicaLook(VolumeLook):
     is_between_hosts = True
     closed_copy = msg("not mounted")
+
+    @property
+    def replicator(self) -> str:
+        return "Storage Replica"
 
     def leading_store(self, pair: PairLook) -> str:
         return pair.writable or pair.source

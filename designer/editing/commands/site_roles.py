@@ -90,7 +90,7 @@ def _moves(design: Design, across: Mapping[str, str]) -> dict[str, str]:
 
 def _spans_sites(design: Design, lun: LunPair, across: Mapping[str, str]) -> bool:
     """Whether the pair has one copy at each of the two sites."""
-    return {design.store(copy.array).site for copy in lun.copies} == set(across)
+    return {design.site_of(copy.array) for copy in lun.copies} == set(across)
 
 
 def _independent_vms(design: Design, vm_ids: Iterable[str]) -> set[str]:

@@ -273,10 +273,13 @@ class _PasteContext:
         """Return the pool or mediator to add, or None if the design already has one."""
         there = self.design.pools if isinstance(element, StoragePool) else self.design.mediators
         if there:
-            self.met[element.id] = there[0].id
+            self.met[element.id] = next((other for other in there if other.site == element.site), there[0]).id
             return None
         if isinstance(element, StoragePool):
-            return element
+            site = self._resolve(element.site, Site)
+            if element.site is not None and site is None:
+                raise _no_host_error(element.name, self.design.label)
+            return element.evolve(site=site)
         site = self._resolve(self.inside, Site) or self._resolve(element.site, Site)
         if site != element.site:
             self.strayed.add(element.id)
@@ -320,10 +323,10 @@ class _PasteContext:
             if array is not None and array not in {other.array for other in copies}:
                 copies.append(copy.evolve(array=array))
         if not copies:
-            copies += [lun.r1.evolve(array=store.id) for store in self.design.arrays[:1] or self.design.pools]
+            copies += [lun.r1.evolve(array=store.id) for store in self.design.arrays[:1] or self.design.pools[:2]]
         if not copies:
             raise _no_host_error(lun.name, self.design.label)
-        writable = self._resolve(lun.writable, Array)
+        writable = self._resolve(lun.writable, (Array, StoragePool))
         resolved = lun.evolve(
             r1=copies[0],
             r2=copies[1] if len(copies) > 1 else None,

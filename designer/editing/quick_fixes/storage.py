@@ -153,7 +153,7 @@ def _prefer_cluster_site(steps: FixBuilder, subjects: tuple[str, ...]) -> Messag
     if not sites:
         return None
     for lun in subjects_of_type(steps, subjects, LunPair):
-        for copy in (copy for copy in lun.copies if design.store(copy.array).site == sites[0].id):
+        for copy in (copy for copy in lun.copies if design.site_of(copy.array) == sites[0].id):
             steps.set(lun.id, "writable", None if copy is lun.r1 else copy.array)
             steps.set(lun.id, "no_preference", value=False)
     return msg("Prefer {site} on the arrays", site=sites[0].name)

@@ -35,12 +35,13 @@ from designer.storage.lookup import kind_for, spans_racks
 
 def has_storage_at_both_sites(design: Design) -> bool:
     sites = main_sites(design)
-    return len(sites) == 2 and (bool(design.pools) or all(design.arrays_in(site.id) for site in sites))
+    pooled = {pool.site for pool in design.pools}
+    return len(sites) == 2 and all(design.arrays_in(site.id) or pooled & {None, site.id} for site in sites)
 
 
 def is_replicated(design: Design) -> bool:
-    """Whether there is a pool, or arrays at different sites are linked and mirror the volumes, if there are any."""
-    linked = any(design.store(link.a).site != design.store(link.b).site for link in design.replication_links)
+    """Whether a pool spans the racks, or stores at different sites are linked and mirror the volumes, if any."""
+    linked = any(design.site_of(link.a) != design.site_of(link.b) for link in design.replication_links)
     return spans_racks(design) or (linked and (not design.luns or any(lun.r2 for lun in design.luns)))
 
 
@@ -106,13 +107,15 @@ def with_node_storage(before: Design, design: Design, node: Node) -> Design:
 
 def _is_written_elsewhere(design: Design, volume: LunPair, site_id: str) -> bool:
     is_one_sided = volume.r2 is not None and kind_for(platform_of(design).product).has_one_source
-    return is_one_sided and design.store(volume.writable_array).site != site_id
+    return is_one_sided and design.site_of(volume.writable_array) != site_id
 
 
 def _new_volume(design: Design, vm: VirtualMachine, product: StorageProduct, *, shared: bool) -> LunPair:
+    site_id = design.node(vm.node).site
     stores: tuple[Array | StoragePool, ...] = (
+        *(pool for pool in design.pools if pool.site in {None, site_id}),
+        *design.arrays_in(site_id),
         *design.pools,
-        *design.arrays_in(design.node(vm.node).site),
         *design.arrays,
     )
     lun = new_lun(design, stores[0]).evolve(id=next_id("lun-", design.by_id, digits=2))

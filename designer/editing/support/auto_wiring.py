@@ -113,7 +113,7 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
         quorum = design.cluster.quorum.evolve(preferred_site=preferred, core_group_site=node.site)
         design = design.evolve(cluster=design.cluster.evolve(quorum=quorum))
     design = auto_storage.with_node_storage(before, design, node)
-    is_pool_due = not kind_for(platform.product).has_arrays and not design.pools
+    is_pool_due = not kind_for(platform.product).has_arrays and not auto_storage.has_storage_at_both_sites(design)
     return auto_storage.with_wired_storage(design, words) if is_pool_due else design
 
 

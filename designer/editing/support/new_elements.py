@@ -166,7 +166,7 @@ def new_workloads(design: Design, wanted: Iterable[tuple[Node, str]], *, shares:
             vm = vm.evolve(luns=(volume.id,))
             for (guest_os, disk_gib), _ in usual:
                 vm = vm.evolve(guest_os=guest_os, disk_gib=disk_gib)
-        stores: tuple[Array | StoragePool, ...] = (*design.arrays_in(node.site), *design.pools)
+        stores: tuple[Array | StoragePool, ...] = (*design.arrays_in(node.site), *_pools_at(design, node.site))
         for array in stores[:1] if volume is None else ():
             lun = _lun(design, array, free_id(f"lun-{number}", design.by_id), named(f"LUN-{number}"))
             added.append(lun)
@@ -220,8 +220,14 @@ def new_lun(design: Design, array: Array | StoragePool, name: str = "") -> LunPa
 
 def host_storage(design: Design, inside: str | None) -> Array | StoragePool:
     """Choose the pool or the array for a new LUN."""
-    pools = [pool for pool in design.pools if pool.id == inside] or (() if design.arrays else design.pools)
+    pools = [pool for pool in design.pools if pool.id == inside]
+    if not design.arrays:
+        pools += [*_pools_at(design, inside), *design.pools]
     return pools[0] if pools else host_array(design, inside)
+
+
+def _pools_at(design: Design, site_id: str | None) -> list[StoragePool]:
+    return [pool for pool in design.pools if pool.site in {None, site_id}]
 
 
 def new_mediator(design: Design, site_id: str | None, name: str) -> Mediator:
@@ -359,7 +365,7 @@ _ADD_LABELS: dict[ElementKind, Message] = {
 
 
 def _lun(design: Design, array: Array | StoragePool, lun_id: str, name: str) -> LunPair:
-    partner = _partner(design, array) if isinstance(array, Array) else None
+    partner = _partner(design, array) if array.site else None
     second = None if partner is None else LunCopy(array=partner)
     return fitted_lun(design, LunPair(id=lun_id, name=name, r1=LunCopy(array=array.id), r2=second))
 
@@ -382,7 +388,7 @@ def _extended(design: Design, owners: tuple[str, ...], nodes: Sequence[Node]) ->
     return tuple(node.id for node in ranked)
 
 
-def _partner(design: Design, array: Array) -> str | None:
+def _partner(design: Design, array: Array | StoragePool) -> str | None:
     for link in design.replication_links:
         if array.id in {link.a, link.b}:
             return link.b if link.a == array.id else link.a

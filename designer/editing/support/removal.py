@@ -87,6 +87,7 @@ def _closure(design: Design, element_ids: tuple[str, ...]) -> set[str]:
 def _dependants(design: Design, gone: set[str]) -> set[str]:
     found = {node.id for node in design.nodes if node.site in gone}
     found |= {array.id for array in design.arrays if array.site in gone}
+    found |= {pool.id for pool in design.pools if pool.site in gone}
     found |= {link.id for link in design.replication_links if {link.a, link.b} & gone}
     found |= {link.id for link in design.network_links if {link.a, link.b} & gone}
     found |= {link.id for link in design.san_links if {link.node, link.array, link.carried_by} & gone}

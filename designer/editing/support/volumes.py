@@ -6,7 +6,7 @@ from designer.model.array import LunCopy, LunPair
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.products import product_for, product_of
-from designer.planning.storage_plans import CAMPUS_PRODUCT
+from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
 from designer.storage.lookup import kind_for, pool_of, spans_racks
 
 
@@ -22,9 +22,8 @@ def volume_loads(design: Design) -> Counter[str]:
 
 def shared_volume(design: Design, site_id: str, loads: Counter[str]) -> LunPair | None:
     """Return the CSV with the fewest VMs, preferring those served from this site; None if the design has none."""
-    local = {array.id for array in design.arrays_in(site_id)}
     shared = (lun for lun in design.luns if is_shared(design, lun))
-    return min(shared, key=lambda lun: (lun.writable_array not in local, loads[lun.id]), default=None)
+    return min(shared, key=lambda lun: (design.site_of(lun.writable_array) != site_id, loads[lun.id]), default=None)
 
 
 def fitted_lun(design: Design, lun: LunPair) -> LunPair:
@@ -35,6 +34,8 @@ def fitted_lun(design: Design, lun: LunPair) -> LunPair:
     used = {other.technology for other in design.luns if other.r2 is not None}
     if len(used) == 1:
         return lun.evolve(technology=used.pop())
+    if pool_of(design, lun) is not None:
+        return lun.evolve(technology=STRETCH_PRODUCT.technology)
     fits_arrays = kind_for(product_for(lun.technology)).has_arrays
     return lun if fits_arrays else lun.evolve(technology=LunPair.model_fields["technology"].default)
 

@@ -55,6 +55,8 @@ _SIZES = {
     Kind.WITNESS: (WITNESS_WIDTH, WITNESS_HEIGHT),
     Kind.MEDIATOR: (MEDIATOR_WIDTH, MEDIATOR_HEIGHT),
 }
+_STANDS_FOR = {Kind.ARRAY: {Kind.ARRAY, Kind.POOL}}
+"""A replication link can end at a pool."""
 _ONLY_ONE = {
     Kind.WITNESS: msg("a cluster has only one witness"),
     Kind.MEDIATOR: msg("a design has only one mediator"),
@@ -146,10 +148,12 @@ class _Restoration:
 
     def _add(self, shape: Shape, kind: Kind) -> None:
         members = self._parts[_COLLECTIONS[kind]]
-        if kind in _ONLY_ONE and members:
+        raw = self._fields(shape, TYPES[_COLLECTIONS[kind]])
+        if kind in _ONLY_ONE and any(
+            kind is not Kind.POOL or other.get("site") == raw.get("site") for other in members
+        ):
             self._reasons[shape.id] = _ONLY_ONE[kind]
             return
-        raw = self._fields(shape, TYPES[_COLLECTIONS[kind]])
         if shape.fact(KIND) is None and kind in {Kind.NODE, Kind.ARRAY} and members:
             raw = dict(members[0])
         is_new = shape.id not in self._element_of
@@ -212,7 +216,7 @@ class _Restoration:
         ends = [end for end in (line.source, line.target) if end is not None]
         # A link that is drawn between the replicating nodes names its arrays in its data.
         for field, wanted in (end for end in known.ends if end[0] not in raw):
-            end = next((end for end in ends if self._kinds.get(end) is wanted), None)
+            end = next((end for end in ends if self._kinds.get(end) in _STANDS_FOR.get(wanted, {wanted})), None)
             if end is None:
                 self._reasons[line.id] = msg("no longer attached to its original endpoints")
                 return

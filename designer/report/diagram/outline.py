@@ -103,7 +103,7 @@ class _Sketch:
             yield self._shape(Kind.LUN, lun, self._names[home], box=next(self._room[home]))
             if lun.r2 is not None:
                 facts = ((KIND, Kind.COPY.value), (ELEMENT, lun.id))
-                box, home = next(self._room[lun.r2.array]), _name(Kind.ARRAY, lun.r2.array)
+                box, home = next(self._room[lun.r2.array]), self._names[lun.r2.array]
                 yield Shape(_name(Kind.COPY, lun.id), xml_safe(lun.name), (), box, home, facts)
 
     def lines(self) -> Iterator[Connection]:

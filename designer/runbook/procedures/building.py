@@ -40,6 +40,7 @@ def build(design: Design, dialect: Dialect) -> Procedure:
         *prerequisite_steps(design, dialect),
         *hosts.domain_steps(design),
         *_cluster_steps(design, dialect),
+        *_site_step(design, dialect),
         *(step for kind in storage_steps(design) for step in kind.create_storage(design)),
         *_configuration_steps(design, dialect),
         *disks.disk_steps(design, dialect),
@@ -199,11 +200,15 @@ def _move_core_group(node: str, dialect: Dialect) -> Command:
     )
 
 
-def _configuration_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
-    sites = [site for site in design.sites if site.role is not SiteRole.THIRD]
+def _site_step(design: Design, dialect: Dialect) -> Iterator[Step]:
+    """The sites precede the storage, because Storage Spaces Direct creates a pool for each site that it finds."""
     if is_site_aware(design, dialect):
+        sites = [site for site in design.sites if site.role is not SiteRole.THIRD]
         yield Step(msg("Configure site awareness"), (cmdlets.name_sites(design, sites),))
-    if dialect is Dialect.W2016 and len(sites) > 1:
+
+
+def _configuration_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+    if dialect is Dialect.W2016 and sum(site.role is not SiteRole.THIRD for site in design.sites) > 1:
         why = msg(
             "By default, Windows migrates VMs off busy nodes when a node joins and every 30 minutes. The procedures "
             "and the simulation assume that it does not. Check Dynamic Optimization too if VMM manages the cluster."

@@ -232,7 +232,7 @@ def _fail_over(design: Design, dialect: Dialect, loss: Loss, lun_ids: tuple[str,
 def _stale_copies(design: Design, ends: SitePair, dialect: Dialect, loss: Loss) -> tuple[Step, ...]:
     """Return the branch for a rolling disaster, for the copies that otherwise fail over automatically."""
     used = {lun_id for vm in design.vms for lun_id in vm.luns if design.lun(lun_id).r2} - set(loss.promoted)
-    luns = (lun for lun in design.luns if lun.id in used and design.store(lun.writable_array).site == ends.home.id)
+    luns = (lun for lun in design.luns if lun.id in used and design.site_of(lun.writable_array) == ends.home.id)
     copies = copies_at(design, (lun.id for lun in luns), ends.other)
     if not copies or _is_unrecoverable(design, loss):
         return ()

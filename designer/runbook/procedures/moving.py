@@ -184,7 +184,7 @@ def _left_behind(design: Design, ends: SitePair, moves: tuple[Move, ...]) -> tup
 def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Procedure:
     """Build the failback procedure. After a planned migration, the steps that repair a failure are skipped."""
     about, kinds = failback_text(design, ends.home), storage_steps(design)
-    at_home = [lun for lun in design.luns if lun.r2 and design.store(lun.writable_array).site == ends.home.id]
+    at_home = [lun for lun in design.luns if lun.r2 and design.site_of(lun.writable_array) == ends.home.id]
     steps = (
         *only_if(
             msg("Check why the VMs left {site}", site=ends.home.name),

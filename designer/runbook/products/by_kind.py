@@ -2,8 +2,9 @@
 
 from designer.model.design import Design
 from designer.runbook.products.active_active import ActiveActiveSteps
-from designer.runbook.products.pool import PoolSteps
+from designer.runbook.products.pool import CampusSteps
 from designer.runbook.products.replica import ReplicaSteps
+from designer.runbook.products.site_pools import SitePoolSteps
 from designer.runbook.products.storage_steps import StorageSteps
 from designer.storage.kind import StorageKind
 from designer.storage.kinds.active_active import ActiveActive
@@ -14,10 +15,10 @@ from designer.storage.lookup import kinds_of
 from designer.storage.selection import is_campus
 
 _STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
-    CampusPool: (PoolSteps(),),
+    CampusPool: (CampusSteps(),),
     ActiveActive: (ActiveActiveSteps(),),
     StorageReplica: (ReplicaSteps(),),
-    StretchedPools: (ReplicaSteps(),),
+    StretchedPools: (SitePoolSteps(), ReplicaSteps()),
 }
 """A kind that combines others lists the steps of each. Array pairs need only the procedures' own steps."""
 

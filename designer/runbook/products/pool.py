@@ -1,6 +1,7 @@
-"""Steps for the pool of a Storage Spaces Direct campus cluster: racks, volumes, repair, maintenance (S87, S151)."""
+"""Steps for Storage Spaces Direct: what every pool needs (S151), and a campus cluster's racks and volumes (S87)."""
 
 from collections.abc import Iterable, Iterator
+from typing import ClassVar
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, US_PER_H, US_PER_S
@@ -26,40 +27,21 @@ _VERSION = Command(
 )
 _NESTED = msg("Microsoft gives this command for 2+2. If 1+1 refuses it, create the volumes as a nested two-way mirror.")
 
-_ONE_AT_A_TIME = (
-    msg("A drain puts the node's drives into maintenance mode, so the nodes are serviced one at a time."),
-    msg(
-        "Microsoft's guides describe no way to take a whole rack down for maintenance. Ask your hardware vendor first."
-    ),
+_ONE_AT_A_TIME = msg("A drain puts the node's drives into maintenance mode, so the nodes are serviced one at a time.")
+_NO_WHOLE_RACK = msg(
+    "Microsoft's guides describe no way to take a whole rack down for maintenance. Ask your hardware vendor first."
 )
 
 
 class PoolSteps(StorageSteps):
-    def prerequisites(self, design: Design) -> Iterator[Message]:
-        if any(pool.platform is PoolPlatform.AZURE_LOCAL for pool in design.pools):
-            yield msg(
-                "Azure Local is deployed from the Azure portal or a template; use these steps to check the result."
-            )
-        else:
-            yield msg("Every node runs Windows Server 2025 with update KB5072033 or later.")
-        yield msg("All pool drives are empty flash drives of one kind, and both racks have the same number of nodes.")
+    """Validation, maintenance and repair, wherever the pools lie."""
+
+    maintenance_notes: ClassVar[tuple[Message, ...]] = (_ONE_AT_A_TIME,)
 
     def validation(self, design: Design) -> Command:
         return Command(
             f"Test-Cluster -Node {listed(node.name for node in design.nodes)} -Include ${cmdlets.POOL_TESTS}"
         )
-
-    def create_storage(self, design: Design) -> Iterator[Step]:
-        yield Step(
-            msg("Define the racks as fault domains"),
-            (_racks(design),),
-            (Command("Get-ClusterFaultDomain"),),
-            msg("Every node is listed under its rack."),
-            notes=(msg("The racks must be defined before the pool is created, because data is not moved afterwards."),),
-            is_condition=True,
-        )
-        for pool in design.pools:
-            yield from _pool_steps(design, pool)
 
     def before_move(self, design: Design, home: Site, to: Site) -> Iterator[Step]:
         return _repair_steps(design)
@@ -72,7 +54,7 @@ class PoolSteps(StorageSteps):
                 (cmdlets.pause((node,), dialect),),
                 (cmdlets.show_nodes(),),
                 msg("{node} is Paused.", node=node.name),
-                notes=_ONE_AT_A_TIME if index == 0 else (),
+                notes=self.maintenance_notes if index == 0 else (),
                 references=("S151",),
                 is_condition=True,
             )
@@ -86,6 +68,34 @@ class PoolSteps(StorageSteps):
             )
             yield from _repair_steps(design)
 
+    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[Step]:
+        return _repair_steps(design)
+
+
+class CampusSteps(PoolSteps):
+    maintenance_notes = (_ONE_AT_A_TIME, _NO_WHOLE_RACK)
+
+    def prerequisites(self, design: Design) -> Iterator[Message]:
+        if any(pool.platform is PoolPlatform.AZURE_LOCAL for pool in design.pools):
+            yield msg(
+                "Azure Local is deployed from the Azure portal or a template; use these steps to check the result."
+            )
+        else:
+            yield msg("Every node runs Windows Server 2025 with update KB5072033 or later.")
+        yield msg("All pool drives are empty flash drives of one kind, and both racks have the same number of nodes.")
+
+    def create_storage(self, design: Design) -> Iterator[Step]:
+        yield Step(
+            msg("Define the racks as fault domains"),
+            (_racks(design),),
+            (Command("Get-ClusterFaultDomain"),),
+            msg("Every node is listed under its rack."),
+            notes=(msg("The racks must be defined before the pool is created, because data is not moved afterwards."),),
+            is_condition=True,
+        )
+        for pool in design.pools:
+            yield from _pool_steps(design, pool)
+
     def check_takeover(self, design: Design, loss: Loss) -> Iterator[Step]:
         yield Step(
             msg("Check that the volumes are online"),
@@ -97,9 +107,6 @@ class PoolSteps(StorageSteps):
             ),
             owner=Role.STORAGE,
         )
-
-    def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[Step]:
-        return _repair_steps(design)
 
 
 def _pool_steps(design: Design, pool: StoragePool) -> Iterator[Step]:
@@ -128,9 +135,12 @@ def _pool_steps(design: Design, pool: StoragePool) -> Iterator[Step]:
 
 def _repair_steps(design: Design) -> Iterator[Step]:
     """Yield the wait until every volume has all its copies, which must precede any further interruption."""
-    for pool in design.pools:
+    if design.pools:
+        pool = design.pools[0]  # pools that replicate each other hold the same volumes
         yield Step(
-            msg("Wait until the pool has all its copies"),
+            msg("Wait until the pool has all its copies")
+            if len(design.pools) == 1
+            else msg("Wait until the pools have all their copies"),
             looks=(_HEALTH,),
             seen=msg("Every volume is Healthy, and no repair job is running."),
             notes=(msg("The pool repairs itself. Pausing or restarting a node before then can take volumes offline."),),
@@ -141,8 +151,8 @@ def _repair_steps(design: Design) -> Iterator[Step]:
 
 
 def _repair_wait(design: Design, pool: StoragePool) -> Wait:
-    """Allow twice the time to write all copies of one rack at the pool's repair rate, and at least an hour."""
-    size_gib = sum(lun.r1.size_gib for lun in design.luns_on(pool.id)) * pool.copies // 2
+    """Allow twice the time to write all copies of one rack or site at the pool's repair rate, and at least an hour."""
+    size_gib = sum(lun.r1.size_gib for lun in design.luns_on(pool.id)) * pool.site_copies
     return Wait(
         max(US_PER_H, round(2 * size_gib * MIB_PER_GIB * US_PER_S / pool.repair_mib_s)),
         msg("Keep waiting while the repair jobs advance. Otherwise look for failed drives, and pause no node."),

@@ -50,8 +50,8 @@ class ReplicaSteps(StorageSteps):
         return replica_conditions(design)
 
     def prepare_volumes(self, design: Design) -> Iterator[Step]:
-        """Yield the step that prepares a log volume for each replication group at each site."""
-        if groups := _groups(design):
+        """Yield the step that prepares a log volume for each replication group on each site's array."""
+        if groups := [luns for luns in _groups(design) if kind_of(design, luns[0]).has_arrays]:
             yield Step(
                 msg("Prepare the data and log volumes at both sites"),
                 seen=msg_n(
@@ -89,7 +89,8 @@ def replica_conditions(design: Design | None = None) -> Iterator[Message]:
     yield msg("Every node runs Windows Server 2016 Datacenter or later; Standard edition needs 2019 or later.")
     if design is not None and _has_own_link(design):
         yield msg("Every node has an adapter for replication, in a subnet that uses only the replication link.")
-    yield msg("Each array is presented to the nodes of its own site only.")
+    if design is None or design.arrays:
+        yield msg("Each array is presented to the nodes of its own site only.")
     yield msg(
         "Data and log volumes are GPT disks of the same size at both sites, and the log volumes hold nothing else."
     )
@@ -314,8 +315,7 @@ def _groups(design: Design) -> tuple[tuple[LunPair, ...], ...]:
 def _ends(design: Design, luns: tuple[LunPair, ...]) -> tuple[str, str]:
     """Return a source node, preferably the VM's host, and a destination node."""
     written = luns[0].writable_array
-    here = design.site_of(written)
-    there = next((design.site_of(copy.array) for copy in luns[0].copies if copy.array != written), here)
+    here, there = design.site_of(written), design.site_of(luns[0].other_store(written))
     homes = [vm.node for vm in design.vms if luns[0].id in vm.luns and design.node(vm.node).site == here]
     return _first(design, [*homes, *(node.id for node in design.nodes_in(here))]), _first(
         design, [node.id for node in design.nodes_in(there)]

@@ -104,8 +104,8 @@ def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] 
 
 def tool_of(design: Design, lun: LunPair) -> Tool:
     """Return the command set that fits the arrays of both copies."""
-    if kind_of(design, lun).spans_racks:
-        return Tool.OTHER
+    if not (kind := kind_of(design, lun)).has_arrays:
+        return Tool.STORAGE_REPLICA if kind.replicates_by_nodes else Tool.OTHER
     ids = {product_for(lun.technology, design.array(copy.array).family).id for copy in lun.copies}
     return TOOLS.get(ids.pop(), Tool.OTHER) if len(ids) == 1 else Tool.OTHER
 

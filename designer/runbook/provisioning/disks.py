@@ -119,7 +119,7 @@ def start_disks(node: str, disks: str, dialect: Dialect) -> Command:
 
 def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[Step]:
     """Yield the step that makes each CSV from its disk, on a node that can write to it."""
-    luns = [lun for lun in array_volumes(design) if lun.csv]
+    luns = [lun for lun in design.luns if lun.csv and not kind_of(design, lun).spans_racks]
     if not luns:
         return
     rows = [{"Disk": quoted(lun.name), "Node": quoted(node_beside(design, lun.writable_array))} for lun in luns]
@@ -140,12 +140,12 @@ def shared_volume_step(design: Design, dialect: Dialect) -> Iterator[Step]:
 
 
 def resource_name(design: Design, lun: LunPair) -> str:
-    """Return the name of the LUN's cluster resource; ``New-Volume`` chooses that of a pool's volume."""
-    return lun.name if kind_of(design, lun).has_arrays else f"Cluster Virtual Disk ({lun.name})"
+    """Return the name of the LUN's cluster resource; ``New-Volume`` chooses that of a campus cluster's."""
+    return f"Cluster Virtual Disk ({lun.name})" if kind_of(design, lun).spans_racks else lun.name
 
 
 def node_beside(design: Design, array_id: str) -> str:
-    """Return the name of a node at the array's site."""
+    """Return the name of a node at the site of the array or pool."""
     return (design.nodes_in(design.site_of(array_id)) or design.nodes)[0].name
 
 

@@ -39,7 +39,7 @@ def prerequisite_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         )
     if points := tuple(_storage_points(design)):
         yield Step(
-            msg("Prepare the arrays and the LUNs"),
+            msg("Prepare the arrays and the LUNs") if design.arrays else msg("Prepare the replication link"),
             points=points,
             owner=Role.STORAGE,
             runs_on=EVERY_ARRAY if design.arrays else EVERY_NODE,

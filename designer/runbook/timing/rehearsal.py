@@ -253,5 +253,4 @@ def copies_at(design: Design, lun_ids: Iterable[str], site: Site) -> dict[str, s
 
 
 def _array_at(design: Design, lun_id: str, site: Site) -> str | None:
-    local = {array.id for array in design.arrays_in(site.id)}
-    return next((copy.array for copy in design.lun(lun_id).copies if copy.array in local), None)
+    return next((copy.array for copy in design.lun(lun_id).copies if design.site_of(copy.array) == site.id), None)

@@ -26,6 +26,7 @@ _KINDS = {
     "srdf-ce": "srdf",
     "mirrorview-ce": "mirrorview",
     "storage-replica": "replica",
+    "s2d-stretch": "replica",
     "srdf-metro": "metro",
     "peer-persistence": "peer",
     "snapmirror-active-sync": "ontap",
@@ -117,7 +118,7 @@ def _lab(design: Design) -> dict[str, object]:
     ]
     if has_replicas(design):
         subnets.append({"Name": "Replication", "Address": REPLICATION_SUBNET, "Mask": "255.255.255.0"})
-    luns = [_lun(design, lun) for lun in design.luns if not design.is_pooled(lun)]
+    luns = [_lun(design, lun) for lun in design.luns if design.store(lun.r1.array).site]
     if design.witness is not None and design.witness.kind is WitnessKind.DISK:
         luns.append({"Name": _VALUES["WitnessDisk"], "Kind": "single", "Writable": "*"})
     return {
@@ -133,14 +134,14 @@ def _lab(design: Design) -> dict[str, object]:
 
 def _lun(design: Design, lun: LunPair) -> dict[str, object]:
     kind = _KINDS.get(product_of(design, lun).id, "active") if lun.r2 else "single"
-    home = design.array(lun.r1.array).site
+    home = design.store(lun.r1.array).site
     return {
         "Name": lun.name,
         "Unit": design.name_of(lun.consistency_group or lun.id),
         "Kind": kind,
         "Size": lun.r1.size_gib * 2**30,
         "Home": home,
-        "Away": design.array(lun.r2.array).site if lun.r2 else None,
+        "Away": design.store(lun.r2.array).site if lun.r2 else None,
         "Writable": "*" if kind in {"active", "metro", "peer", "ontap"} else home,
         "State": "Synchronized" if kind in {"srdf", "mirrorview", "metro"} else "Unpaired",
     }

@@ -46,6 +46,7 @@ function Invoke-Checklist([string] $Title, [string[]] $Told) {
         '^\[ \] (.+), on (.+?): (?:\w+ an SRDF (failover|update|failback)|(resume) SRDF|force the (promotion))' {
             Invoke-MockPairAction ($Matches[1] -split ', ') $Matches[2] "$($Matches[3])$($Matches[4])$($Matches[5])"
         }
+        'give each volume a drive letter' { foreach ($lun in (Get-MockState).Luns) { $lun.HasLetter = $true } }
         'Resynchronise the pairs' { Resume-MockMirror }
         '^\[ \] (.+): in Hyper-V Manager, create the external virtual switch (\S+)' { New-MockSwitch ($Matches[1] -split ', ') $Matches[2] }
         'First create or import these VMs in Hyper-V Manager.*?: (.+)' {

@@ -23,19 +23,30 @@ function Enable-ClusterStorageSpacesDirect { [CmdletBinding()] param([string] $P
     running
     if ($Domains.Where({ $_.Type -eq 'Node' -and -not $_.ParentName })) { throw 'A node is in no rack.' }
     $Cluster.S2DEnabled = 1
-    $script:Pool = [Named] @{ Name = $PoolFriendlyName }
+    # Nodes that lie directly in sites get a pool for each site (S197).
+    $sites = $Nodes.Where({ siteOf $_ }) | Group-Object { siteOf $_ }
+    $script:Pool = $sites ? $sites.ForEach({ [pscustomobject] @{ Name = "<POOL of $($_.Name)>"; Site = $_.Group[0].Site } }) : [Named] @{ Name = $PoolFriendlyName }
 }
-function Get-StoragePool { [CmdletBinding()] param([string] $FriendlyName) find @($Pool) $FriendlyName 'The pool' }
+function Get-StoragePool { [CmdletBinding()] param([string] $FriendlyName) find @($Pool) ($FriendlyName ? $FriendlyName : $null) 'The pool' }
+function Set-StoragePool { [CmdletBinding()] param([string] $FriendlyName, [string] $NewFriendlyName) (Get-StoragePool $FriendlyName).Name = $NewFriendlyName }
 function Update-StoragePool { [CmdletBinding()] param([string] $FriendlyName) $null = Get-StoragePool $FriendlyName }
 function Get-StorageJob { [CmdletBinding()] param() $Luns.Where({ $_.State -eq 'SyncInProg' }).ForEach({ "$($_.Name)-Repair" }) }
 function New-Volume {
     [CmdletBinding()]
     param(
-        [string] $StoragePoolFriendlyName, [string] $FriendlyName, [uint64] $Size, [ValidateSet('CSVFS_ReFS', 'CSVFS_NTFS')] [string] $FileSystem,
-        [ValidateSet('Mirror', 'Parity')] [string] $ResiliencySettingName, [int] $PhysicalDiskRedundancy, [int] $NumberOfDataCopies
+        [string] $StoragePoolFriendlyName, [string] $FriendlyName, [uint64] $Size, [ValidateSet('CSVFS_ReFS', 'CSVFS_NTFS', 'ReFS')] [string] $FileSystem,
+        [ValidateSet('Mirror', 'Parity')] [string] $ResiliencySettingName, [int] $PhysicalDiskRedundancy, [int] $NumberOfDataCopies, [string] $CimSession
     )
-    $null = Get-StoragePool $StoragePoolFriendlyName
+    $site = (Get-StoragePool $StoragePoolFriendlyName).Site
     $disk = resource "Cluster Virtual Disk ($FriendlyName)" 'Physical Disk' $Groups[1]
+    if ($FileSystem -eq 'ReFS') {
+        # A site's pool: the disk appears in Available Storage, which must be at that site (S198).
+        if ((server $CimSession).Site -ne $site -or $Groups[1].OwnerNode.Site -ne $site) { throw "$StoragePoolFriendlyName is at the other site." }
+        $disk.Lun = $Luns.Where({ $_.Name -eq $FriendlyName -and $_.Home -eq $site })[0] ?? @{ Name = $FriendlyName; Writable = $site }
+        $disk.Lun.Copies = $PhysicalDiskRedundancy + 1
+        $Events.Add("created: $FriendlyName at $site")
+        return
+    }
     $disk.Lun = @{ Name = $FriendlyName; Kind = 'pool'; Size = $Size; Copies = $PhysicalDiskRedundancy + 1; Writable = '*'; Away = '*'; State = 'Synchronized' }
     $disk.State = 'Online'
     $script:Luns += $disk.Lun
@@ -52,7 +63,7 @@ function drainPool {
 function repairPool { foreach ($lun in $Luns.Where({ $_.Kind -eq 'pool' -and $_.State -eq 'Suspended' })) { $lun.State = 'SyncInProg' } }
 function Get-VirtualDisk { [CmdletBinding()] param()
     foreach ($lun in $Luns) {
-        $health = $lun.State -eq 'Synchronized' ? 'Healthy' : 'Warning'
+        $health = $lun.Kind -ne 'pool' -or $lun.State -eq 'Synchronized' ? 'Healthy' : 'Warning'
         [pscustomobject] @{ FriendlyName = $lun.Name; Size = $lun.Size; NumberOfDataCopies = $lun.Copies; HealthStatus = $health }
     }
 }

@@ -41,7 +41,7 @@ class StorageFields:
         self.volumes.setValue(4)
         self.paths = form.choice(msg("Host paths"))
         self.mediator = form.choice(msg("Mediator"))
-        self.copies = form.choice(msg("Data copies"), ((_UNSET, msg("by cluster size")), ("2", "2"), ("4", "4")))
+        self.copies = form.choice(msg("Data copies"))
 
     @property
     def chosen(self) -> StorageProduct | None:
@@ -65,6 +65,8 @@ class StorageFields:
             form.fill(self.paths, ((path.value, name_of_choice(path)) for path in paths))
         if places:
             form.fill(self.mediator, ((place.value, MEDIATOR_PLACES[place]) for place in places))
+        counts = ((str(count), str(count)) for count in plan_for(product).copy_counts)
+        form.fill(self.copies, ((_UNSET, msg("by cluster size")), *counts), fallback=_UNSET)
         form.offer(self.volumes, applies=product is not None and product.uses_csv)
         form.offer(self.paths, applies=bool(paths))
         form.offer(self.mediator, applies=bool(places))

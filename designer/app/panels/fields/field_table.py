@@ -62,9 +62,11 @@ from designer.model.workload import (
     VirtualMachine,
     WorkloadKind,
 )
+from designer.planning.storage_plans import plan_of
 from designer.resilience.cluster.votes import initial_votes
-from designer.storage.capacity.pool_capacity import pool_capacity
+from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.usage import volume_usage
+from designer.storage.lookup import pool_of
 
 _SHORT: dict[str, Message] = {
     "dirty_mib_s": msg_in("field", "Dirty rate"),
@@ -206,7 +208,15 @@ def _all_sections(design: Design, element: Element) -> tuple[SectionSpec, ...]:
         return tuple(_without(section, _DYNAMIC) for section in _SECTIONS[VirtualMachine])
     if isinstance(element, Witness):
         return _witness_sections(element)
-    return _SECTIONS[type(element)]
+    return _pool_sections(design) if isinstance(element, StoragePool) else _SECTIONS[type(element)]
+
+
+def _pool_sections(design: Design) -> tuple[SectionSpec, ...]:
+    """Offer the numbers of copies that the design's kind of pool can keep."""
+    entries = tuple((count, str(count)) for count in plan_of(design).copy_counts)
+    identity, capacity = _SECTIONS[StoragePool]
+    copies, *others = capacity.fields
+    return identity, replace(capacity, fields=(replace(copies, entries=entries), *others))
 
 
 def _role_sections(role: VirtualMachine) -> tuple[SectionSpec, ...]:
@@ -303,6 +313,7 @@ def _named(elements: Callable[[Design], Iterable[Element]]) -> Options:
 _sites = _named(lambda design: design.sites)
 _nodes = _named(lambda design: design.nodes)
 _arrays = _named(lambda design: design.arrays)
+_stores = _named(lambda design: (*design.arrays, *design.pools))
 _luns = _named(lambda design: design.luns)
 _networks = _named(lambda design: design.networks)
 _migration_networks = _named(lambda design: (net for net in design.networks if NetworkRole.LIVE_MIGRATION in net.roles))
@@ -370,14 +381,12 @@ def _used_percent(design: Design, element: Element) -> int:
     return round(volume_usage(design)[element.id].percent)
 
 
-def _raw_space(design: Design, _element: Element) -> int:
-    capacity = pool_capacity(design)
-    return 0 if capacity is None else capacity.raw_gib
+def _raw_space(design: Design, element: Element) -> int:
+    return capacity_of(design, element).raw_gib if isinstance(element, StoragePool) else 0
 
 
-def _usable_space(design: Design, _element: Element) -> int:
-    capacity = pool_capacity(design)
-    return 0 if capacity is None else capacity.usable_gib
+def _usable_space(design: Design, element: Element) -> int:
+    return capacity_of(design, element).usable_gib if isinstance(element, StoragePool) else 0
 
 
 def _allocated_space(design: Design, element: Element) -> int:
@@ -445,16 +454,23 @@ def _writable_side(design: Design, lun: LunPair) -> FieldSpec:
     """Return the field for the array that hosts write to. Where the product names it, it always shows an array."""
     label = product_fields.writable_label(product_of(design, lun))
     if label is None or lun.r2 is None:
-        return _reference("writable", _arrays, optional=True)
+        return _reference("writable", _stores, optional=True)
     first = lun.r1.array if lun.writable == lun.r1.array else None
     entries = (first, design.name_of(lun.r1.array)), (lun.r2.array, design.name_of(lun.r2.array))
-    return replace(_reference("writable", _arrays, label=label), entries=entries)
+    return replace(_reference("writable", _stores, label=label), entries=entries)
 
 
 def _lun_sections(design: Design, lun: LunPair) -> tuple[SectionSpec, ...]:
+    is_pooled = pool_of(design, lun) is not None
+    store = msg("Pool") if is_pooled else None
+
     def copy(path: str, size_label: Message | None = None) -> tuple[FieldSpec, ...]:
         size = _amount(f"{path}.size_gib", q.SPACE, label=size_label)
-        return (_reference(f"{path}.array", _arrays), size, _text(f"{path}.device"))
+        return (
+            _reference(f"{path}.array", _stores if is_pooled else _arrays, label=store),
+            size,
+            _text(f"{path}.device"),
+        )
 
     product, titles = product_of(design, lun), product_fields.copy_titles(design, lun)
     second = (SectionSpec(titles[1], copy("r2", msg("Size of the other copy"))),) if lun.r2 is not None else ()

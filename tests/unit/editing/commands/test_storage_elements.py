@@ -7,10 +7,11 @@ from designer.editing.commands.elements import AddElement, RemoveElements, Renam
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.support.new_elements import ElementKind
+from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_of
 from designer.model.project import Project
-from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, S2D_STRETCH, STORAGE_REPLICA
 from designer.model.workload import WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_change import StorageChoice
@@ -75,7 +76,9 @@ def test_a_node_pasted_into_a_pool_gets_drives():
     assert pasted.node("p3").drives == pool.node("p1").drives > 0
 
 
-@pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS], ids=lambda product: product.id)
+@pytest.mark.parametrize(
+    "product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, S2D_STRETCH], ids=lambda product: product.id
+)
 def test_any_element_can_be_removed(product):
     design = design_on(product)
 
@@ -107,3 +110,31 @@ def test_a_needless_mediator_is_refused(product, reason):
 
     with pytest.raises(EditRefused, match=reason):
         after(design, AddElement(design.id, ElementKind.MEDIATOR))
+
+
+def test_a_volume_dropped_at_a_site_is_replicated_from_its_pool():
+    design = design_on(S2D_STRETCH)
+
+    for inside in ("site-s", "pool-s"):
+        volume = after(design, AddElement(design.id, ElementKind.LUN, inside=inside)).luns[-1]
+        assert [side.array for side in volume.copies] == ["pool-s", "pool-p"]
+
+
+@pytest.mark.parametrize("source", [S2D_STRETCH, S2D_CAMPUS, ACTIVECLUSTER], ids=lambda product: product.id)
+def test_a_volume_pasted_into_a_stretch_cluster_lies_in_both_pools(source):
+    design = design_on(S2D_STRETCH)
+
+    volume = after(design, Paste(design.id, copy(design_on(source), ["lun-01"]))).luns[-1]
+
+    assert (volume.arrays, volume.technology) == ({"pool-p", "pool-s"}, S2D_STRETCH.technology)
+
+
+@pytest.mark.parametrize("target", [None, S2D_STRETCH, S2D_CAMPUS, ACTIVECLUSTER], ids=lambda one: one and one.id)
+def test_all_of_a_stretch_cluster_can_be_pasted(target):
+    source = design_on(S2D_STRETCH)
+    design = design_on(target) if target else Design(id="empty", label="Empty")
+
+    pasted = after(design, Paste(design.id, copy(source, [element.id for element in source.elements()])))
+
+    assert len(pasted.vms) == len(design.vms) + 4
+    assert [pool.site for pool in pasted.pools] == ([None] if target is S2D_CAMPUS else ["site-p", "site-s"])
