@@ -57,6 +57,8 @@ def source_text(references: tuple[str, ...], standing: Standing) -> Message:
     match standing:
         case Standing.PUBLISHED:
             return msg("{sources}", sources=listed)
+        case Standing.ENTERED:
+            return msg("entered by the architect")
         case Standing.JUDGEMENT if listed:
             return msg("{sources}; the threshold is engineering judgement", sources=listed)
         case Standing.JUDGEMENT:

@@ -194,13 +194,15 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
     for product in products_of(design):
         links = design.network_links if product.protocol is None else design.replication_links
         limit = product.max_rtt_us
-        if links and limit is not None and any(product_of(design, lun) is product for lun in mirrored):
+        if links and limit is not None and any(product_of(design, lun) == product for lun in mirrored):
             rtt_us, name = max((link.rtt_us, link.name) for link in links)
-            is_assumed = limit.standing is not Standing.PUBLISHED
+            is_assumed = limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}
             yield TargetCheck(
                 "latency-limit",
                 msg("Assumed latency (RTT) limit of {product}", product=product.label)
                 if is_assumed
+                else msg("Latency (RTT) limit entered for {product}", product=product.label)
+                if limit.standing is Standing.ENTERED
                 else msg("Latency (RTT) that {product} supports", product=product.label),
                 milliseconds_text(limit.value),
                 milliseconds_text(rtt_us),

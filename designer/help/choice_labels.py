@@ -22,6 +22,7 @@ from designer.model.policy import (
     PrecopyLaw,
     QuorumMode,
     Validation,
+    WithoutMediator,
 )
 from designer.model.pool import PoolPlatform
 from designer.model.reference.limits import PORTS
@@ -64,6 +65,8 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
         for product in PRODUCTS
         if product.technology is not ReplicationTechnology.ARRAY
     ),
+    (WithoutMediator.PREFERRED_CONTINUES, msg("Preferred continues")),
+    (WithoutMediator.BOTH_STOP, msg("Both arrays stop")),
     (PoolPlatform.WINDOWS_SERVER, "Windows Server"),
     (PoolPlatform.AZURE_LOCAL, "Azure Local"),
     (HostPaths.UNIFORM, msg_in("host paths", "Uniform: to both arrays")),

@@ -288,6 +288,18 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         msg("How long I/O stops while active-active arrays arbitrate. Empty: the figure for the product."),
         standing=JUDGEMENT,
     ),
+    "GenericArrays.product_name": Meaning(msg("The name of the arrays' replication product, as documents print it.")),
+    "GenericArrays.max_rtt_us": Meaning(
+        msg("The highest latency (RTT) between the arrays that their vendor supports. Empty: 5 ms is assumed."),
+        standing=JUDGEMENT,
+    ),
+    "GenericArrays.without_mediator": Meaning(
+        msg(
+            "What the arrays do when they lose each other and have no mediator, or lost it earlier. If they lose both "
+            "at once, they always stop. Empty: the preferred array is assumed to continue."
+        ),
+        standing=JUDGEMENT,
+    ),
     "Timings.disk_online_ms": Meaning(msg("Bringing a disk online when a VM restarts."), standing=JUDGEMENT),
     "Timings.config_online_ms": Meaning(msg("Bringing the VM configuration online."), standing=JUDGEMENT),
     "Timings.vm_boot_ms": Meaning(msg("The time from starting a VM until it responds."), standing=JUDGEMENT),

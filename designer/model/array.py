@@ -85,6 +85,7 @@ class ReplicationTechnology(StrEnum):
     PEER_PERSISTENCE = "peer-persistence"
     SNAPMIRROR_ACTIVE_SYNC = "snapmirror-active-sync"
     POWERSTORE_METRO = "powerstore-metro"
+    ACTIVE_ACTIVE = "active-active"
     S2D_CAMPUS = "s2d-campus"
     S2D_STRETCH = "s2d-stretch"
 

@@ -185,6 +185,24 @@ class Timings(Frozen):
         return max(self.role_change_of_ms(devices), self.takeover_link_up_ms, self.takeover_link_down_ms)
 
 
+class WithoutMediator(StrEnum):
+    """What active-active arrays do when they lose each other and already have no mediator."""
+
+    PREFERRED_CONTINUES = "preferred-continues"
+    BOTH_STOP = "both-stop"
+
+
+class GenericArrays(Frozen):
+    """What the architect states about active-active arrays that the catalogue lacks; the rest is assumed.
+
+    Their I/O pause is ``Timings.io_pause_ms``.
+    """
+
+    product_name: str = Field(default="", max_length=60)
+    max_rtt_us: int | None = Field(default=None, ge=1, le=1_000_000)
+    without_mediator: WithoutMediator | None = None
+
+
 class Targets(Frozen):
     """Service targets of the design; None where no target is set.
 
@@ -256,5 +274,6 @@ class ClusterSettings(Frozen):
     access_point: AccessPoint = AccessPoint()
     validation: Validation = Validation.PLANNED
     metro_witness: bool = False
+    generic_arrays: GenericArrays = GenericArrays()
     name_services_outside: bool = False
     costs: Costs = Costs()

@@ -1,14 +1,17 @@
 """Find the storage product of a LUN or a design."""
 
 from dataclasses import replace
+from functools import lru_cache
 
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.model.array import ArrayFamily, LunPair, ReplicationLicence, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.mediator import Mediator
+from designer.model.policy import GenericArrays
 from designer.model.pool import StoragePool
-from designer.model.storage.catalogue import OFFERED, OTHER_ARRAYS, PRODUCTS
+from designer.model.reference.limits import Limit, Standing
+from designer.model.storage.catalogue import ACTIVE_ACTIVE, OFFERED, OTHER_ARRAYS, PRODUCTS
 from designer.model.storage.product import StorageProduct, Switching, Vocabulary
 
 _BY_TECHNOLOGY = {product.technology: product for product in PRODUCTS}
@@ -19,7 +22,7 @@ _ASSUMED_MEDIATOR = Mediator(name="Mediator")
 
 
 def product_for(technology: ReplicationTechnology, family: ArrayFamily = ArrayFamily.OTHER) -> StorageProduct:
-    """Return the product of a technology. Only array-based replication depends on the family."""
+    """Return the catalogue's record, without a design's values. Only array-based replication depends on the family."""
     if technology is ReplicationTechnology.ARRAY:
         return _BY_FAMILY.get(family, OTHER_ARRAYS)
     return _BY_TECHNOLOGY[technology]
@@ -27,9 +30,16 @@ def product_for(technology: ReplicationTechnology, family: ArrayFamily = ArrayFa
 
 def product_of(design: Design, lun: LunPair) -> StorageProduct:
     """Return the product that replicates the LUN, or would if it had a second copy."""
+    if is_generic(lun):
+        return _completed(design.cluster.generic_arrays)
     if lun.technology is not ReplicationTechnology.ARRAY or isinstance(design.find(lun.r1.array), StoragePool):
         return product_for(lun.technology)
     return product_for(lun.technology, design.array(lun.r1.array).family)
+
+
+def is_generic(lun: LunPair) -> bool:
+    """Whether the design, not the catalogue, describes the LUN's product."""
+    return lun.technology is ReplicationTechnology.ACTIVE_ACTIVE
 
 
 def native_product(family: ArrayFamily) -> StorageProduct:
@@ -78,3 +88,14 @@ def words_of(design: Design, lun: LunPair) -> Vocabulary:
 def mediator_of(design: Design) -> Mediator | None:
     """Return the design's mediator. The setting ``metro_witness`` alone stands for one outside all sites."""
     return design.mediator or (_ASSUMED_MEDIATOR if design.cluster.metro_witness else None)
+
+
+@lru_cache(maxsize=64)
+def _completed(entered: GenericArrays) -> StorageProduct:
+    product = replace(ACTIVE_ACTIVE, label=" ".join(entered.product_name.split()) or ACTIVE_ACTIVE.label)
+    if entered.max_rtt_us is not None:
+        product = replace(product, max_rtt_us=Limit(entered.max_rtt_us, (), Standing.ENTERED))
+    if entered.without_mediator is not None and product.arbitration is not None:
+        behaviour = Limit(entered.without_mediator, (), Standing.ENTERED)
+        product = replace(product, arbitration=replace(product.arbitration, without_mediator=behaviour))
+    return product

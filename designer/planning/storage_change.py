@@ -136,7 +136,7 @@ class _Change:
         self._design, self._choice, self._product, self._words = design, choice, choice.product, words
         self._ends = {"P": primary.id, "S": secondary.id}
         self._kind, self._plan = kind_for(choice.product), plan_for(choice.product)
-        self._same_product = products_of(design) == (choice.product,)
+        self._same_product = [product.id for product in products_of(design)] == [choice.product.id]
         self._before = storage_choice_of(design) if self._same_product else None
         self._taken = set(design.by_id)
 

@@ -93,7 +93,8 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
 
 def storage_choice_of(design: Design) -> StorageChoice | None:
     """Return the design's first offered product with its options, or None. Options that it lacks have their default."""
-    product = next((product for product in products_of(design) if product in OFFERED), None)
+    offered = {product.id: product for product in OFFERED}
+    product = next((offered[product.id] for product in products_of(design) if product.id in offered), None)
     if product is None:
         return None
     volumes = sum(lun.csv and kind_of(design, lun).is_protected for lun in design.luns) or USUAL_VOLUMES

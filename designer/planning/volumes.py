@@ -147,7 +147,7 @@ def _stays_on_array(design: Design, lun: LunPair, stores: Stores) -> bool:
 def _converted(design: Design, lun: LunPair, stores: Stores, site_id: str) -> LunPair:
     """Return a kept LUN on the new product, synchronized and without the old product's settings."""
     product = stores.product
-    if kind_of(design, lun).is_protected and product_of(design, lun) == product:
+    if kind_of(design, lun).is_protected and product_of(design, lun).id == product.id:
         return lun
     copies = stores.copies(site_id, lun.r1.size_gib)
     if lun.r2 is not None and _stays_on_array(design, lun, stores):

@@ -5,6 +5,7 @@ from typing import ClassVar
 
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import exact_duration_text
+from designer.help.choice_labels import name_of_choice
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
@@ -31,6 +32,7 @@ from designer.storage.lookup import kind_for
 from designer.storage.pool_quorum import has_four_copies
 
 Assumption = tuple[Message, Text, Standing]
+_WITHOUT_MEDIATOR = msg("Loss of contact without a mediator")
 
 _SWITCHING_TIMINGS = frozenset(
     (
@@ -128,6 +130,8 @@ class _ActiveActiveTexts(StorageTexts):
         yield msg("Unit of replication"), product.words.unit
         yield msg("Arbitration"), arbitration_text(design, _arbitration(product))
         yield msg("Mediator"), mediator_text(design)
+        if (behaviour := _arbitration(product).without_mediator).standing is not Standing.PUBLISHED:
+            yield _WITHOUT_MEDIATOR, graded(name_of_choice(behaviour.value), behaviour)
         yield msg("Preferred side"), sides_text(design, luns)
         yield msg("Host paths"), paths_text(design)
         yield msg("I/O pause during arbitration"), graded(exact_duration_text(pause.value), pause)
@@ -142,6 +146,8 @@ class _ActiveActiveTexts(StorageTexts):
     def assumptions(self, design: Design, product: StorageProduct) -> Iterator[Assumption]:
         pause = io_pause(design, _arbitration(product))
         yield msg("I/O pause of {product}", product=product.label), exact_duration_text(pause.value), pause.standing
+        if (behaviour := _arbitration(product).without_mediator).standing is not Standing.PUBLISHED:
+            yield _WITHOUT_MEDIATOR, name_of_choice(behaviour.value), behaviour.standing
         if _arbitration(product).races:
             yield msg("Winner of the arrays' race to the mediator"), msg("the preferred array"), Standing.JUDGEMENT
 

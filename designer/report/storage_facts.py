@@ -1,6 +1,7 @@
 """The values in the document's key facts about storage."""
 
 from collections.abc import Iterator
+from typing import TypeVar
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import (
@@ -23,17 +24,20 @@ from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.pool_capacity import capacity_of
 
 Fact = tuple[Text, Text]
+_Value = TypeVar("_Value")
 
 
 def io_pause(design: Design, arbitration: Arbitration) -> Limit[int]:
-    """Return the I/O pause in microseconds; a value entered in the design counts as an assumption."""
+    """Return the I/O pause in microseconds: the design's own value, or else the product's."""
     entered_ms, known = design.cluster.timings.io_pause_ms, arbitration.io_pause_s
     if entered_ms is not None:
-        return Limit(entered_ms * US_PER_MS, (), Standing.JUDGEMENT)
+        return Limit(entered_ms * US_PER_MS, (), Standing.ENTERED)
     return Limit(known.value * US_PER_S, known.references, known.standing)
 
 
 def arbitration_text(design: Design, arbitration: Arbitration) -> Message:
+    if mediator_of(design) is None and arbitration.needs_mediator:
+        return msg("If the link or either array fails, the volumes go offline at both sites.")
     if mediator_of(design) is None:
         return msg("The preferred array continues after a link failure. If it fails itself, its volumes go offline.")
     link = (
@@ -45,7 +49,10 @@ def arbitration_text(design: Design, arbitration: Arbitration) -> Message:
     return sentences(
         link,
         msg("After an array failure, the mediator lets the other array continue."),
-        msg("{title}.", title=_assumed(both)),
+        msg(
+            "{title}.",
+            title=both if arbitration.needs_mediator else _assumed(both),
+        ),
     )
 
 
@@ -100,10 +107,12 @@ def capacity_facts(design: Design, pool: StoragePool) -> Iterator[Fact]:
     yield msg("Allocated to volumes"), _size(capacity.volumes_gib)
 
 
-def graded(value: Text, limit: Limit[int]) -> Message:
-    """Add the vendor's documents for the figure, or say that it is assumed."""
+def graded(value: Text, limit: Limit[_Value]) -> Message:
+    """Add the vendor's documents for the figure, or say that it is the architect's or assumed."""
     if limit.standing is Standing.PUBLISHED:
         return sentences(msg("{value}", value=value), *citations(limit.references))
+    if limit.standing is Standing.ENTERED:
+        return msg("{value} ({origin})", value=value, origin=msg("entered by the architect"))
     return _assumed(value)
 
 

@@ -140,7 +140,7 @@ def _facts(design: Design, dialect: Dialect, ends: SitePair | None) -> Iterator[
     if design.arrays:
         yield msg("Arrays"), msg("{names}", names=tuple(f"{array.name} ({array.model})" for array in design.arrays))
     products = products_of(design)
-    if labels := tuple(product.label for product in products if product.sources):
+    if labels := tuple(product.label for product in products if product.is_identified):
         yield msg("Replication") if design.arrays else msg("Storage"), msg("{products}", products=labels)
     if (mediator := mediator_of(design)) and mirrored_volumes(design):
         yield msg("Mediator"), mediator.name

@@ -25,7 +25,7 @@ class Ground(StrEnum):
     ``PREFERENCE``: the preferred array needs nobody's consent, or has the mediator's. ``RACE``: both can reach the
     mediator, and the preferred one is assumed to be first. ``MEDIATOR``: only the other array reaches it.
     ``UNCONFIRMED``: the preferred array has failed, and no mediator confirms that. ``DEADLOCK``: the preferred array
-    has lost its peer and the mediator at once, so it cannot rule out that the other one has taken over.
+    has neither its peer nor the mediator, and no earlier agreement rules out that the other one has taken over.
     """
 
     PREFERENCE = "preference"
@@ -86,14 +86,16 @@ class Mediation(Generic[Truth]):
         An array decides only by what it observes: its peer, the mediator, and what the two agreed while connected.
         """
         design, logic, other = self._design, self._logic, lun.other_store(preferred)
-        can_ask = not self._missed and not is_frozen(design)
+        arbitration = arbitration_of(design, lun)
+        may_agree = not arbitration.needs_mediator
+        can_ask = not (may_agree and self._missed) and not is_frozen(design)
         heard, other_heard = (self.reaches_mediator(array) if can_ask else logic.false for array in (preferred, other))
         yield Ruling(other, Ground.MEDIATOR), logic.both(other_heard, logic.negation(heard))
         yield Ruling(preferred, Ground.UNCONFIRMED), logic.negation(self._up("arrays", preferred))
-        if arbitration_of(design, lun).races:
+        if arbitration.races:
             yield Ruling(preferred, Ground.RACE), logic.both(heard, other_heard)
         yield Ruling(preferred, Ground.PREFERENCE), heard
-        agreed = self._missed or not is_mediated(design, Down(), lun)
+        agreed = may_agree and (self._missed or not is_mediated(design, Down(), lun))
         yield (Ruling(preferred, Ground.PREFERENCE) if agreed else Ruling(None, Ground.DEADLOCK)), logic.true
 
     def winners(self, lun: LunPair, preferred: str) -> dict[str | None, Truth]:
@@ -210,7 +212,8 @@ def remembered(design: Design, down: Down) -> Down:
     """Add what the arrays know once they have settled, which decides how they react to the next failure."""
     if design.mediator is None and not design.cluster.metro_witness and witness_mirror(design) is None:
         return down
-    joined = next((lun for lun in design.luns if is_active_active(lun) and arrays_connected(design, down, lun)), None)
+    agreeing = (lun for lun in design.luns if is_active_active(lun) and not arbitration_of(design, lun).needs_mediator)
+    joined = next((lun for lun in agreeing if arrays_connected(design, down, lun)), None)
     missed = down.mediator_missed
     if joined is not None:
         missed = is_mediated(design, Down(), joined) and not is_mediated(design, down, joined)

@@ -70,6 +70,12 @@ def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) ->
                 mediator=arbiter,
                 other=first,
             )
+        case Ground.DEADLOCK if arbitration_of(design, lun).needs_mediator:
+            return msg(
+                "No array continues: as entered for this design, {product} stops I/O when an array has neither its "
+                "peer nor a mediator.",
+                product=product_of(design, lun).label,
+            )
         case Ground.DEADLOCK:
             text = msg(
                 "No array continues: {product} stops I/O when an array loses its peer and {mediator} at once.",

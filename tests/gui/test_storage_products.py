@@ -28,6 +28,7 @@ from designer.model.era import Era
 from designer.model.products import products_of
 from designer.model.project import Project
 from designer.model.storage.catalogue import (
+    ACTIVE_ACTIVE,
     ACTIVECLUSTER,
     OFFERED,
     S2D_CAMPUS,
@@ -288,3 +289,17 @@ def test_a_product_that_needs_a_later_version_says_so_and_cannot_be_chosen(wizar
     assert box.itemText(row) == "Storage Spaces Direct campus (needs Windows Server 2025 or later)"
     assert not box.model().item(row).isEnabled()
     assert wizard.storage.chosen is not S2D_CAMPUS
+
+
+def test_only_arrays_of_another_maker_are_described_in_the_inspector(controller, inspector):
+    controller.adopt(project_on(ACTIVECLUSTER), None)
+    assert not [row for row in inspector.rows if row.spec.path.startswith("generic_arrays.")]
+
+    controller.adopt(project_on(ACTIVE_ACTIVE), None)
+    name = inspector.row("generic_arrays.product_name").editor
+    QTest.keyClicks(name, "HyperMetro")
+    QTest.keyClick(name, Qt.Key.Key_Return)
+    assert [product.label for product in products_of(controller.design)] == ["HyperMetro"]
+
+    controller.undo()
+    assert products_of(controller.design) == (ACTIVE_ACTIVE,)

@@ -26,6 +26,7 @@ from designer.model.design import Design
 from designer.model.link import LinkProtocol
 from designer.model.products import (
     product_for,
+    product_of,
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
@@ -46,21 +47,7 @@ def replication_too_far(design: Design) -> Iterator[Observation]:
             name, rtt, limit = replication_label(product, mode), round_trip_text(link), milliseconds_text(most.value)
             yield Observation(
                 (link.id,),
-                msg(
-                    "{link} has a latency (RTT) of {rtt}; {product} allows {most}.",
-                    link=link.name,
-                    rtt=rtt,
-                    product=name,
-                    most=limit,
-                )
-                if most.standing is Standing.PUBLISHED
-                else msg(
-                    "{link} has a latency (RTT) of {rtt}; the limit assumed for {product} is {most}.",
-                    link=link.name,
-                    rtt=rtt,
-                    product=name,
-                    most=limit,
-                ),
+                _too_far_text(most.standing, link=link.name, rtt=rtt, product=name, most=limit),
                 msg("Reduce the link latency, or replicate asynchronously and accept losing the most recent writes.")
                 if mode is ReplicationMode.SYNC and kind_for(product).has_one_source
                 else msg("Reduce the latency between the arrays."),
@@ -287,6 +274,14 @@ def slow_resync(design: Design) -> Iterator[Observation]:
         )
 
 
+def _too_far_text(standing: Standing, **values: Message | str) -> Message:
+    if standing is Standing.PUBLISHED:
+        return msg("{link} has a latency (RTT) of {rtt}; {product} allows {most}.", **values)
+    if standing is Standing.ENTERED:
+        return msg("{link} has a latency (RTT) of {rtt}; the limit entered for {product} is {most}.", **values)
+    return msg("{link} has a latency (RTT) of {rtt}; the limit assumed for {product} is {most}.", **values)
+
+
 def _any_synchronous(luns: list[LunPair]) -> bool:
     return any(lun.mode is not ReplicationMode.ASYNC for lun in luns)
 
@@ -297,11 +292,11 @@ def _strictest_rtt_limit(
     """Return the LUNs' strictest RTT limit, with the product and mode that it applies to."""
     first, second = (design.array(array).family for array in arrays)
     known = []
-    for technology, mode in dict.fromkeys((lun.technology, lun.mode) for lun in luns):
-        product = product_for(technology, first)
+    for (technology, mode), lun in {(lun.technology, lun.mode): lun for lun in luns}.items():
+        product = product_of(design, lun)
         most = product.longest_rtt_us(mode)
         # Arrays without a common replication technology cannot mirror at all; ST03 reports them.
-        if most is not None and product is product_for(technology, second):
+        if most is not None and product_for(technology, first) is product_for(technology, second):
             known.append((product, mode, most))
     return min(known, key=lambda entry: entry[2].value, default=None)
 

@@ -7,7 +7,7 @@ from designer.analysis.bom.licences import ENABLER_LABELS, LICENCE_LABELS
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import copy_arrays, ids, pairs, pairs_by_arrays
 from designer.analysis.rule import Observation, Rule
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, sentences
 from designer.help.choice_labels import name_of_choice
 from designer.model.array import (
     MIRRORVIEW_FAMILIES,
@@ -231,15 +231,19 @@ def metro_without_witness(design: Design) -> Iterator[Observation]:
     """ST29: without a mediator, the non-preferred array stops when the preferred one fails, even if it is healthy."""
     metro = mirrored_volumes(design)
     if metro and mediator_of(design) is None:
+        stopping = [lun for lun in metro if (rules := product_of(design, lun).arbitration) and rules.needs_mediator]
+        text = msg(
+            "Active-active replication ({products}) has no mediator: {luns}. If the preferred side fails, "
+            "the other side also stops, and hosts at both sites lose their disks.",
+            products=tuple(dict.fromkeys(product_of(design, lun).label for lun in metro)),
+            luns=named(design, ids(metro)),
+        )
+        worse = msg(
+            "As entered for this design, the loss of the link or of the other array also stops {luns}.",
+            luns=named(design, ids(stopping)),
+        )
         yield Observation(
-            ids(metro),
-            msg(
-                "Active-active replication ({products}) has no mediator: {luns}. If the preferred side fails, "
-                "the other side also stops, and hosts at both sites lose their disks.",
-                products=tuple(dict.fromkeys(product_of(design, lun).label for lun in metro)),
-                luns=named(design, ids(metro)),
-            ),
-            msg("Add a mediator at a third site."),
+            ids(metro), sentences(text, worse) if stopping else text, msg("Add a mediator at a third site.")
         )
 
 

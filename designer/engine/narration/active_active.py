@@ -8,6 +8,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.pair import explain_partition, explain_stop
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.products import mediator_of
 from designer.resilience.cluster.array_race import ruling_on
 from designer.storage.arbitration import Ground
 from designer.storage.io_pause import ruling_text
@@ -79,7 +80,11 @@ def explain_separation(design: Design, down: Down, lun: LunPair, preferred: str)
         return replace(narration, text=text, why=msg("No copy is left."), otherwise=msg("One array would continue."))
     text = narration.text
     if ruling.ground is Ground.DEADLOCK:
-        text = msg("{pair}: the arrays have lost each other and the mediator; neither continues", pair=lun.name)
+        text = (
+            msg("{pair}: the arrays have lost each other and the mediator; neither continues", pair=lun.name)
+            if mediator_of(design)
+            else msg("{pair}: the arrays have lost each other and have no mediator; neither continues", pair=lun.name)
+        )
     elif ruling.ground is Ground.UNCONFIRMED:
         text = explain_stop(lun.name, name(winner), name(loser)).text
     elif loser in down.arrays:

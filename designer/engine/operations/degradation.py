@@ -176,7 +176,7 @@ def _evaluate_mirrors(turn: EventContext, link: ReplicationLink) -> None:
     pairs = [
         pair for pair in turn.plan.design.luns if pair.r2 is not None and {copy.array for copy in pair.copies} == ends
     ]
-    limit_us = mirror_rtt_limit_us(pairs)
+    limit_us = mirror_rtt_limit_us(pairs, turn.plan.design)
     rtt_us = link.rtt_us + quality.latency_us
     too_far = limit_us is not None and quality.latency_us > 0 and rtt_us > limit_us
     too_lossy = quality.loss_ppm > MOST_MIRROR_LOSS_PPM

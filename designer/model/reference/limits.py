@@ -14,11 +14,12 @@ from designer.model.link import LinkProtocol, PortUse
 
 
 class Standing(StrEnum):
-    """Whether a figure or rule is published, assumed or unverified; shown unless it is published."""
+    """Whether a figure or rule is published, assumed, unverified or the architect's; shown unless it is published."""
 
     PUBLISHED = "published"
     JUDGEMENT = "judgement"
     TO_VERIFY = "to-verify"
+    ENTERED = "entered"
 
 
 _Value = TypeVar("_Value")

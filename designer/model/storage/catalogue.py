@@ -14,7 +14,7 @@ from designer.model.array import (
 )
 from designer.model.era import Era
 from designer.model.link import LinkProtocol
-from designer.model.policy import EnablerProduct
+from designer.model.policy import EnablerProduct, WithoutMediator
 from designer.model.reference import limits
 from designer.model.reference.limits import Limit, Standing
 from designer.model.storage.product import Arbitration, HostPaths, StorageProduct, Switching, Vocabulary
@@ -214,6 +214,32 @@ POWERSTORE_METRO = StorageProduct(
     resumes=True,
 )
 
+ACTIVE_ACTIVE = StorageProduct(
+    id="active-active",
+    label="Generic active-active",
+    technology=ReplicationTechnology.ACTIVE_ACTIVE,
+    switching=Switching.BOTH_ACTIVE,
+    words=Vocabulary(
+        msg_in("replicated unit", "consistency group"),
+        _PREFERRED,
+        _OTHER,
+        _states("Synchronized", "Synchronizing", "Suspended"),
+    ),
+    sources=(),
+    array=(ArrayFamily.OTHER, "SAN"),
+    arbitration=Arbitration(
+        "Mediator",
+        io_pause_s=Limit(30, (), _ASSUMED),
+        without_mediator=Limit(WithoutMediator.PREFERRED_CONTINUES, (), _ASSUMED),
+    ),
+    max_rtt_us=Limit(5000, (), _ASSUMED),
+    resumes=True,
+)
+"""Arrays of any other maker, with the longest pause and the lowest latency limit of the arrays above.
+
+``product_of`` replaces these assumptions with what the design states.
+"""
+
 S2D_CAMPUS = StorageProduct(
     id="s2d-campus",
     label="Storage Spaces Direct campus",
@@ -263,6 +289,7 @@ OFFERED: tuple[StorageProduct, ...] = (
     POWERSTORE_METRO,
     SRDF_METRO,
     VPLEX_METRO,
+    ACTIVE_ACTIVE,
     STORAGE_REPLICA,
     S2D_CAMPUS,
     S2D_STRETCH,

@@ -7,8 +7,10 @@ from designer.base.texts import Message
 from designer.model.array import ArrayFamily, PairState, ReplicationLicence, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
 from designer.model.link import LinkProtocol
-from designer.model.policy import EnablerProduct
+from designer.model.policy import EnablerProduct, WithoutMediator
 from designer.model.reference.limits import Limit
+
+_PREFERRED_CONTINUES = Limit(WithoutMediator.PREFERRED_CONTINUES)
 
 
 class Switching(StrEnum):
@@ -48,7 +50,8 @@ class Arbitration:
     Without ``resumes_after_failover``, an administrator must restart replication once the other array has taken over.
 
     With every product, an array stops if it loses its peer and the mediator at once, because the peer may have taken
-    over. No vendor confirms this without contradiction, so it is presented as an assumption.
+    over. No vendor confirms this without contradiction, so it is presented as an assumption. ``without_mediator``
+    applies to arrays that never had a mediator or lost it earlier.
     """
 
     mediator: str
@@ -61,6 +64,12 @@ class Arbitration:
     keeps_preference: bool = False
     mediator_port: int | None = None
     resumes_after_failover: bool = True
+    without_mediator: Limit[WithoutMediator] = _PREFERRED_CONTINUES
+
+    @property
+    def needs_mediator(self) -> bool:
+        """Whether an array continues alone only with the mediator's consent, even if it is preferred."""
+        return self.without_mediator.value is WithoutMediator.BOTH_STOP
 
 
 @record
@@ -113,6 +122,11 @@ class StorageProduct:
     """The Windows version of a new design, unless the user names one."""
     tcp_ports: tuple[int, ...] = ()
     """The ports that must be open between the arrays, in both directions; empty if none is known."""
+
+    @property
+    def is_identified(self) -> bool:
+        """Whether the label names a product; array-based replication on an unknown family does not."""
+        return self.technology is not ReplicationTechnology.ARRAY or bool(self.families)
 
     def licence(self, mode: ReplicationMode) -> ReplicationLicence | None:
         """Return the licence that an array needs to replicate in this mode, or None."""

@@ -67,6 +67,8 @@ def _evidence_text(finding: Finding) -> Message:
     cited = citations(finding.references)
     if finding.standing is Standing.TO_VERIFY:
         cited += (msg("assumption, confirm with the vendor"),)
+    elif finding.standing is Standing.ENTERED:
+        cited += (msg("entered by the architect"),)
     elif finding.standing is Standing.JUDGEMENT or not cited:
         cited += (msg("assumption"),)
     return msg("{sources}", sources=cited)

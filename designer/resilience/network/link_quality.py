@@ -10,8 +10,9 @@ from math import isqrt
 from designer.base.record import record
 from designer.base.units import US_PER_S
 from designer.model.array import LunPair, ReplicationMode
+from designer.model.design import Design
 from designer.model.link import IP_PROTOCOLS, LinkProtocol, ReplicationLink
-from designer.model.products import product_for
+from designer.model.products import product_for, product_of
 from designer.model.reference import limits
 from designer.storage.lookup import kind_for
 
@@ -103,14 +104,17 @@ def silent_after_us(quality: Quality, rtt_us: int, delay_ms: int, threshold: int
     return wait_us if wait_us <= HORIZON_US else None
 
 
-def mirror_rtt_limit_us(pairs: Iterable[LunPair]) -> int | None:
-    """Return the highest latency (RTT) that all these pairs tolerate; None if none of them has a limit."""
-    return min((limit for pair in pairs if (limit := _rtt_limit_us(pair)) is not None), default=None)
+def mirror_rtt_limit_us(pairs: Iterable[LunPair], design: Design | None = None) -> int | None:
+    """Return the highest latency (RTT) that all these pairs tolerate; None if none of them has a limit.
+
+    Without the design, a limit that it states for its arrays is unknown.
+    """
+    return min((limit for pair in pairs if (limit := _rtt_limit_us(pair, design)) is not None), default=None)
 
 
-def _rtt_limit_us(pair: LunPair) -> int | None:
+def _rtt_limit_us(pair: LunPair, design: Design | None) -> int | None:
     """Return the product's limit. Arrays without a known one get MirrorView's; replication by the nodes gets none."""
-    product = product_for(pair.technology)
+    product = product_for(pair.technology) if design is None else product_of(design, pair)
     if (limit := product.longest_rtt_us(pair.mode)) is not None:
         return limit.value
     if kind_for(product).replicates_by_nodes:

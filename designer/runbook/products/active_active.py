@@ -178,6 +178,8 @@ def _connection_step(design: Design, lun: LunPair) -> Step:
     points = [*_port_points(design, lun), *step.points]
     if protocols:
         points.append(msg("The connection uses {protocols}.", protocols=tuple(map(name_of_choice, protocols))))
+    if (arbitration := product_of(design, lun).arbitration) and arbitration.needs_mediator:
+        points.append(msg("As entered for this design, both arrays stop if they lose contact without a mediator."))
     if mediator_of(design) is None:
         points.append(msg("The design has no mediator: if the preferred array fails, its volumes go offline."))
     return replace(

@@ -39,7 +39,7 @@ def test_a_figure_has_its_source_or_is_marked() -> None:
 def test_an_entered_pause_is_not_the_vendors() -> None:
     entered = with_settings(design("snapmirror-active-sync"), "timings", io_pause_ms=8000)
 
-    assert facts(entered)["I/O pause during arbitration"] == "8 s (assumed)"
+    assert facts(entered)["I/O pause during arbitration"] == "8 s (entered by the architect)"
 
 
 def test_paths_and_mediator_are_those_of_the_design() -> None:

@@ -48,6 +48,7 @@ from designer.model.policy import (
     PrecopyLaw,
     QuorumMode,
     Validation,
+    WithoutMediator,
 )
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import product_of
@@ -748,7 +749,14 @@ _CLUSTER: tuple[SectionSpec, ...] = (
         ),
     ),
     SectionSpec(
-        msg("Active-active arrays"), (_flag("metro_witness"), _amount("timings.io_pause_ms", q.DURATION, optional=True))
+        msg("Active-active arrays"),
+        (
+            _text("generic_arrays.product_name"),
+            _amount("generic_arrays.max_rtt_us", q.LATENCY, optional=True),
+            _amount("timings.io_pause_ms", q.DURATION, optional=True),
+            replace(_choice("generic_arrays.without_mediator", WithoutMediator, optional=True), unset=msg("not set")),
+            _flag("metro_witness"),
+        ),
     ),
     SectionSpec(
         msg("Quorum"),

@@ -6,8 +6,8 @@ from designer.model.array import Array, LunPair, PairState, ReplicationMode, Rep
 from designer.model.design import Design, Element
 from designer.model.link import ReplicationLink, SanLink
 from designer.model.node import Node
-from designer.model.policy import EnablerProduct
-from designer.model.products import product_for, product_of, products_of
+from designer.model.policy import EnablerProduct, GenericArrays
+from designer.model.products import is_generic, product_for, product_of, products_of
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
@@ -56,6 +56,8 @@ def unused_settings(design: Design) -> frozenset[str]:
         unused |= set(_ROLE_CHANGE)
     if not _has_mediator(design):
         unused.add("timings.io_pause_ms")
+    if not any(map(is_generic, design.luns)):
+        unused |= {f"generic_arrays.{name}" for name in GenericArrays.model_fields}
     if not design.cluster.metro_witness and (design.mediator is not None or not _has_mediator(design)):
         unused.add("metro_witness")
     return frozenset(unused)

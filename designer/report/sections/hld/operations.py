@@ -137,7 +137,7 @@ def _cluster_checks(design: Design) -> Iterator[_Topic]:
 
 def _storage_checks(design: Design) -> Iterator[_Topic]:
     for product in products_of(design):
-        name = msg("{name}", name=replication_names(design, product)) if product.sources else msg("Replication")
+        name = msg("{name}", name=replication_names(design, product)) if product.is_identified else msg("Replication")
         yield name, texts_for(product).alert(product)
     if any(lun.r2 is not None and lun.mode is ReplicationMode.ASYNC for lun in design.luns):
         yield msg("Replication lag"), msg("The asynchronous copy falls further behind than the RPO allows.")

@@ -26,13 +26,13 @@ def explained_products(design: Design) -> tuple[StorageProduct, ...]:
 def product_names(design: Design) -> tuple[str, ...]:
     """Return the names of the design's products, omitting replication of an unknown kind."""
     return tuple(
-        name for product in products_of(design) if product.sources for name in replication_names(design, product)
+        name for product in products_of(design) if product.is_identified for name in replication_names(design, product)
     )
 
 
 def replication_names(design: Design, product: StorageProduct) -> tuple[str, ...]:
     """Name what replicates: under a Cluster Enabler the array feature, as the design may name another Enabler."""
-    modes = (lun.mode for lun in design.luns if lun.r2 is not None and product_of(design, lun) is product)
+    modes = (lun.mode for lun in design.luns if lun.r2 is not None and product_of(design, lun) == product)
     return tuple(dict.fromkeys(replication_label(product, mode) for mode in modes)) or (product.label,)
 
 
@@ -41,7 +41,7 @@ def product_blocks(design: Design) -> Iterator[Block]:
     for product in products_of(design):
         texts = texts_for(product)
         if principle := texts.principle(product):
-            luns = [lun for lun in protected_volumes(design) if product_of(design, lun) is product]
+            luns = [lun for lun in protected_volumes(design) if product_of(design, lun) == product]
             facts = (*texts.facts(design, product, luns), *_latency(product, luns))
             yield Paragraph(principle)
             yield Facts(((msg("Product"), product.label), *facts))

@@ -11,6 +11,7 @@ from designer.analysis.availability.logic import symmetry
 from designer.analysis.availability.monte_carlo import _steps, estimate
 from designer.analysis.availability.open_psa import open_psa
 from designer.assets.reliability import reliability
+from designer.model.policy import WithoutMediator
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import WitnessPlace
@@ -35,6 +36,10 @@ def tight(design):
     return changed_all(design, "nodes", memory_mib=design.nodes[0].memory_mib - design.nodes[0].available_mib + 6000)
 
 
+def both_stop(design):
+    return with_settings(design, "generic_arrays", without_mediator=WithoutMediator.BOTH_STOP)
+
+
 DESIGNS = {
     **{one.id: lambda one=one: on(one.id, (2, 1) if one.array else (1, 1)) for one in OFFERED},
     "replica, VM away from its volume": lambda: across(on("storage-replica")),
@@ -46,6 +51,8 @@ DESIGNS = {
     "mediator on its own storage": lambda: changed_all(on("activecluster", (1, 1)), "mediators", hosted_by="vm-01"),
     "pause beyond the disk timeout": lambda: with_settings(on("activecluster", (1, 1)), "timings", io_pause_ms=300_000),
     "no mediator": lambda: on("snapmirror-active-sync", (1, 1), mediator=MediatorPlace.NONE),
+    "both stop, with a mediator": lambda: both_stop(on("active-active", (1, 1))),
+    "both stop, no mediator": lambda: both_stop(on("active-active", (1, 1), mediator=MediatorPlace.NONE)),
     "no preference": lambda: changed_all(on("activecluster", (1, 1)), "luns", no_preference=True),
     "no preference, no mediator": lambda: changed_all(
         on("activecluster", (1, 1), mediator=MediatorPlace.NONE), "luns", no_preference=True
