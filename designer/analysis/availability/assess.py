@@ -9,8 +9,8 @@ from functools import cached_property
 
 from designer.analysis.availability.importance import Cause, Measures, measures, pairs, single_points
 from designer.analysis.availability.logic.assumptions import Assumptions, assumptions_of
-from designer.analysis.availability.logic.components import Part, Variable, Wiring, wire
-from designer.analysis.availability.logic.frequencies import Passes, Rates, rates_of
+from designer.analysis.availability.logic.components import Part, Wiring, wire
+from designer.analysis.availability.logic.frequencies import Passes, Rates, rates_by
 from designer.analysis.availability.logic.states import with_current_votes
 from designer.analysis.availability.logic.structure import Structure, derive_structure
 from designer.analysis.availability.logic.symmetry import is_negligible, most_down
@@ -116,6 +116,8 @@ class Study:
         self.structure: Structure = derive_structure(design, self.wiring, abridged=abridged)
         self._design = design
         self._abridged = abridged
+        self._base = {part.id: (part.mttf_h.base, part.mttr_h.base) for part in self.wiring.parts}
+        self._outages_by: dict[tuple[frozenset[str], int], Outages] = {}
 
     @cached_property
     def unabridged(self) -> "Study":
@@ -140,10 +142,6 @@ class Study:
     def nothing_runs(self) -> bool:
         """Whether the design has VMs and none of them can start, so that they are down all year."""
         return bool(self._design.vms) and not self.structure.judge.vms
-
-    @cached_property
-    def _base(self) -> dict[str, tuple[float, float]]:
-        return {part.id: (part.mttf_h.base, part.mttr_h.base) for part in self.wiring.parts}
 
     def figures(self, changed: Figures | None = None) -> dict[str, tuple[float, float]]:
         """Return the base MTTF and MTTR of every component, with overrides. Raises ``KeyError`` for an unknown id."""
@@ -200,17 +198,14 @@ class Study:
 
     def _rates(self, changed: Figures | None = None) -> list[Rates]:
         """Return the rates of every variable, recomputing only those with changed components."""
-        found = list(self._base_rates)
+        found, figures = list(self._base_rates), self.figures(changed)
         for at in {self._variable_of[part] for part in changed or ()}:
-            variable = self.wiring.variables[at]
-            found[at] = _rates_by(
-                variable, {part: (changed or {}).get(part, self._base[part]) for part in variable.gate.names()}
-            )
+            found[at] = rates_by(self.wiring.variables[at], figures)
         return found
 
     @cached_property
     def _base_rates(self) -> tuple[Rates, ...]:
-        return tuple(_rates_by(variable, self._base) for variable in self.wiring.variables)
+        return tuple(rates_by(variable, self._base) for variable in self.wiring.variables)
 
     @cached_property
     def _variable_of(self) -> dict[str, int]:
@@ -268,19 +263,9 @@ class Study:
         return self._outages_by[key]
 
     @cached_property
-    def _outages_by(self) -> dict[tuple[frozenset[str], int], Outages]:
-        return {}
-
-    @cached_property
     def _patching(self) -> Patching:
         return Patching(self._design, self.lived)
 
     @cached_property
     def _verdicts(self) -> Verdicts:
         return Verdicts(self.lived)
-
-
-def _rates_by(variable: Variable, figures: Figures) -> Rates:
-    down = {part: mttr / (mttf + mttr) for part, (mttf, mttr) in figures.items()}
-    per_hour = {part: 1.0 / (mttf + mttr) for part, (mttf, mttr) in figures.items()}
-    return rates_of(variable, down, per_hour)

@@ -59,37 +59,27 @@ class Durations:
         self._approximate = approximate
         if approximate:
             self._states = self._without_remote_states()
-        self.hours = self._hours_of(vms, {})
+        self.hours = self._hours_of(vms, {}, self._states)
 
     def on_symmetric_node(self, vms: tuple[str, ...], exchanged: Mapping[int, int]) -> Hours:
-        """Return the durations for the VMs of another node, whose variables ``exchanged`` swaps in."""
-        return self._shifted_hours(vms, exchanged) if self._approximate else self._hours_of(vms, exchanged)
+        """Return the durations for the VMs of another node, whose variables ``exchanged`` swaps in.
 
-    def _hours_of(self, vms: tuple[str, ...], exchanged: Mapping[int, int]) -> Hours:
-        """Return the mean duration of each transition over the VMs, in its likeliest state."""
-        mine = frozenset(vms)
-        return {
-            key: _mean_hours(self._verdict_of({exchanged.get(at, at) for at in state}), LEVEL_AFTER[key[1]], mine)
-            for key, state in self._states.items()
-        }
-
-    def _shifted_hours(self, vms: tuple[str, ...], exchanged: Mapping[int, int]) -> Hours:
-        """:meth:`_hours_of`, evaluating only the frequent transitions.
-
-        Nodes differ in their start queues and triggers in their detection times, so a rare transition differs from the
-        representative node's by as much as the most frequent one does.
+        With ``approximate`` only the frequent transitions are evaluated. Nodes differ in their start queues and
+        triggers in their detection times, so a rare one differs by as much as the most frequent one does.
         """
+        if not (self._approximate and self._states):
+            return self._hours_of(vms, exchanged, self._states)
         often = self._frequencies
-        if not often:
-            return {}
-        mine, main = frozenset(vms), max(often, key=often.__getitem__)
-        found = {
-            key: _mean_hours(self._verdict_of({exchanged.get(at, at) for at in state}), LEVEL_AFTER[key[1]], mine)
-            for key, state in self._states.items()
-            if often[key] >= _RARE * often[main]
-        }
+        main = max(often, key=often.__getitem__)
+        found = self._hours_of(vms, exchanged, (key for key in often if often[key] >= _RARE * often[main]))
         shift = found[main] - self.hours[main]
         return {key: found.get(key, max(0.0, hours + shift)) for key, hours in self.hours.items()}
+
+    def _hours_of(self, vms: Iterable[str], exchanged: Mapping[int, int], keys: Iterable[tuple[int, Change]]) -> Hours:
+        """Return the mean duration of these transitions over the VMs, each in its likeliest state."""
+        mine = frozenset(vms)
+        verdicts = {key: self._verdict_of({exchanged.get(at, at) for at in self._states[key]}) for key in keys}
+        return {key: _mean_hours(verdict, LEVEL_AFTER[key[1]], mine) for key, verdict in verdicts.items()}
 
     def _without_remote_states(self) -> _States:
         """Replace the state of each remote transition with that of the most frequent one of its kind."""

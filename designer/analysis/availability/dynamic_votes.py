@@ -11,10 +11,10 @@ from dataclasses import dataclass, replace
 from functools import cache
 
 from designer.analysis.availability.assess import Figures, Study
+from designer.analysis.availability.durations import US_PER_HOUR
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
-from designer.analysis.availability.logic.frequencies import Change, rates_of
-from designer.analysis.availability.logic.skeleton import skeleton_of
-from designer.analysis.availability.logic.states import STOPPED, Level, instants_of, level_of
+from designer.analysis.availability.logic.frequencies import Change, rates_by
+from designer.analysis.availability.logic.states import STOPPED, UNTIL_REPAIR, Level, instants_of, level_of, skeleton_of
 from designer.analysis.availability.markov import explore, stationary
 from designer.analysis.availability.outages import ALL_YEAR, Minutes
 from designer.base.record import record
@@ -27,9 +27,7 @@ from designer.resilience.evaluation.verdict import Verdict, evaluate
 
 MOST_DOWN = 2
 _MOST_VARIABLES = 48
-_US_PER_HOUR = 3_600_000_000
 _SHORTEST_H = 1e-6
-_OUT = frozenset({Level.OUT, Level.OFF})
 _RECOVERED = frozenset({Level.LOCAL, Level.AWAY, Level.MANUAL})
 _UNMOVED = frozenset({Outcome.N, Outcome.O})
 
@@ -118,13 +116,11 @@ class _Transitions:
 
     def __init__(self, study: Study, design: Design | None, changed: Figures | None, most_down: int) -> None:
         figures = study.figures(changed)
-        down = {part: mttr / (mttf + mttr) for part, (mttf, mttr) in figures.items()}
-        per_hour = {part: 1.0 / (mttf + mttr) for part, (mttf, mttr) in figures.items()}
         self.study = study
         self.judge = study.structure.judge
         self.rates: dict[int, tuple[float, float, float]] = {}
         for at, variable in enumerate(study.wiring.variables):
-            rates = rates_of(variable, down, per_hour)
+            rates = rates_by(variable, figures)
             if 0.0 < rates.down < 1.0:
                 self.rates[at] = (rates.down, rates.per_hour / (1.0 - rates.down), rates.per_hour / rates.down)
         self._design = design or self.judge.design
@@ -135,16 +131,13 @@ class _Transitions:
         self._skeleton = skeleton_of(self.judge.design)
         self._alike: dict[object, _Outcomes] = {}
         self._losses = cache(lambda struck: study.structure.losses(struck.__contains__))
-        self._moves = cache(lambda state: tuple(self._moves_of(state)))
+        self.moves_from = cache(lambda state: tuple(self._moves_of(state)))
         self._settled = cache(self._votes_after)
         self._conditions: dict[tuple[int, tuple[Instant, ...]], Condition] = {}
         self._verdicts = cache(self._verdict_of)
 
-    def moves_from(self, state: _ClusterState) -> tuple[tuple[_ClusterState, float], ...]:
-        """Return every failure and repair transition with its rate."""
-        return self._moves(state)
-
     def _moves_of(self, state: _ClusterState) -> Iterator[tuple[_ClusterState, float]]:
+        """Yield every failure and repair transition with its rate."""
         struck, votes = state
         for at, (_, fails, repaired) in self.rates.items():
             if at in struck or len(struck) < self._most_down:
@@ -203,7 +196,7 @@ class _RecoveryPhases:
         self._course = course
         self._vms = frozenset(vms)
         self._covered = course.study.assumptions.coverage
-        self._decision_h = course.judge.design.cluster.timings.manual_decision_ms * 1000 / _US_PER_HOUR
+        self._decision_h = course.judge.design.cluster.timings.manual_decision_ms * 1000 / US_PER_HOUR
         self._outcome = cache(lambda struck, votes: self._summary(course.outcomes(struck, votes)))
         self._summary = cache(self._level_and_hours)
         self._following = cache(self._next_phases)
@@ -225,7 +218,7 @@ class _RecoveryPhases:
 
     def _next_phases(self, phase: _Phase, before: Level, level: Level, hours: float) -> list[tuple[float, _Phase]]:
         """Return the possible phases after an event, each with its probability."""
-        if level in _OUT:
+        if level in UNTIL_REPAIR:
             return [(1.0, ("repair", 0.0))]
         if level is Level.MANUAL:
             return [(1.0, phase if before is Level.MANUAL else ("manual", hours))]
@@ -243,5 +236,5 @@ class _RecoveryPhases:
         """Return the VMs' outcome level and their mean recovery time in hours."""
         mine = [vm for vm in outcomes.vms if vm.vm in self._vms]
         level = level_of(mine[0])
-        times = [vm.rto_us / _US_PER_HOUR for vm in mine if vm.rto_us is not None]
+        times = [vm.rto_us / US_PER_HOUR for vm in mine if vm.rto_us is not None]
         return level, max(sum(times) / len(times), _SHORTEST_H) if times else _SHORTEST_H

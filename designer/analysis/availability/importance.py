@@ -72,11 +72,7 @@ def single_points(structure: Structure, down: dict[str, float]) -> tuple[Cause, 
 
     ``down`` holds the unavailability of every variable.
     """
-    found: list[_RankedCutSet] = [
-        (-down[structure.wiring.variables[at].id], (at,))
-        for at in _variable_indices(structure)
-        if structure.diagram.value(structure.stopped, {at}.__contains__) == TRUE and _has_single_cause(structure, at)
-    ]
+    found = _of_one_variable(structure, down, single_cause=True)
     return tuple(_cause(structure, ids, -weight) for weight, ids in _by_event(structure, found))
 
 
@@ -87,23 +83,14 @@ def pairs(structure: Structure, down: dict[str, float], most: int, follows: Desi
     it uses dynamic quorum: the votes are then adjusted between the first failure and the second.
     """
     variables = structure.wiring.variables
-    harmless = [
-        at
-        for at in _variable_indices(structure)
-        if structure.diagram.value(structure.stopped, {at}.__contains__) != TRUE
-    ]
-    found: list[_RankedCutSet] = [
-        (-down[variables[at].id], (at,))
-        for at in _variable_indices(structure)
-        if at not in harmless and not _has_single_cause(structure, at)
-    ]
-    left = frozenset(harmless)
+    found = _of_one_variable(structure, down, single_cause=False)
+    harmless = dict.fromkeys(at for at in range(len(variables)) if not _stops_alone(structure, at))
     for first in harmless:
         _, together = structure.diagram.with_one_more(structure.stopped, frozenset({first}))
         found += [
             (-down[variables[first].id] * down[variables[other].id], (first, other))
             for other in together
-            if other > first and other in left
+            if other > first and other in harmless
         ]
     found = sorted(_by_event(structure, found))
     if follows is None:
@@ -160,14 +147,18 @@ def _stopping_order(
     return None
 
 
-def _variable_indices(structure: Structure) -> range:
-    return range(len(structure.wiring.variables))
+def _stops_alone(structure: Structure, at: int) -> bool:
+    return structure.diagram.value(structure.stopped, {at}.__contains__) == TRUE
 
 
-def _has_single_cause(structure: Structure, at: int) -> bool:
-    """Whether a single component failure takes the variable down."""
-    gate = structure.wiring.variables[at].gate
-    return any(gate.holds({name}.__contains__) for name in gate.names())
+def _of_one_variable(structure: Structure, down: dict[str, float], *, single_cause: bool) -> list[_RankedCutSet]:
+    """Return the variables that stop some VM alone: those that one component takes down, or else the others."""
+    return [
+        (-down[variable.id], (at,))
+        for at, variable in enumerate(structure.wiring.variables)
+        if _stops_alone(structure, at)
+        and any(variable.gate.holds({name}.__contains__) for name in variable.gate.names()) is single_cause
+    ]
 
 
 def _cause(structure: Structure, struck: tuple[int, ...], probability: float) -> Cause:

@@ -351,14 +351,7 @@ class _SymmetricGroup:
         root = year.seen_from(row.level, _NEAR)
         followed = self._at[row.home]
         self._group = _Group(year, root, followed, (Change.RESTART,), year.representatives(followed))
-
-    @property
-    def crossings(self) -> tuple[Crossing, ...]:
-        return self._group.crossings
-
-    @property
-    def passes(self) -> Passes:
-        return self._group.passes
+        self.crossings, self.passes = self._group.crossings, self._group.passes
 
     def minutes(
         self, rates: list[Rates], down: list[float], below: "Below", assumed: Assumptions

@@ -10,9 +10,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 
+from designer.analysis.availability.durations import US_PER_HOUR
 from designer.analysis.availability.logic.assumptions import Assumptions
 from designer.analysis.availability.logic.frequencies import Rates
-from designer.analysis.availability.logic.states import Level, instants_of, level_of
+from designer.analysis.availability.logic.states import UNTIL_REPAIR, Level, instants_of, level_of
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.figures.migration_estimate import Moves
 from designer.base.record import record
@@ -26,11 +27,9 @@ from designer.resilience.evaluation.verdict import evaluate
 from designer.resilience.failover.options import is_started_by_hand
 from designer.topology.down import Down
 
-_US_PER_HOUR = 3_600_000_000
 _MS_PER_HOUR = 3_600_000
 _S_PER_HOUR = 3_600.0
-_LASTING = frozenset({Level.OUT, Level.OFF})
-_STOPS = _LASTING | {Level.MANUAL}
+_STOPS = UNTIL_REPAIR | {Level.MANUAL}
 
 
 @record
@@ -100,7 +99,8 @@ class Patching:
         others = tuple(node.id for node in design.nodes if node.id != node_id)
         votes = settled_votes(design, others, Down(nodes=frozenset({node_id})))
         away = evaluate(self._draining, ((loss,),), replace(self._start, votes=votes))
-        alone = self._without_decision_time(self._stops(away.vms))
+        stops, decision_h = self._stops(away.vms), design.cluster.timings.manual_decision_ms / _MS_PER_HOUR
+        alone = _Stops(stops.lasting, tuple(max(0.0, wait - decision_h) for wait in stops.waits))
         is_whole = not (alone.lasting or alone.waits)
         return _Window(
             blackout_h=self._blackout_h(node_id, away.vms),
@@ -119,10 +119,6 @@ class Patching:
                 vm.evolve(priority=StartPriority.LOW) if is_started_by_hand(design, vm) else vm for vm in design.vms
             )
         )
-
-    def _without_decision_time(self, stops: _Stops) -> _Stops:
-        decision_h = self._design.cluster.timings.manual_decision_ms / _MS_PER_HOUR
-        return _Stops(stops.lasting, tuple(max(0.0, wait - decision_h) for wait in stops.waits))
 
     def _further_cached(self, away: Loss, condition: Condition) -> tuple[tuple[int, _Stops], ...]:
         """:meth:`_further`, computed once per block of symmetric nodes."""
@@ -165,8 +161,8 @@ class Patching:
 
     def _stops(self, verdicts: Sequence[VmVerdict]) -> _Stops:
         levels = [(vm, level_of(vm)) for vm in verdicts if vm.vm in self._vms]
-        waits = [(vm.rto_us or 0) / _US_PER_HOUR for vm, level in levels if level is Level.MANUAL]
-        return _Stops(sum(level in _LASTING for _, level in levels) / len(levels), tuple(waits))
+        waits = [(vm.rto_us or 0) / US_PER_HOUR for vm, level in levels if level is Level.MANUAL]
+        return _Stops(sum(level in UNTIL_REPAIR for _, level in levels) / len(levels), tuple(waits))
 
     def _blackout_h(self, node_id: str, verdicts: Sequence[VmVerdict]) -> float:
         """Return the mean blackout per VM of migrating off the node and back."""

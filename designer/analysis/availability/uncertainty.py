@@ -57,18 +57,13 @@ def uncertainty(study: Study, *, samples: int = DEFAULT_SAMPLES, seed: int = SEE
         return Range(0.0, 0.0)
     scores = {kind: chance.standard_normal((2, samples)) for kind in kinds}
     others = chance.standard_normal((2, samples))
-    step = _batch_size(study)
+    step = max(1, _MOST_FIGURES // study.size)  # every BDD node holds one value per sample
     parts = [slice(start, start + step) for start in range(0, samples, step)]
     totals = [
         _totals(study, {kind: score[:, part] for kind, score in scores.items()}, others[:, part]) for part in parts
     ]
     low, high = np.percentile(np.concatenate(totals), SHARES)
     return Range(float(low), float(high))
-
-
-def _batch_size(study: Study) -> int:
-    """Return how many samples fit in memory: every BDD node holds one value per sample."""
-    return max(1, _MOST_FIGURES // study.size)
 
 
 def _totals(

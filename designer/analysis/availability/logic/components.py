@@ -146,7 +146,7 @@ class Wiring:
 
     def losses_of_variables(self, down: Callable[[str], bool]) -> tuple[Loss, ...]:
         """Return the losses caused by the failed variables."""
-        return tuple(loss for effect in self.effects if effect.gate.holds(down) for loss in effect.losses)
+        return self.losses_when({variable.id for variable in self.variables if down(variable.id)})
 
 
 def wire(
@@ -160,10 +160,10 @@ def wire(
     A link has one cable per independent path, with a termination at each end; links on the same route share the cable
     of their first path. A link carried by another has no cable of its own.
     """
-    works = _Builder(design, reliability, assumptions or assumptions_of(reliability), tries)
+    builder = _Builder(design, reliability, assumptions or assumptions_of(reliability), tries)
     for step in (_add_links, _add_witness, _add_sites):
-        step(works)
-    return Wiring(tuple(works.parts), tuple(works.variables), tuple(works.effects))
+        step(builder)
+    return Wiring(tuple(builder.parts), tuple(builder.variables), tuple(builder.effects))
 
 
 def graded_for(design: Design, figures: PartFigures) -> PartFigures:
@@ -246,6 +246,15 @@ class _Builder:
         """
         return [self.variable(part, any_of(part), parts[0]) for part in parts]
 
+    def single(self, element: str, title: Message, kind: PartKind, loss: Loss) -> None:
+        """Add an element that is one component, and the loss that its failure causes."""
+        self.effect(any_of(self.variable(element, any_of(self.part(element, element, title, kind)))), loss)
+
+    def redundant(self, named: Mapping[str, Message], element: str, kind: PartKind) -> tuple[list[str], list[str]]:
+        """:meth:`alike` with one variable per component. A common cause that is the only one stands for them all."""
+        own, common = ([self.variable(part, any_of(part)) for part in ids] for ids in self.alike(named, element, kind))
+        return (own, common) if own else (common, [])
+
     def effect(self, gate: Gate, *losses: Loss) -> None:
         self.effects.append(Effect(gate, losses))
 
@@ -253,17 +262,17 @@ class _Builder:
 # --- Links ------------------------------------------------------------------------------------------------------------
 
 
-def _add_links(works: _Builder) -> None:
-    design = works.design
+def _add_links(builder: _Builder) -> None:
+    design = builder.design
     shared = _shared_routes(design)
     cables: dict[str, str] = {}
     for line in design.network_links:
-        works.lines[line.id] = _link_gate(works, line, 1, cables, shared)
-        works.effect(works.lines[line.id], Loss(LossKind.LINK, line.id))
+        builder.lines[line.id] = _link_gate(builder, line, 1, cables, shared)
+        builder.effect(builder.lines[line.id], Loss(LossKind.LINK, line.id))
     for link in design.replication_links:
-        carrier = works.lines.get(link.carrier or "")
-        gate = carrier or _link_gate(works, link, link.paths, cables, shared)
-        works.effect(gate, Loss(LossKind.LINK, link.id))
+        carrier = builder.lines.get(link.carrier or "")
+        gate = carrier or _link_gate(builder, link, link.paths, cables, shared)
+        builder.effect(gate, Loss(LossKind.LINK, link.id))
 
 
 def _shared_routes(design: Design) -> frozenset[str]:
@@ -273,31 +282,31 @@ def _shared_routes(design: Design) -> frozenset[str]:
 
 
 def _link_gate(  # noqa: PLR0917 - a link and the shared cable routes
-    works: _Builder,
+    builder: _Builder,
     link: NetworkLink | ReplicationLink,
     paths: int,
     cables: dict[str, str],
     shared: frozenset[str],
 ) -> Gate:
     """Return the gate for "every path of the link is down"; a path is a cable and two terminations."""
-    km = float(link.distance_km) or works.reliability.assumed_km
+    km = float(link.distance_km) or builder.reliability.assumed_km
     names = [link.id] if paths == 1 else [f"{link.id}-{number}" for number in range(1, paths + 1)]
     titles = {
         name: msg("cable of {name}", name=_path_name(link, number, paths)) for number, name in enumerate(names, 1)
     }
     on_route = link.route in shared
     own = dict(list(titles.items())[1:]) if on_route else titles
-    laid, common = works.alike(own, link.id, PartKind.CABLE, km) if own else ([], [])
+    laid, common = builder.alike(own, link.id, PartKind.CABLE, km) if own else ([], [])
     if on_route:
         if link.route not in cables:
-            part = works.part(names[0], link.id, msg("cable route {route}", route=link.route), PartKind.CABLE, km)
-            cables[link.route] = works.variable(f"route-{part}", any_of(part))
+            part = builder.part(names[0], link.id, msg("cable route {route}", route=link.route), PartKind.CABLE, km)
+            cables[link.route] = builder.variable(f"route-{part}", any_of(part))
         laid = ["", *laid]
     chains: list[Gate] = []
     for number, (name, cable) in enumerate(zip(names, laid or [""] * paths, strict=True), 1):
         shown = _path_name(link, number, paths)
         ends = [
-            works.part(
+            builder.part(
                 f"{name}-end-{end}",
                 link.id,
                 msg("termination {end} of {name}", end=end.upper(), name=shown),
@@ -307,12 +316,12 @@ def _link_gate(  # noqa: PLR0917 - a link and the shared cable routes
         ]
         chains.append(any_of(*([cable] if cable else []), *ends))
     if not on_route:
-        return any_of(works.variable(link.id, any_of(all_of(*chains), *common)))
-    first = any_of(cables[link.route], works.variable(names[0], chains[0]))
+        return any_of(builder.variable(link.id, any_of(all_of(*chains), *common)))
+    first = any_of(cables[link.route], builder.variable(names[0], chains[0]))
     if paths == 1:
         return first
-    rest = works.variable(f"{link.id}-others", all_of(*chains[1:]))
-    extra = [works.variable(f"{link.id}-all", any_of(*common))] if common else []
+    rest = builder.variable(f"{link.id}-others", all_of(*chains[1:]))
+    extra = [builder.variable(f"{link.id}-all", any_of(*common))] if common else []
     return any_of(all_of(first, rest), *extra)
 
 
@@ -323,95 +332,88 @@ def _path_name(link: NetworkLink | ReplicationLink, number: int, paths: int) -> 
 # --- Witness ----------------------------------------------------------------------------------------------------------
 
 
-def _add_witness(works: _Builder) -> None:
-    witness, mediator = works.design.witness, works.design.mediator
+def _add_witness(builder: _Builder) -> None:
+    witness, mediator = builder.design.witness, builder.design.mediator
     if witness is None and mediator is None:
         return
-    for path in works.design.witness_paths:
-        part = works.part(path.id, path.id, msg("{name} to the witness", name=path.name), PartKind.WITNESS_PATH)
-        works.effect(any_of(works.variable(path.id, any_of(part))), Loss(LossKind.LINK, path.id))
+    for path in builder.design.witness_paths:
+        builder.single(
+            path.id, msg("{name} to the witness", name=path.name), PartKind.WITNESS_PATH, Loss(LossKind.LINK, path.id)
+        )
     if mediator is not None:
         # No figures of its own are known: it counts as a small server, or as a cloud service.
         kind = PartKind.CLOUD if mediator.site is None and mediator.hosted_by is None else PartKind.SHARE
-        part = works.part(mediator.id, mediator.id, msg("{name}", name=mediator.name), kind)
-        works.effect(any_of(works.variable(mediator.id, any_of(part))), Loss(LossKind.MEDIATOR))
+        builder.single(mediator.id, msg("{name}", name=mediator.name), kind, Loss(LossKind.MEDIATOR))
     if witness is not None and witness.kind is not WitnessKind.DISK:
         kind = PartKind.CLOUD if witness.kind is WitnessKind.CLOUD else PartKind.SHARE
-        part = works.part(witness.id, witness.id, msg("{name}", name=witness.name), kind)
-        works.effect(any_of(works.variable(witness.id, any_of(part))), Loss(LossKind.WITNESS))
+        builder.single(witness.id, msg("{name}", name=witness.name), kind, Loss(LossKind.WITNESS))
 
 
 # --- Sites, arrays and nodes ------------------------------------------------------------------------------------------
 
 
-def _add_sites(works: _Builder) -> None:
-    for site in works.design.sites:
+def _add_sites(builder: _Builder) -> None:
+    for site in builder.design.sites:
         parts = (
-            works.part(site.id, site.id, msg("outage of {name}", name=site.name), PartKind.SITE),
-            works.part(f"{site.id}-disaster", site.id, msg("disaster at {name}", name=site.name), PartKind.DISASTER),
+            builder.part(site.id, site.id, msg("outage of {name}", name=site.name), PartKind.SITE),
+            builder.part(f"{site.id}-disaster", site.id, msg("disaster at {name}", name=site.name), PartKind.DISASTER),
         )
-        works.effect(any_of(*works.causes(*parts)), Loss(LossKind.SITE, site.id))
-    for site in works.design.sites:
-        _add_site(works, site)
+        builder.effect(any_of(*builder.causes(*parts)), Loss(LossKind.SITE, site.id))
+    for site in builder.design.sites:
+        _add_site(builder, site)
 
 
-def _add_site(works: _Builder, site: Site) -> None:
-    design = works.design
+def _add_site(builder: _Builder, site: Site) -> None:
+    design = builder.design
     for array in design.arrays_in(site.id):
-        part = works.part(array.id, array.id, msg("{name}", name=array.name), PartKind.ARRAY)
-        works.effect(any_of(works.variable(array.id, any_of(part))), Loss(LossKind.ARRAY, array.id))
+        builder.single(array.id, msg("{name}", name=array.name), PartKind.ARRAY, Loss(LossKind.ARRAY, array.id))
     nodes = design.nodes_in(site.id)
     here = {node.id for node in nodes}
     wired = [link for link in design.san_links if link.node in here]
-    fabrics, common = _add_fabrics(works, site) if wired else ([], [])
+    fabrics, common = _add_fabrics(builder, site) if wired else ([], [])
     for node in nodes:
-        _add_node(works, node, [link for link in wired if link.node == node.id], fabrics)
+        _add_node(builder, node, [link for link in wired if link.node == node.id], fabrics)
     if fabrics:
         whole = any_of(all_of(*fabrics), *common)
         if len(fabrics) > 1:
-            works.effect(any_of(*fabrics, *common), Loss(LossKind.PATH, site.id))
-        works.effect(whole, Loss(LossKind.FABRIC, site.id))
+            builder.effect(any_of(*fabrics, *common), Loss(LossKind.PATH, site.id))
+        builder.effect(whole, Loss(LossKind.FABRIC, site.id))
 
 
-def _add_fabrics(works: _Builder, site: Site) -> tuple[list[str], list[str]]:
+def _add_fabrics(builder: _Builder, site: Site) -> tuple[list[str], list[str]]:
     numbers = range(1, site.fabrics + 1)
     named = {f"{site.id}-fabric-{n}": msg("fabric {number} of {name}", number=n, name=site.name) for n in numbers}
-    own, common = works.alike(named, site.id, PartKind.SWITCH)
-    return [works.variable(part_id, any_of(part_id)) for part_id in own or common], [
-        works.variable(part_id, any_of(part_id)) for part_id in common if own
-    ]
+    return builder.redundant(named, site.id, PartKind.SWITCH)
 
 
-def _add_node(works: _Builder, node: Node, links: list[SanLink], fabrics: list[str]) -> None:
+def _add_node(builder: _Builder, node: Node, links: list[SanLink], fabrics: list[str]) -> None:
     parts = (
-        works.part(node.id, node.id, msg("server {name}", name=node.name), PartKind.SERVER),
-        works.part(f"{node.id}-os", node.id, msg("operating system of {name}", name=node.name), PartKind.SYSTEM),
+        builder.part(node.id, node.id, msg("server {name}", name=node.name), PartKind.SERVER),
+        builder.part(f"{node.id}-os", node.id, msg("operating system of {name}", name=node.name), PartKind.SYSTEM),
     )
-    works.effect(any_of(*works.causes(*parts)), Loss(LossKind.NODE, node.id))
+    builder.effect(any_of(*builder.causes(*parts)), Loss(LossKind.NODE, node.id))
     if node.nics:
         named = {
             f"{node.id}-nic-{n}": msg("network adapter {number} of {name}", number=n, name=node.name)
             for n in range(1, len(node.nics) + 1)
         }
-        own, common = works.alike(named, node.id, PartKind.ADAPTER)
+        own, common = builder.alike(named, node.id, PartKind.ADAPTER)
         gate = any_of(*([all_of(*own)] if own else []), *common)
         losses = tuple(Loss(LossKind.NIC, f"{node.id}/{nic.network}") for nic in node.nics)
-        works.effect(any_of(works.variable(f"{node.id}-network", gate)), *losses)
+        builder.effect(any_of(builder.variable(f"{node.id}-network", gate)), *losses)
     if links and node.hbas:
-        _add_host_paths(works, node, links, fabrics)
+        _add_host_paths(builder, node, links, fabrics)
 
 
-def _add_host_paths(works: _Builder, node: Node, links: list[SanLink], fabrics: list[str]) -> None:
+def _add_host_paths(builder: _Builder, node: Node, links: list[SanLink], fabrics: list[str]) -> None:
     named = {
         f"{node.id}-hba-{n}": msg("host bus adapter {number} of {name}", number=n, name=node.name)
         for n in range(1, node.hbas + 1)
     }
-    own, common = works.alike(named, node.id, PartKind.HOST_BUS_ADAPTER)
-    adapters = [works.variable(part_id, any_of(part_id)) for part_id in own or common]
-    shared = [works.variable(part_id, any_of(part_id)) for part_id in common if own]
+    adapters, shared = builder.redundant(named, node.id, PartKind.HOST_BUS_ADAPTER)
     for link in links:
         ways = dict.fromkeys(
             (adapters[way % len(adapters)], fabrics[(way // len(adapters) + way) % len(fabrics)])
             for way in range(link.paths)
         )
-        works.effect(any_of(all_of(*(any_of(*way) for way in ways)), *shared), Loss(LossKind.LINK, link.id))
+        builder.effect(any_of(all_of(*(any_of(*way) for way in ways)), *shared), Loss(LossKind.LINK, link.id))

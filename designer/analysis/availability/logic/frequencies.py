@@ -12,14 +12,12 @@ from typing import TYPE_CHECKING
 
 from designer.analysis.availability.logic.bdd import FALSE, TERMINALS, TRUE, Bdd
 from designer.analysis.availability.logic.components import Gate, Variable
-from designer.analysis.availability.logic.states import Level
+from designer.analysis.availability.logic.states import UNTIL_REPAIR, Level
 from designer.base.record import record
 
 if TYPE_CHECKING:
     import numpy as np
     from numpy.typing import NDArray
-
-_DOWN = (Level.OUT, Level.OFF)
 
 
 class Change(Enum):
@@ -33,7 +31,9 @@ class Change(Enum):
     MANUAL = frozenset(
         (before, other) for before in Level for other in Level if (before == Level.MANUAL) != (other == Level.MANUAL)
     )
-    OUT = frozenset((before, other) for before in Level for other in Level if (before in _DOWN) != (other in _DOWN))
+    OUT = frozenset(
+        (before, other) for before in Level for other in Level if (before in UNTIL_REPAIR) != (other in UNTIL_REPAIR)
+    )
 
 
 @record
@@ -52,6 +52,13 @@ def rates_of(variable: Variable, down: Mapping[str, float], per_hour: Mapping[st
     """Combine the components' unavailabilities and failure frequencies (1 / (MTTF + MTTR) each)."""
     value, slopes = _gate(variable.gate, down)
     return Rates(value, sum(per_hour[part] * slope for part, slope in slopes), tuple(slopes))
+
+
+def rates_by(variable: Variable, figures: Mapping[str, tuple[float, float]]) -> Rates:
+    """:func:`rates_of` from the components' MTTF and MTTR in hours."""
+    own = {part: figures[part] for part in variable.gate.names()}
+    down = {part: mttr / (mttf + mttr) for part, (mttf, mttr) in own.items()}
+    return rates_of(variable, down, {part: 1.0 / (mttf + mttr) for part, (mttf, mttr) in own.items()})
 
 
 def _gate(gate: Gate, down: Mapping[str, float]) -> tuple[float, list[tuple[str, float]]]:
@@ -227,12 +234,7 @@ def _shortest_paths_to_true(diagram: Bdd, roots: list[int], costs: list[tuple[fl
     for node in diagram.reached(roots):
         variable = diagram.variable[node]
         hit, miss = costs[variable]
-        ways = []
-        if diagram.high[node] in found:
-            cost, struck = found[diagram.high[node]]
-            ways.append((cost + hit, (*struck, variable)))
-        if diagram.low[node] in found:
-            cost, struck = found[diagram.low[node]]
-            ways.append((cost + miss, struck))
+        edges = (diagram.high[node], hit, (variable,)), (diagram.low[node], miss, ())
+        ways = ((found[child][0] + cost, found[child][1] + struck) for child, cost, struck in edges if child in found)
         found[node] = min(ways, key=lambda way: way[0])
     return found

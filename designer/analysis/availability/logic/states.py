@@ -12,6 +12,7 @@ from designer.model.policy import QuorumMode
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, down_by
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
+from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.cluster.votes import initial_votes, uses_dynamic_votes, witness_vote_configured
 from designer.resilience.evaluation.verdict import Verdict, evaluate
 
@@ -43,6 +44,9 @@ _LEVELS = {
 
 STOPPED = frozenset({Level.MANUAL, Level.OUT})
 """Levels at which a VM needs a repair or manual intervention, regardless of memory."""
+UNTIL_REPAIR = frozenset({Level.OUT, Level.OFF})
+
+_FEWEST_VMS_TO_REDUCE = 24
 
 
 def instants_of(design: Design, losses: Iterable[Loss]) -> tuple[Instant, ...]:
@@ -102,6 +106,14 @@ class StateEvaluator:
         if standing not in self._stops:
             self._stops[standing] = not STOPPED.isdisjoint(self.levels(self.outcomes(standing)).values())
         return self._stops[standing]
+
+
+def skeleton_of(design: Design) -> Design:
+    """Return one VM of each class, for questions that do not depend on memory or start queues.
+
+    A design with few VMs, or whose VMs tie each other to their storage, is returned unchanged.
+    """
+    return design if len(design.vms) < _FEWEST_VMS_TO_REDUCE or storage_affinity_of(design).users else design.reduced
 
 
 def with_current_votes(design: Design) -> Design:

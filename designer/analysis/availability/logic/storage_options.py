@@ -85,6 +85,10 @@ class StorageOptions:
             self._at[key] = list(found.items())
         return self._at[key]
 
+    def keeps(self, vm: VirtualMachine, group: ResourceGroup | None, node: Node) -> int:
+        """Return the BDD for "the node has its own paths to a writable side of all the VM's LUNs"."""
+        return self.diagram.some(when for way, when in self.at(vm, group, node) if way.keeps)
+
     def long_pause(self, vm: VirtualMachine) -> int:
         """Return the BDD for "the arrays arbitrate, and the VM's I/O stops for longer than the disk timeout"."""
         design = self.design
@@ -155,31 +159,9 @@ class StorageOptions:
 
     def key(self, vm: VirtualMachine, group: ResourceGroup | None) -> object:
         """Return a key that is equal for VMs with equivalent storage."""
-        known = (vm.id, group is None)
+        design, known = self.design, (vm.id, group is None)
         if known not in self._keys:
-            self._keys[known] = self._key(vm, group)
+            state_of, luns = self._before.as_case(design).state_of, map(design.lun, moved_together(design, vm))
+            enabler = group and (is_configured(design, group), has_enabler(design, group), group.policy)
+            self._keys[known] = frozenset((state_of(lun), lun.id in vm.luns) for lun in luns), enabler
         return self._keys[known]
-
-    def _key(self, vm: VirtualMachine, group: ResourceGroup | None) -> object:
-        luns = []
-        for lun_id in moved_together(self.design, vm):
-            lun, pair = self.design.lun(lun_id), self._before.pair(lun_id)
-            state = (pair.state, pair.writable, pair.copy, pair.halted)
-            luns.append(
-                (
-                    tuple(copy.array for copy in lun.copies),
-                    lun.domino,
-                    lun.csv,
-                    lun_id in vm.luns,
-                    lun.technology,
-                    lun.mode,
-                    lun.no_preference,
-                    *state,
-                )
-            )
-        enabler = group is not None and (
-            is_configured(self.design, group),
-            has_enabler(self.design, group),
-            group.policy,
-        )
-        return (frozenset(luns), enabler, bool(vm.luns))

@@ -4,8 +4,8 @@ Large clusters are k-of-n systems: only the number of surviving nodes matters. T
 exact.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from functools import cached_property
 from math import prod
 
 from designer.analysis.availability.logic.components import Wiring
@@ -72,7 +72,7 @@ def most_down(blocks: Iterable[Block], down: Sequence[float]) -> int:
     """
     most = _MOST_DOWN
     for block in blocks:
-        expected = sum(_highest(down[at]) for own in block.variables for at in own)
+        expected = sum(max(_samples(down[at]), default=0.0) for own in block.variables for at in own)
         while prod(expected / number for number in range(1, most + 2)) > _NEGLIGIBLE:
             most *= 2
     return most
@@ -83,18 +83,13 @@ def is_negligible(down: Iterable[float], at_least: int) -> bool:
 
     Of arrays of samples the 95th percentile counts, as no higher one is reported.
     """
-    samples = _sorted_samples(sum(down))
+    samples = sorted(_samples(sum(down)))
     expected = samples[len(samples) * 95 // 100]
     return prod(expected / number for number in range(1, at_least + 1)) <= _NEGLIGIBLE
 
 
-def _sorted_samples(chance: float | Iterable[float]) -> list[float]:
-    return sorted(chance) if isinstance(chance, Iterable) else [chance]
-
-
-def _highest(chance: float) -> float:
-    """Return the probability, or the maximum of an array of them."""
-    return float(max(chance, default=0.0)) if isinstance(chance, Iterable) else chance
+def _samples(chance: float | Iterable[float]) -> Iterable[float]:
+    return chance if isinstance(chance, Iterable) else [chance]
 
 
 def blocks_of(design: Design, wiring: Wiring) -> tuple[Block, ...]:
@@ -104,36 +99,14 @@ def blocks_of(design: Design, wiring: Wiring) -> tuple[Block, ...]:
     """
     if len(design.nodes) < FEWEST:
         return ()
-    variables = _Variables(wiring)
-    symmetric = Grouping.by_key(
-        (node_id, (first, variables.figures_of(node_id))) for node_id, first in design.classes.nodes.of.items()
-    )
+    parts = {part.id: part for part in wiring.parts}
+    variables, figures = defaultdict[str, list[int]](list), defaultdict[str, list[object]](list)
+    for at, variable in enumerate(wiring.variables):
+        own = [parts[name] for name in variable.gate.names()]
+        for element in {part.element for part in own}:
+            variables[element].append(at)
+            figures[element].append(tuple((part.kind, part.strikes, part.mttf_h, part.mttr_h) for part in own))
+    classes = design.classes.nodes.of.items()
+    symmetric = Grouping.by_key((node_id, (first, *figures[node_id])) for node_id, first in classes)
     found = (nodes for nodes in symmetric.members.values() if len(nodes) >= FEWEST)
-    return tuple(Block(nodes, tuple(variables.numbers_of(node_id) for node_id in nodes)) for nodes in found)
-
-
-class _Variables:
-    """Each node's variables and the reliability data of their components."""
-
-    def __init__(self, wiring: Wiring) -> None:
-        self._wiring = wiring
-
-    @cached_property
-    def _by_element(self) -> dict[str, list[int]]:
-        element = {part.id: part.element for part in self._wiring.parts}
-        found: dict[str, list[int]] = {}
-        for at, variable in enumerate(self._wiring.variables):
-            for owner in dict.fromkeys(element[name] for name in variable.gate.names()):
-                found.setdefault(owner, []).append(at)
-        return found
-
-    @cached_property
-    def _figures(self) -> dict[str, object]:
-        return {part.id: (part.kind, part.strikes, part.mttf_h, part.mttr_h) for part in self._wiring.parts}
-
-    def numbers_of(self, node_id: str) -> tuple[int, ...]:
-        return tuple(self._by_element.get(node_id, ()))
-
-    def figures_of(self, node_id: str) -> tuple[object, ...]:
-        names: Iterable[Iterable[str]] = (self._wiring.variables[at].gate.names() for at in self.numbers_of(node_id))
-        return tuple(tuple(self._figures[name] for name in components) for components in names)
+    return tuple(Block(nodes, tuple(tuple(variables[node_id]) for node_id in nodes)) for nodes in found)

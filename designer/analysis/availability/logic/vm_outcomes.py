@@ -11,7 +11,7 @@ from designer.analysis.availability.logic.arbitration import Arbitration
 from designer.analysis.availability.logic.bdd import FALSE, TERMINALS, TRUE, Bdd
 from designer.analysis.availability.logic.components import Gate, Wiring
 from designer.analysis.availability.logic.connectivity import Connectivity
-from designer.analysis.availability.logic.losses import ArrayPair, ElementStates, array_pairs
+from designer.analysis.availability.logic.losses import ArrayPair, ElementStates
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator
 from designer.analysis.availability.logic.storage_options import StorageOptions
 from designer.model.design import Design
@@ -27,9 +27,9 @@ from designer.resilience.cluster.votes import Votes
 from designer.resilience.evaluation.verdict import evaluate
 from designer.resilience.failover.options import (
     failovers_of,
+    owners_of,
 )
-from designer.storage.lookup import kind_of
-from designer.storage.volumes import leaves_volumes_behind
+from designer.storage.volumes import leaves_volumes_behind, needs_cluster
 
 MOST_JUDGED = 40_000
 """Limit on VMs times survivor combinations passed to the evaluator; about one second of work."""
@@ -50,7 +50,7 @@ class SharedBdds:
         self.lost = ElementStates(self.design, self.diagram, gates)
         self.net = Connectivity(self.design, self.diagram, self.lost, abridged=abridged)
         self._arbitrations: dict[Votes, Arbitration] = {}
-        self.takes_limits_lightly = False
+        self.is_unconstrained = is_unconstrained(self.design)
 
     def arbitration(self, votes: Votes) -> Arbitration:
         if votes not in self._arbitrations:
@@ -89,16 +89,13 @@ class _StartConditions:
         return self._starts(FailoverKind.SWAP, FailoverKind.TAKE_OVER)
 
     @cached_property
-    def by_itself(self) -> int:
+    def automatically(self) -> int:
         """The VM can start automatically on either array."""
         return self._starts(FailoverKind.LOCAL, FailoverKind.SWAP, FailoverKind.TAKE_OVER)
 
-    def by_hand(self) -> int:
-        """The VM can be started manually, as the Cluster Enabler policy requires or by forcing quorum."""
-        return self._by_hand
-
     @cached_property
-    def _by_hand(self) -> int:
+    def manually(self) -> int:
+        """The VM can be started manually, as the Cluster Enabler policy requires or by forcing quorum."""
         situation, diagram = self._situation, self._situation.diagram
         asked = self._starts(FailoverKind.MANUAL_SWAP, FailoverKind.MANUAL_TAKE_OVER)
         forced = diagram.some(
@@ -120,16 +117,15 @@ class _StartConditions:
 class ReplicationCase:
     """The VMs' level functions for the case that replication between the array pairs ``cut`` failed first."""
 
-    def __init__(self, ground: SharedBdds, cut: frozenset[ArrayPair], here: int) -> None:
-        self.shared = ground
-        self.design = design = self.shared.design
-        self.diagram = self.shared.diagram
-        self.lost = self.shared.lost
+    def __init__(self, shared: SharedBdds, cut: frozenset[ArrayPair], here: int) -> None:
+        self.shared = shared
+        self.design = shared.design
+        self.diagram = shared.diagram
+        self.lost = shared.lost
         self.here = here
         self.cut = cut
         self.before, self.earlier = self._condition()
         self.arbitration = self.shared.arbitration(self.before.votes)
-        self.pairs = array_pairs(design)
         self.storage = StorageOptions(self.shared.net, self.before, cut)
         self._start_cache: dict[object, _StartConditions] = {}
         self._unaffected_cache: dict[object, int] = {}
@@ -148,8 +144,9 @@ class ReplicationCase:
     def levels(self) -> dict[str, int]:
         """Return every VM's level function, valid where ``here`` holds."""
         found = {vm.id: self._level(vm) for vm in self.shared.judge.vms}
-        if not is_unconstrained(self.design):
-            found = self._with_limits(found)
+        for outcomes, cells in self._judged_cells().items():
+            for vm_id, level in zip(found, outcomes, strict=True):
+                found[vm_id] = self.diagram.choose(cells, level, found[vm_id])
         return {vm_id: self._at_least_initial(vm_id, level) for vm_id, level in found.items()}
 
     def level_without_limits(self, vm: VirtualMachine) -> int:
@@ -163,10 +160,10 @@ class ReplicationCase:
             return level
         return self.diagram.with_terminals(level, [max(terminal, earlier) for terminal in Level])
 
-    @cached_property
+    @property
     def limits_decide(self) -> bool:
         """Whether memory or other limits are evaluated: they can be reached, and the cases are few enough."""
-        return not is_unconstrained(self.design) and self._cells is not None
+        return self._cells is not None
 
     def kind_of(self, vm: VirtualMachine) -> object:
         """Return a key that is equal for VMs that differ only in their node."""
@@ -184,7 +181,7 @@ class ReplicationCase:
     def _available(self, vm: VirtualMachine) -> int:
         """Return the BDD for "the VM runs or restarts automatically". Usually the restart condition implies both."""
         group, home = self.design.group_of(vm.id), self.before.node_of(vm.id)
-        starts = self._start_conditions(vm).by_itself
+        starts = self._start_conditions(vm).automatically
         carried = on_shared_volumes(self.design, vm)
         if home is not None and vm.luns and home in self._owners(group) and not carried:
             ways = self.storage.at(vm, group, self.design.node(home))
@@ -196,14 +193,13 @@ class ReplicationCase:
         """Return the possible owners in any order; preference affects placement, not the kind of failover."""
         if group is None:
             return frozenset()
-        key = (group.possible_owners, group.hosts)
-        if key not in self._owners_cache:
-            self._owners_cache[key] = frozenset(group.hosts_among(group.possible_owners or self.design.node_ids))
-        return self._owners_cache[key]
+        if group.make not in self._owners_cache:
+            self._owners_cache[group.make] = frozenset(owners_of(self.design, group))
+        return self._owners_cache[group.make]
 
     def _level(self, vm: VirtualMachine) -> int:
         diagram, chances = self.diagram, self._start_conditions(vm)
-        stopped = diagram.choose(chances.by_hand(), Level.MANUAL, Level.OUT)
+        stopped = diagram.choose(chances.manually, Level.MANUAL, Level.OUT)
         moved = diagram.choose(chances.local, Level.LOCAL, diagram.choose(chances.away, Level.AWAY, stopped))
         stays = diagram.choose(self.storage.long_pause(vm), Level.LOCAL, Level.RUNS)
         return diagram.choose(self._unaffected(vm), stays, moved)
@@ -268,7 +264,7 @@ class ReplicationCase:
     def _carriers(self, vm: VirtualMachine, group: ResourceGroup | None, node_id: str) -> dict[str, int]:
         """Return, per node that can redirect I/O for this one, the BDD for its direct access to the VM's CSVs."""
         return {
-            node.id: self.diagram.some(when for way, when in self.storage.at(vm, group, node) if way.keeps)
+            node.id: self.storage.keeps(vm, group, node)
             for node in self.design.nodes
             if carries(self.design, node.id, node_id)
         }
@@ -284,11 +280,8 @@ class ReplicationCase:
         return self._unaffected_cache[key]
 
     def _build_unaffected(self, vm: VirtualMachine, group: ResourceGroup | None, home: str) -> int:
-        keeps = TRUE
-        if vm.luns:
-            node = self.design.node(home)
-            keeps = self.diagram.some(when for way, when in self.storage.at(vm, group, node) if way.keeps)
-        if group is None and all(kind_of(self.design, self.design.lun(lun)).has_arrays for lun in vm.luns):
+        keeps = self.storage.keeps(vm, group, self.design.node(home)) if vm.luns else TRUE
+        if group is None and not needs_cluster(self.design, vm.luns):
             return self.diagram.both(self.lost.up("nodes", home), keeps)
         itself = self.arbitration.some_living({home: keeps})
         if not on_shared_volumes(self.design, vm):
@@ -298,31 +291,25 @@ class ReplicationCase:
 
     # --- Memory and other limits --------------------------------------------------------------------------------------
 
-    def _with_limits(self, plain: dict[str, int]) -> dict[str, int]:
-        """Apply memory and other limits by running the evaluator once per combination of surviving nodes.
+    def _judged_cells(self) -> dict[tuple[Level, ...], int]:
+        """Run the evaluator once per combination of surviving nodes, and join the states with equal levels.
 
-        With too many combinations the limits are ignored, and the structure reports that. States without quorum are
-        left unchanged, because an administrator places the VMs.
+        States without quorum are left out, because an administrator places the VMs.
         """
-        diagram = self.diagram
-        alike: dict[tuple[Level, ...], int] = {}
-        cells_apart = self._cells
-        if cells_apart is None:
-            self.shared.takes_limits_lightly = True
-            return plain
-        for cell in cells_apart:
-            judge = self.shared.judge
+        judge, alike = self.shared.judge, dict[tuple[Level, ...], int]()
+        for cell in self._cells or ():
             found = tuple(judge.levels(judge.outcomes(self._losses_in(cell))).values())
-            alike[found] = diagram.either(cell, alike.get(found, FALSE))
-        levels = dict(plain)
-        for found, cells in alike.items():
-            for vm_id, level in zip(plain, found, strict=True):
-                levels[vm_id] = diagram.choose(cells, level, levels[vm_id])
-        return levels
+            alike[found] = self.diagram.either(cell, alike.get(found, FALSE))
+        return alike
 
     @cached_property
     def _cells(self) -> list[int] | None:
-        """Partition the states by surviving nodes, reachable arrays and replicating pairs; None if too many."""
+        """Partition the states by surviving nodes, reachable arrays and replicating pairs.
+
+        None if no limit can be reached, or if there are too many cells, in which case the limits are ignored.
+        """
+        if self.shared.is_unconstrained:
+            return None
         diagram = self.diagram
         cells = [diagram.both(self.here, self.arbitration.any_living)]
         features = self.storage.features()

@@ -4,8 +4,7 @@ import pytest
 
 from designer.analysis.availability import dynamic_votes, outages
 from designer.analysis.availability.assess import Study
-from designer.analysis.availability.logic.skeleton import skeleton_of
-from designer.analysis.availability.logic.states import StateEvaluator
+from designer.analysis.availability.logic.states import StateEvaluator, skeleton_of
 from designer.assets.reliability import reliability
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
