@@ -400,6 +400,10 @@ SOURCES: dict[str, Source] = {
         "Microsoft: Create stretched cluster volumes and set up replication",
         "github.com/MicrosoftDocs/azure-stack-docs, azure-stack/hci/manage/create-stretched-volumes.md",
     ),
+    "S200": Source(
+        "Microsoft: Azure Stack HCI, requirements of stretched clusters",
+        "github.com/MicrosoftDocs/azure-stack-docs, azure-stack/hci/concepts/system-requirements.md",
+    ),
 }
 
 

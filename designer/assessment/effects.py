@@ -34,7 +34,7 @@ from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.single_failures import failing_elements, left_down, worse_ending
 from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_next
 from designer.storage.failover_table import DataLoss
-from designer.storage.pool_repair import is_pool_data_lost
+from designer.storage.pool_repair import lost_stores
 
 
 class FailureKind(StrEnum):
@@ -218,14 +218,12 @@ def _has_lost_disks(design: Design, vm: VirtualMachine, after: Condition) -> boo
     """Whether no current copy of one of the VM's disks is left. A VM without a LUN has them on its node."""
     if not vm.luns:
         return design.node(vm.node).site in after.down.sites
-    return any(
-        is_pool_data_lost(design, after.down) if design.is_pooled(lun) else not _has_current_copy(lun, after)
-        for lun in map(design.lun, vm.luns)
-    )
+    lost = lost_stores(design, after.down)
+    return not all(_has_current_copy(lun, lost) for lun in map(design.lun, vm.luns))
 
 
-def _has_current_copy(lun: LunPair, after: Condition) -> bool:
-    left = set(lun.arrays) - after.down.arrays
+def _has_current_copy(lun: LunPair, lost: frozenset[str]) -> bool:
+    left = lun.arrays - lost
     is_mirrored = lun.mode is ReplicationMode.SYNC and lun.state is PairState.SYNCHRONIZED
     return bool(left) if is_mirrored else lun.writable_array in left
 

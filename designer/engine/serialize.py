@@ -122,8 +122,8 @@ def _pool_json(pair: PairCondition, end: ClusterState, design: Design | None) ->
     """Give a pool's volume the status of the pool, unless that is healthy."""
     if design is None or not kind_of(design, design.lun(pair.id)).spans_racks:
         return {}
-    health = pool_health(design, end)
-    return {} if health == "Healthy" else {"state": health, "writable": None if end.pool_offline else pair.writable}
+    health = pool_health(design, end, design.lun(pair.id).r1.array)
+    return {} if health == "Healthy" else {"state": health, "writable": None if end.pools_offline else pair.writable}
 
 
 def pair_json(pair: PairCondition, account: PairWrites) -> dict[str, Any]:

@@ -135,9 +135,14 @@ class Design(Frozen):
         return frozenset(node.id for node in self.nodes)
 
     @cached_property
+    def pool_by_node(self) -> dict[str, StoragePool]:
+        """The pool that each node can use and gives its drives to, by node id."""
+        return {node.id: pool for pool in self.pools for node in self.nodes if pool.site in {None, node.site}}
+
+    @cached_property
     def pool_nodes(self) -> tuple[Node, ...]:
         """The nodes whose drives belong to a storage pool."""
-        return tuple(node for node in self.nodes if node.drives) if self.pools else ()
+        return tuple(node for node in self.nodes if node.drives and node.id in self.pool_by_node)
 
     @cached_property
     def eras(self) -> frozenset[Era]:

@@ -32,9 +32,13 @@ def product_of(design: Design, lun: LunPair) -> StorageProduct:
     """Return the product that replicates the LUN, or would if it had a second copy."""
     if is_generic(lun):
         return _completed(design.cluster.generic_arrays)
-    if lun.technology is not ReplicationTechnology.ARRAY or isinstance(design.find(lun.r1.array), StoragePool):
-        return product_for(lun.technology)
-    return product_for(lun.technology, design.array(lun.r1.array).family)
+    return product_for(lun.technology, family_of(design, lun.r1.array))
+
+
+def family_of(design: Design, store_id: str) -> ArrayFamily:
+    """Return the family of an array; a pool is of none that is known."""
+    store = design.store(store_id)
+    return ArrayFamily.OTHER if isinstance(store, StoragePool) else store.family
 
 
 def is_generic(lun: LunPair) -> bool:

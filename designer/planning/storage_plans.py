@@ -31,7 +31,7 @@ from designer.storage.lookup import kind_for
 MOST_RACK_NODES = 5
 """The largest rack of a campus cluster (S87)."""
 STRETCH_SITE_NODES = range(2, 9)
-"""The nodes at each site of a stretch cluster with a pool at each."""
+"""The nodes at each site of a stretch cluster with a pool at each (S200)."""
 CAMPUS_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), CampusPool))
 STRETCH_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), StretchedPools))
 

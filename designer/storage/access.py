@@ -34,8 +34,8 @@ class Access(Generic[Truth]):
 
     def stores(self, node: Node) -> dict[str, Truth]:
         """Return, for each store that the node could use, whether the way to it works. For arrays, it may be down."""
-        own = (pool.id for pool in self._design.pools if pool.site in {None, node.site})
-        return self.reach.host_paths(node) | {pool_id: self.pools[pool_id][node.id] for pool_id in own}
+        pool = self._design.pool_by_node.get(node.id)
+        return self.reach.host_paths(node) | ({} if pool is None else {pool.id: self.pools[pool.id][node.id]})
 
     def reaches(self, node: Node, store: str) -> Truth:
         """Whether the node is up and can use the array or pool."""
@@ -112,9 +112,9 @@ def arrays_at_paths(design: Design, down: Down, node: Node) -> tuple[str, ...]:
 
 
 def nodes_with_pool(design: Design, down: Down) -> frozenset[str]:
-    """Return the nodes whose partition can keep a pool online."""
-    pools = access_in(design, down).pools.values()
-    return frozenset(node_id for nodes in pools for node_id, is_online in nodes.items() if is_online)
+    """Return the nodes whose partition can keep their pool online."""
+    pools = access_in(design, down).pools
+    return frozenset(node_id for node_id, pool in design.pool_by_node.items() if pools[pool.id][node_id])
 
 
 def reaches_witness(design: Design, down: Down, node: Node) -> bool:

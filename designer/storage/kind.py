@@ -83,7 +83,3 @@ class StorageKind:
     def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
         """Whether the settled volume has lost its protection against the loss of a site."""
         return False
-
-    def is_data_lost(self, design: Design, down: Down, lun: LunPair) -> bool:
-        """Whether no copy of the volume is left."""
-        return lun.arrays <= down.arrays

@@ -2,7 +2,8 @@
 
 Each rack holds an equal share of the copies of every slab, on different nodes. Slabs are spread over all drives, so a
 rack lacks some slab as soon as it misses as many nodes as it has copies. If every rack lacks some, it is assumed that
-one slab is missing from all of them. On 1+1, four copies are a nested mirror, with two in each node (S110).
+one slab is missing from all of them. On 1+1, four copies are a nested mirror, with two in each node (S110). The pool of
+one site counts as a single rack.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -21,10 +22,9 @@ from designer.topology.links import Links
 class PoolLayout:
     """How a pool spreads its copies over the nodes that have drives, by rack."""
 
-    def __init__(self, design: Design, pool: StoragePool | None) -> None:
-        home = None if pool is None else pool.site
-        self.racks = {site: nodes for site, nodes in racks_of(design).items() if home in {None, site}}
-        self.copies = 0 if pool is None else pool.copies
+    def __init__(self, design: Design, pool: StoragePool) -> None:
+        self.racks = {site: nodes for site, nodes in racks_of(design).items() if pool.site in {None, site}}
+        self.copies = pool.copies
 
     def copies_in(self, site_id: str) -> int:
         """Return the number of nodes over which the rack spreads the copies of one slab."""
@@ -48,13 +48,14 @@ class PoolQuorum(Generic[Truth]):
     ``members`` tells by node id whether the node is in the partition; a node that it lacks is not.
     """
 
-    def __init__(self, links: Links[Truth], pool: StoragePool | None) -> None:
+    def __init__(self, links: Links[Truth], pool: StoragePool) -> None:
         self._logic, self._up = links.logic, links.up
+        self._pool_id = pool.id
         self.layout = PoolLayout(links.design, pool)
 
     def is_online(self, members: Mapping[str, Truth]) -> Truth:
         """Whether the partition serves the pool, and the cluster has not taken that offline."""
-        return self._logic.both(self._up("pool"), self.serves(members))
+        return self._logic.both(self._up("pools", self._pool_id), self.serves(members))
 
     def serves(self, members: Mapping[str, Truth]) -> Truth:
         """Whether the partition has a complete copy and pool quorum."""
@@ -105,43 +106,37 @@ class PoolQuorum(Generic[Truth]):
         return votes
 
 
-def copies_per_rack(design: Design) -> dict[str, int]:
-    """:meth:`PoolLayout.copies_in` by site, for the design's pool."""
-    layout = PoolLayout(design, design.pool)
-    return {site: layout.copies_in(site) for site in layout.racks}
-
-
 def has_four_copies(design: Design) -> bool:
-    return PoolLayout(design, design.pool).has_four_copies
+    return any(PoolLayout(design, pool).has_four_copies for pool in design.pools)
 
 
 def copies_per_node(design: Design) -> int:
-    return PoolLayout(design, design.pool).copies_per_node
+    return max((PoolLayout(design, pool).copies_per_node for pool in design.pools), default=1)
 
 
-def drive_votes(design: Design, down: Down, node_ids: Collection[str]) -> tuple[int, int]:
+def drive_votes(design: Design, pool: StoragePool, down: Down, node_ids: Collection[str]) -> tuple[int, int]:
     """Return the working drives in these nodes, and all drives of the pool. Failed drives stay in the total."""
-    votes = _quorum_in(design, down).drive_votes(dict.fromkeys(node_ids, True))
+    votes = _quorums_in(design, down)[pool.id].drive_votes(dict.fromkeys(node_ids, True))
     return sum(drives for works, drives in votes if works), sum(drives for _, drives in votes)
 
 
-def has_half_of_drives(design: Design, down: Down, node_ids: Collection[str]) -> bool:
-    return _quorum_in(design, down).has_half_of_drives(dict.fromkeys(node_ids, True))
+def has_half_of_drives(design: Design, pool: StoragePool, down: Down, node_ids: Collection[str]) -> bool:
+    return _quorums_in(design, down)[pool.id].has_half_of_drives(dict.fromkeys(node_ids, True))
 
 
-def has_pool_quorum(design: Design, down: Down, node_ids: Collection[str]) -> bool:
-    return _quorum_in(design, down).has_quorum(dict.fromkeys(node_ids, True))
+def has_pool_quorum(design: Design, pool: StoragePool, down: Down, node_ids: Collection[str]) -> bool:
+    return _quorums_in(design, down)[pool.id].has_quorum(dict.fromkeys(node_ids, True))
 
 
 def complete_racks(design: Design, down: Down, node_ids: Collection[str]) -> tuple[str, ...]:
-    """Return the sites at which these nodes hold a current copy of every slab."""
-    quorum, members = _quorum_in(design, down), dict.fromkeys(node_ids, True)
-    return tuple(site for site in quorum.layout.racks if quorum.is_complete(site, members))
+    """Return the sites at which these nodes hold a current copy of every slab of their pool."""
+    quorums, members = _quorums_in(design, down).values(), dict.fromkeys(node_ids, True)
+    return tuple(site for quorum in quorums for site in quorum.layout.racks if quorum.is_complete(site, members))
 
 
-def serves_pool(design: Design, down: Down, node_ids: Collection[str]) -> bool:
+def serves_pool(design: Design, pool: StoragePool, down: Down, node_ids: Collection[str]) -> bool:
     """Whether these connected nodes can keep the volumes online, provided that they have cluster quorum."""
-    return design.pool is not None and _quorum_in(design, down).serves(dict.fromkeys(node_ids, True))
+    return _quorums_in(design, down)[pool.id].serves(dict.fromkeys(node_ids, True))
 
 
 def racks_of(design: Design) -> dict[str, tuple[Node, ...]]:
@@ -154,5 +149,6 @@ def racks_of(design: Design) -> dict[str, tuple[Node, ...]]:
 
 
 @memoize_recent
-def _quorum_in(design: Design, down: Down) -> PoolQuorum[bool]:
-    return PoolQuorum(Links(design, BOOLEANS, down.is_up), design.pool)
+def _quorums_in(design: Design, down: Down) -> dict[str, PoolQuorum[bool]]:
+    links = Links(design, BOOLEANS, down.is_up)
+    return {pool.id: PoolQuorum(links, pool) for pool in design.pools}

@@ -9,37 +9,41 @@ from dataclasses import replace
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S, mib_per_second
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.storage.pool_quorum import complete_racks, copies_per_node, copies_per_rack, racks_of, serves_pool
+from designer.storage.pool_quorum import PoolLayout, complete_racks, racks_of, serves_pool
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 
 
+def served_nodes(design: Design, down: Down, living: Collection[str]) -> frozenset[str]:
+    """Return the nodes with drives, present or not, of the pools that ``living`` keep online."""
+    online = {pool.id for pool in design.pools if serves_pool(design, pool, down, living)}
+    return frozenset(node.id for node in design.pool_nodes if design.pool_by_node[node.id].id in online)
+
+
 def left_behind(design: Design, down: Down, living: Collection[str]) -> frozenset[str]:
-    """Return the nodes whose drives miss writes while ``living`` have quorum; none while the volumes are offline."""
-    if not serves_pool(design, down, living):
-        return frozenset()
-    return frozenset(node.id for node in design.nodes if node.drives and node.id not in living)
+    """Return the nodes whose drives miss writes while ``living`` have quorum; none of a pool that is offline."""
+    return served_nodes(design, down, living).difference(living)
 
 
 def can_rebuild(design: Design, down: Down, node: Node) -> bool:
     """Whether the working drives of the node's rack have room for the copies that its failed drive held."""
     if node.id not in down.drives:
         return True
-    rack = racks_of(design).get(node.site, ())
-    left = [(other.drives - (other.id in down.drives)) * other.drive_gib for other in rack]
-    copies, volumes = copies_per_rack(design).get(node.site, 0), _volumes_gib(design) * copies_per_node(design)
+    layout = _layout(design, node)
+    left = [(other.drives - (other.id in down.drives)) * other.drive_gib for other in layout.racks[node.site]]
+    volumes = _volumes_gib(design, node) * layout.copies_per_node
     # No node can take more than its own copies of each slab.
-    return sum(min(room, volumes) for room in left) >= copies * volumes
+    return sum(min(room, volumes) for room in left) >= layout.copies_in(node.site) * volumes
 
 
 def settled_pool(design: Design, down: Down, living: Collection[str]) -> Down:
-    """Return ``down`` once the pool has settled: absent nodes are stale, and failed drives are rebuilt if possible."""
-    if not serves_pool(design, down, living):
+    """Return ``down`` once the pools have settled: absent nodes are stale, and failed drives rebuilt if possible."""
+    served = served_nodes(design, down, living)
+    if not served:
         return down
-    rebuilt = {
-        node_id for node_id in down.unrebuilt if node_id in living and can_rebuild(design, down, design.node(node_id))
-    }
-    return replace(down, stale=down.stale | left_behind(design, down, living), unrebuilt=down.unrebuilt - rebuilt)
+    present = down.unrebuilt.intersection(served, living)
+    rebuilt = {node_id for node_id in present if can_rebuild(design, down, design.node(node_id))}
+    return replace(down, stale=down.stale | served.difference(living), unrebuilt=down.unrebuilt - rebuilt)
 
 
 def is_pool_unprotected(design: Design, down: Down) -> bool:
@@ -50,16 +54,17 @@ def is_pool_unprotected(design: Design, down: Down) -> bool:
     return not any(len(complete_racks(design, down, group)) == racks for group in partitions(design, down))
 
 
-def is_pool_data_lost(design: Design, down: Down) -> bool:
-    """Whether every current copy of some slab was on a failed drive or at a lost site."""
-    if not (down.sites or down.unrebuilt):
-        return False
-    return not complete_racks(design, down, [node.id for node in design.nodes if node.site not in down.sites])
+def lost_stores(design: Design, down: Down) -> frozenset[str]:
+    """Return the failed arrays, and the pools with a slab whose current copies were all on failed drives or sites."""
+    if not (design.pools and (down.sites or down.unrebuilt)):
+        return down.arrays
+    complete = complete_racks(design, down, [node.id for node in design.nodes if node.site not in down.sites])
+    return down.arrays | {pool.id for pool in design.pools if not any(pool.site in {None, site} for site in complete)}
 
 
 def held_kib(design: Design, node: Node) -> int:
     """Return the data on the node's drives. Volumes are taken as fully allocated."""
-    return _share(design, node, _volumes_gib(design) * MIB_PER_GIB * KIB_PER_MIB)
+    return _share(design, node, _volumes_gib(design, node) * MIB_PER_GIB * KIB_PER_MIB)
 
 
 def drive_kib(design: Design, node: Node) -> int:
@@ -74,8 +79,7 @@ def missed_kib(design: Design, node: Node, written_kib_s: int, *, absent_us: int
 
 def repair_kib_s(design: Design, down: Down, node: Node, living: Collection[str]) -> int:
     """Return the rate of a repair: the pool's, limited by the links if the data must come from the other rack."""
-    assert design.pool is not None
-    rate = design.pool.repair_mib_s
+    rate = design.pool_by_node[node.id].repair_mib_s
     links = [link for link in design.network_links if node.site in {link.a, link.b} and link.id not in down.links]
     links = [link for link in links if {link.a, link.b} <= racks_of(design).keys()] or links
     if links and node.site not in complete_racks(design, down, living):
@@ -85,10 +89,15 @@ def repair_kib_s(design: Design, down: Down, node: Node, living: Collection[str]
 
 def _share(design: Design, node: Node, kib: int) -> int:
     """Return how much of this data has a copy on the node."""
-    rack_gib = sum(other.drives * other.drive_gib for other in racks_of(design)[node.site])
-    share = kib * copies_per_rack(design)[node.site] * node.drives * node.drive_gib // rack_gib
-    return min(share, kib) * copies_per_node(design)
+    layout = _layout(design, node)
+    rack_gib = sum(other.drives * other.drive_gib for other in layout.racks[node.site])
+    share = kib * layout.copies_in(node.site) * node.drives * node.drive_gib // rack_gib
+    return min(share, kib) * layout.copies_per_node
 
 
-def _volumes_gib(design: Design) -> int:
-    return sum(lun.r1.size_gib for lun in design.luns if design.is_pooled(lun))
+def _layout(design: Design, node: Node) -> PoolLayout:
+    return PoolLayout(design, design.pool_by_node[node.id])
+
+
+def _volumes_gib(design: Design, node: Node) -> int:
+    return sum(lun.r1.size_gib for lun in design.luns_on(design.pool_by_node[node.id].id))

@@ -4,22 +4,23 @@ from collections.abc import Collection
 
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
+from designer.model.pool import StoragePool
 from designer.storage.pool_quorum import (
+    PoolLayout,
     complete_racks,
     drive_votes,
     has_half_of_drives,
     has_pool_quorum,
-    racks_of,
     serves_pool,
 )
 from designer.storage.pool_repair import is_pool_unprotected, settled_pool
 from designer.topology.down import Down
 
 
-def offline_text(design: Design, down: Down, node_ids: Collection[str]) -> Message:
+def offline_text(design: Design, pool: StoragePool, down: Down, node_ids: Collection[str]) -> Message:
     """Explain why these nodes cannot bring the pool's volumes online."""
-    if not has_pool_quorum(design, down, node_ids):
-        held, total = drive_votes(design, down, node_ids)
+    if not has_pool_quorum(design, pool, down, node_ids):
+        held, total = drive_votes(design, pool, down, node_ids)
         return msg(
             "The pool has lost quorum: {held} of {total} drives are left, and it needs at least half.",
             held=held,
@@ -31,35 +32,51 @@ def offline_text(design: Design, down: Down, node_ids: Collection[str]) -> Messa
 
 
 def pool_text(design: Design, down: Down, living: Collection[str], survivors: Collection[str]) -> Message | None:
-    """Describe the pool after a failure. ``survivors`` have quorum, or are the nodes to force it on."""
-    if design.pool is None or not survivors:
-        return None
-    if not serves_pool(design, down, survivors):
-        return offline_text(design, down, survivors)
-    after, racks = settled_pool(design, down, living), racks_of(design)
+    """Describe the pools that a survivor could use. ``survivors`` have quorum, or are the nodes to force it on."""
+    used = [design.pool_by_node.get(node_id) for node_id in survivors]
+    texts = (
+        (pool, _state_text(design, pool, down, living, survivors=survivors)) for pool in design.pools if pool in used
+    )
+    said = [
+        text if pool.site is None else msg("{pool}: {state}", pool=pool.name, state=text)
+        for pool, text in texts
+        if text
+    ]
+    return sentences(*said) if said else None
+
+
+def _state_text(
+    design: Design, pool: StoragePool, down: Down, living: Collection[str], *, survivors: Collection[str]
+) -> Message | None:
+    if not serves_pool(design, pool, down, survivors):
+        return offline_text(design, pool, down, survivors)
+    after, racks = settled_pool(design, down, living), PoolLayout(design, pool).racks
+    own = {node.id for nodes in racks.values() for node in nodes}
     said = []
-    if down.unrebuilt - after.unrebuilt:
+    if own & (down.unrebuilt - after.unrebuilt):
         said.append(msg("The pool rebuilds the copies of the failed drive in the background."))
     if is_pool_unprotected(design, after):
         said.append(msg("One rack no longer holds a current copy of all data, until the pool is repaired."))
-    elif after.stale or after.unrebuilt:
+    elif own & (after.stale | after.unrebuilt):
         said.append(msg("The volumes stay online with fewer copies."))
-    if not has_half_of_drives(design, down, survivors):
-        said.append(_minority_text(design, down, living, survivors))
+    if not has_half_of_drives(design, pool, down, survivors):
+        said.append(_minority_text(design, pool, down, living, survivors=survivors))
     lost_rack = any(all(node.id not in survivors for node in nodes) for nodes in racks.values())
-    if design.pool.copies == len(racks) and lost_rack and complete_racks(design, down, survivors):
+    if pool.copies == len(racks) and lost_rack and complete_racks(design, down, survivors):
         said.append(msg("Microsoft's pages disagree on whether two copies survive the loss of a rack; it is assumed."))
     return sentences(*said) if said else None
 
 
-def _minority_text(design: Design, down: Down, living: Collection[str], survivors: Collection[str]) -> Message:
+def _minority_text(
+    design: Design, pool: StoragePool, down: Down, living: Collection[str], *, survivors: Collection[str]
+) -> Message:
     """Say what the result rests on where four copies stay usable on fewer than half of the drives."""
     if not living:
         return msg(
             "Microsoft states that four copies survive a rack and a node at once, but the cluster's votes do not "
             "suffice for that. After forced quorum, the volumes may have to be brought online by hand."
         )
-    held, total = drive_votes(design, down, survivors)
+    held, total = drive_votes(design, pool, down, survivors)
     return msg(
         "{held} of {total} drives are left. Microsoft states that four copies survive this, although its general rule "
         "of pool quorum needs half of the drives.",

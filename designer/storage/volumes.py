@@ -6,6 +6,7 @@ from designer.model.design import Design
 from designer.storage.access import replication_up
 from designer.storage.lookup import kind_of
 from designer.storage.pair import PairCondition, apply_consistency_groups
+from designer.storage.pool_repair import lost_stores
 from designer.topology.down import Down
 
 
@@ -30,4 +31,5 @@ def needs_cluster(design: Design, lun_ids: Iterable[str]) -> bool:
 
 def is_data_lost(design: Design, down: Down, lun_ids: Iterable[str]) -> bool:
     """Whether no copy is left of one of these volumes."""
-    return any(kind_of(design, lun).is_data_lost(design, down, lun) for lun in map(design.lun, lun_ids))
+    lost = lost_stores(design, down)
+    return any(design.lun(lun_id).arrays <= lost for lun_id in lun_ids)

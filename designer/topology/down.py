@@ -10,7 +10,7 @@ _NONE: frozenset[str] = frozenset()
 
 Failure = Literal[
     "nodes", "arrays", "sites", "links", "fabrics", "paths", "nics", "vms",
-    "witness", "mediator", "drives", "unrebuilt", "stale", "pool",
+    "witness", "mediator", "drives", "unrebuilt", "stale", "pools",
 ]  # fmt: skip
 """The fields of :class:`Down` on which reachability depends."""
 
@@ -26,7 +26,7 @@ class Down:
     have failed, and ``first`` names sites that win a race for the witness.
 
     For a storage pool, ``drives`` names nodes with one failed drive, ``unrebuilt`` those that lack the copies of such a
-    drive, and ``stale`` those whose drives have missed writes. ``pool`` is whether the cluster has taken it offline.
+    drive, and ``stale`` those whose drives have missed writes. ``pools`` are those that the cluster took offline.
 
     ``mediator_missed`` means that active-active arrays lost their mediator while they still had each other.
     ``witness_side`` names the array that has served a mirrored witness disk alone since they were separated.
@@ -51,10 +51,10 @@ class Down:
     drives: frozenset[str] = _NONE
     unrebuilt: frozenset[str] = _NONE
     stale: frozenset[str] = _NONE
-    pool: bool = False
+    pools: frozenset[str] = _NONE
 
     def is_up(self, failure: Failure, element: Hashable = None) -> bool:
-        """Whether the element is free of this failure. The witness, the mediator and the pool need no element."""
+        """Whether the element is free of this failure. The witness and the mediator need no element."""
         failed = getattr(self, failure)
         return not failed if element is None else element not in failed
 

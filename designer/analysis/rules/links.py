@@ -24,10 +24,7 @@ from designer.base.units import milliseconds_text
 from designer.model.array import SRDF_FAMILIES, LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
-from designer.model.products import (
-    product_for,
-    product_of,
-)
+from designer.model.products import family_of, product_for, product_of
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import StorageProduct
@@ -59,9 +56,8 @@ def srdf_distance(design: Design) -> Iterator[Observation]:
     """ST14: SRDF/S is usually designed for up to 200 km; beyond 300 km, the most quoted, it is an error."""
     usual, quoted = limits.SRDF_USUAL_KM, limits.SRDF_QUOTED_KM
     for arrays, luns in pairs_by_arrays(design).items():
-        families = {design.array(array).family for array in arrays}
         native = [lun for lun in luns if configured_kind(lun).needs_enabler]
-        if not families <= SRDF_FAMILIES or not _any_synchronous(native):
+        if not _any_synchronous(native) or not {design.array(array).family for array in arrays} <= SRDF_FAMILIES:
             continue
         for link in links_between(design, arrays):
             if link.distance_km > usual.value:
@@ -290,7 +286,7 @@ def _strictest_rtt_limit(
     design: Design, arrays: tuple[str, str], luns: list[LunPair]
 ) -> tuple[StorageProduct, ReplicationMode, limits.Limit[int]] | None:
     """Return the LUNs' strictest RTT limit, with the product and mode that it applies to."""
-    first, second = (design.array(array).family for array in arrays)
+    first, second = (family_of(design, array) for array in arrays)
     known = []
     for (technology, mode), lun in {(lun.technology, lun.mode): lun for lun in luns}.items():
         product = product_of(design, lun)

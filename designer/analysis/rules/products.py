@@ -110,9 +110,11 @@ def mirrorview_on_srdf_arrays(design: Design) -> Iterator[Observation]:
 def unlike_arrays(design: Design) -> Iterator[Observation]:
     """ST03: replication is like-to-like. Families that share a replication technology are assumed compatible."""
     for arrays, held in pairs_by_arrays(design).items():
-        first, second = (design.array(array) for array in arrays)
         luns = [lun for lun in held if configured_kind(lun).needs_enabler]
-        if luns and _technology(first.family) != _technology(second.family):
+        if not luns:
+            continue
+        first, second = (design.array(array) for array in arrays)
+        if _technology(first.family) != _technology(second.family):
             yield Observation(
                 (*arrays, *ids(luns)),
                 msg(

@@ -1,4 +1,4 @@
-"""Rules for a Storage Spaces Direct campus cluster (docs/storage/s2d-campus.md)."""
+"""Rules for a Storage Spaces Direct campus or stretch cluster (docs/storage/s2d-campus.md and s2d-stretch.md)."""
 
 from collections.abc import Callable, Iterable, Iterator
 from functools import wraps
@@ -12,16 +12,16 @@ from designer.base.units import milliseconds_text, rate_text
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.link import NetworkLink
-from designer.model.node import Edition
+from designer.model.node import Edition, Node
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import WitnessKind
-from designer.planning.storage_plans import plan_of
+from designer.planning.storage_plans import STRETCH_PRODUCT, STRETCH_SITE_NODES, plan_of
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.capacity.pool_capacity import pool_capacity
+from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.lookup import kind_for
 from designer.storage.pool_quorum import racks_of
 
@@ -46,12 +46,28 @@ _PLATFORMS = {
 }
 
 
-def _for_pool(check: Callable[[Design, StoragePool], Iterable[Observation]]) -> Check:
+def _for_campus(check: Callable[[Design, StoragePool], Iterable[Observation]]) -> Check:
     @wraps(check)
     def checked(design: Design) -> Iterable[Observation]:
         return () if design.pool is None else check(design, design.pool)
 
     return checked
+
+
+def _for_each_pool(check: Callable[[Design, StoragePool], Iterable[Observation]]) -> Check:
+    @wraps(check)
+    def checked(design: Design) -> Iterable[Observation]:
+        return (found for pool in design.pools for found in check(design, pool))
+
+    return checked
+
+
+def _nodes_of(design: Design, pool: StoragePool) -> list[Node]:
+    return [node for node in design.nodes if design.pool_by_node.get(node.id) is pool]
+
+
+def _site_pools(design: Design) -> dict[str, StoragePool]:
+    return {pool.site: pool for pool in design.pools if pool.site is not None}
 
 
 def _product(design: Design) -> StorageProduct | None:
@@ -86,7 +102,7 @@ def old_windows(design: Design, pool: StoragePool) -> Iterator[Observation]:
 
 def not_datacenter(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD02: Windows Server needs the Datacenter edition; Azure Local has no editions."""
-    lesser = [node for node in design.nodes if node.edition is not Edition.DATACENTER]
+    lesser = [node for node in _nodes_of(design, pool) if node.edition is not Edition.DATACENTER]
     if lesser and pool.platform is PoolPlatform.WINDOWS_SERVER:
         yield Observation(
             (*ids(lesser), pool.id),
@@ -135,7 +151,7 @@ def high_latency(design: Design, pool: StoragePool) -> Iterator[Observation]:
 def too_few_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD05: the minimum for flash drives without a cache tier."""
     platform = _PLATFORMS[pool.platform]
-    short = [node for node in design.nodes if node.drives < platform.least_drives]
+    short = [node for node in _nodes_of(design, pool) if node.drives < platform.least_drives]
     if short:
         yield Observation(
             (*ids(short), pool.id),
@@ -151,10 +167,12 @@ def too_few_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
 
 def unequal_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD06: the number must be the same; a different size only strands capacity."""
-    nodes = [node for node in design.nodes if node.drives]
+    nodes = [node for node in _nodes_of(design, pool) if node.drives]
     remedy = msg("Give every node the same number of drives of the same size.")
     if len({node.drives for node in nodes}) > 1:
         text = msg("The nodes have different numbers of drives, so a rack may not have pool quorum on its own.")
+        if pool.site is not None:
+            text = msg("The nodes of {pool} have different numbers of drives.", pool=pool.name)
         yield Observation((pool.id, *ids(nodes)), text, remedy)
     elif len({node.drive_gib for node in nodes}) > 1:
         text = msg("The nodes have drives of different sizes, so some capacity may be unusable.")
@@ -195,8 +213,8 @@ def unsuitable_witness(design: Design, pool: StoragePool) -> Iterator[Observatio
 
 def volumes_exceed_capacity(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD09: volumes that do not fit are an error, and those that use the reserve a warning."""
-    capacity = pool_capacity(design)
-    if capacity is None or capacity.free_gib >= 0 or not racks_of(design):
+    capacity = capacity_of(design, pool)
+    if capacity.free_gib >= 0 or not capacity.raw_gib:
         return
     remedy = msg("Add drives, or reduce the volumes to {usable}\u00a0GiB in total.", usable=capacity.usable_gib)
     if capacity.volumes_gib > capacity.most_gib:
@@ -243,24 +261,90 @@ def two_copies(design: Design, pool: StoragePool) -> Iterator[Observation]:
         )
 
 
+def stretch_on_old_windows(design: Design) -> Iterator[Observation]:
+    """SD12: Microsoft lists the topology for Windows Server without a version; 2025 is assumed."""
+    order, first = tuple(Era), STRETCH_PRODUCT.first_era
+    old = [node for node in design.nodes if order.index(node.os) < order.index(first)]
+    if old and _site_pools(design):
+        yield Observation(
+            ids(old),
+            msg(
+                "A pool at each site is assumed to require {system}, which is not installed on {nodes}.",
+                system=facts(first).label,
+                nodes=named(design, ids(old)),
+            ),
+            msg("Use {system}, or have Microsoft confirm support for the older version.", system=facts(first).label),
+        )
+
+
+def unsupported_sites(design: Design) -> Iterator[Observation]:
+    """SD13: two sites with the same number of nodes and of drives, from 2+2 to 8+8 nodes."""
+    pools, sizes = _site_pools(design), _rack_sizes(design)
+    if not pools or not sizes:
+        return
+    subjects, least, most = ids(pools.values()), STRETCH_SITE_NODES[0], STRETCH_SITE_NODES[-1]
+    drives = [sum(node.drives for node in design.nodes_in(site)) for site in pools]
+    if len(sizes) != _RACKS or not plan_of(design).allows(*sizes):
+        yield Observation(
+            subjects,
+            msg(
+                "The nodes are arranged as {sizes}. A pool at each site requires two equal sites, from {least}+{least} "
+                "to {most}+{most}.",
+                sizes="+".join(map(str, sizes)),
+                least=least,
+                most=most,
+            ),
+            msg("Put the same number of nodes, {least} to {most}, at each of two sites.", least=least, most=most),
+        )
+    elif len(set(drives)) > 1:
+        text = msg("The sites have {drives} drives, but must have the same number.", drives="+".join(map(str, drives)))
+        yield Observation(subjects, text, msg("Give every node the same number of drives of the same size."))
+
+
+def too_few_nodes_for_mirror(design: Design) -> Iterator[Observation]:
+    """SD14: a three-way mirror keeps each copy on another node of its site."""
+    for site, pool in _site_pools(design).items():
+        if pool.copies == 3 > len(design.nodes_in(site)):
+            text = msg("{pool} keeps three copies, which requires three nodes at its site.", pool=pool.name)
+            yield Observation((pool.id,), text, msg("Use two copies, or add nodes."))
+
+
+def stretch_with_disk_witness(design: Design) -> Iterator[Observation]:
+    """SD15: the witness of a stretch cluster is a file share or in the cloud."""
+    if _site_pools(design) and design.witness is not None and design.witness.kind is WitnessKind.DISK:
+        text = msg("Storage Spaces Direct does not support a disk witness.")
+        yield Observation((design.witness.id,), text, msg("Use a cloud witness, or a file share at a third site."))
+
+
 _ERROR, _CAMPUS = Severity.ERROR, ("S87", "S88")
 RULES: tuple[Rule, ...] = (
-    Rule("SD01", _ERROR, msg("Windows version without campus clusters"), _for_pool(old_windows), _CAMPUS),
-    Rule("SD02", _ERROR, msg("Storage Spaces Direct without Datacenter"), _for_pool(not_datacenter), ("S103",)),
-    Rule("SD03", _ERROR, msg("Unsupported rack sizes"), _for_pool(unsupported_racks), _CAMPUS),
-    Rule("SD04", _ERROR, msg("Latency between the racks too high"), _for_pool(high_latency), _CAMPUS),
-    Rule("SD05", _ERROR, msg("Too few drives in a node"), _for_pool(too_few_drives), ("S102",)),
-    Rule("SD06", _ERROR, msg("Nodes with different drives"), _for_pool(unequal_drives), ("S102",)),
-    Rule("SD07", _ERROR, msg("Unsupported number of copies"), _for_pool(unsupported_copies), ("S88",)),
-    Rule("SD08", _ERROR, msg("No suitable witness for the pool"), _for_pool(unsuitable_witness), ("S87", "S101")),
-    Rule("SD09", _ERROR, msg("Volumes exceed the pool's capacity"), _for_pool(volumes_exceed_capacity), ("S100",)),
+    Rule("SD01", _ERROR, msg("Windows version without campus clusters"), _for_campus(old_windows), _CAMPUS),
+    Rule("SD02", _ERROR, msg("Storage Spaces Direct without Datacenter"), _for_each_pool(not_datacenter), ("S103",)),
+    Rule("SD03", _ERROR, msg("Unsupported rack sizes"), _for_campus(unsupported_racks), _CAMPUS),
+    Rule("SD04", _ERROR, msg("Latency between the racks too high"), _for_campus(high_latency), _CAMPUS),
+    Rule("SD05", _ERROR, msg("Too few drives in a node"), _for_each_pool(too_few_drives), ("S102",)),
+    Rule("SD06", _ERROR, msg("Nodes with different drives"), _for_each_pool(unequal_drives), ("S102",)),
+    Rule("SD07", _ERROR, msg("Unsupported number of copies"), _for_campus(unsupported_copies), ("S88",)),
+    Rule("SD08", _ERROR, msg("No suitable witness for the pool"), _for_campus(unsuitable_witness), ("S87", "S101")),
+    Rule("SD09", _ERROR, msg("Volumes exceed the pool's capacity"), _for_each_pool(volumes_exceed_capacity), ("S100",)),
     Rule(
         "SD10",
         Severity.WARNING,
         msg("Low bandwidth between the racks"),
-        _for_pool(low_bandwidth),
+        _for_campus(low_bandwidth),
         ("S88", "S102"),
         Standing.JUDGEMENT,
     ),
-    Rule("SD11", Severity.INFO, msg("Two copies and the loss of a rack"), _for_pool(two_copies), _CAMPUS),
+    Rule("SD11", Severity.INFO, msg("Two copies and the loss of a rack"), _for_campus(two_copies), _CAMPUS),
+    Rule(
+        "SD12",
+        Severity.WARNING,
+        msg("Windows version without a pool at each site"),
+        stretch_on_old_windows,
+        ("S87",),
+        Standing.TO_VERIFY,
+    ),
+    Rule("SD13", _ERROR, msg("Unsupported sites for a pool at each"), unsupported_sites, ("S200",)),
+    Rule("SD14", _ERROR, msg("Too few nodes for a three-way mirror"), too_few_nodes_for_mirror, ("S100",)),
+    Rule("SD15", _ERROR, msg("Disk witness with a pool at each site"), stretch_with_disk_witness, ("S87", "S101")),
 )

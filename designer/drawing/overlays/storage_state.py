@@ -31,7 +31,7 @@ def storage_healths(design: Design, state: ClusterState) -> Iterator[tuple[str, 
         complete = complete_racks(design, down, present)
         incomplete = sorted({node.site for node in design.nodes if node.drives} - set(complete))
         yield from ((path_key(pool.id, rack), Health.DOWN) for rack in incomplete)
-        if state.pool_offline:
+        if pool.id in state.pools_offline:
             yield pool.id, Health.DOWN
         elif down.stale or down.unrebuilt or any(node.drives and node.id not in present for node in design.nodes):
             yield pool.id, Health.PENDING

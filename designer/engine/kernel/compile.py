@@ -34,7 +34,6 @@ from designer.model.design import Design
 from designer.model.era import Era, EraFacts, facts
 from designer.model.node import Node
 from designer.model.policy import Timings
-from designer.model.pool import StoragePool
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import share_out
@@ -110,12 +109,6 @@ class Plan:
     def kinds(self) -> dict[str, StorageKind]:
         """The kind of storage of each LUN."""
         return {lun.id: kind_of(self.design, lun) for lun in self.design.luns}
-
-    @cached_property
-    def pool_of(self) -> dict[str, StoragePool]:
-        """The pool to which the drives of each node belong."""
-        design = self.design
-        return {node.id: pool for pool in design.pools for node in design.nodes if pool.site in {None, node.site}}
 
     @cached_property
     def carriers(self) -> frozenset[str]:
@@ -326,7 +319,7 @@ _down_inputs = attrgetter(
     "silent",
     "witness",
     "no_swap",
-    "pool_offline",
+    "pools_offline",
     "first",
     "mediator_down",
     "mediator_missed",
@@ -350,7 +343,7 @@ def down_of(state: ClusterState) -> Down:
         drives=frozenset(node.id for node in state.nodes if node.lost_drive),
         unrebuilt=frozenset(node.id for node in state.nodes if node.unrebuilt),
         stale=frozenset(node.id for node in state.nodes if node.missed_us),
-        pool=state.pool_offline,
+        pools=frozenset(state.pools_offline),
         swaps=frozenset(state.no_swap),
         first=frozenset(state.first),
         mediator=state.mediator_down,

@@ -76,8 +76,8 @@ def _digest_of(state: ClusterState, collections: list[_Collection]) -> str:
         whole.update(_canonical(state.no_swap).encode())
     if state.follows:
         whole.update(_canonical(("follows", state.follows)).encode())
-    if state.pool_offline:
-        whole.update(b"pool offline")
+    for pool_id in state.pools_offline:
+        whole.update(f"{pool_id} offline".encode())
     if state.first:
         whole.update(_canonical(("first", state.first)).encode())
     arbitration = (state.mediator_down, state.mediator_missed, state.witness_side, state.io_pauses)

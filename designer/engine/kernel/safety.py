@@ -271,7 +271,7 @@ def pool_copies_are_repaired_by_copying(change: Change) -> Iterator[tuple[str, s
     design = change.plan.design
     for pool in design.pools:
         old, new = change.plan.down(change.before), change.plan.down(change.after)
-        own = {node_id for node_id, its in change.plan.pool_of.items() if its is pool}
+        own = {node_id for node_id, its in design.pool_by_node.items() if its is pool}
         repair = change.before.procedure_of(pool.id)
         for node_id in sorted(((old.stale - new.stale) | (old.unrebuilt - new.unrebuilt)) & own):
             if repair is None or repair.target != node_id or not complete_racks(design, old, own - old.nodes):

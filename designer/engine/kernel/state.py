@@ -526,7 +526,7 @@ class ClusterState:
 
     ``degraded`` names the degraded links, and ``silent`` those too degraded to carry heartbeats or replication.
     ``no_swap`` names pairs whose R1/R2 swap fails, and ``first`` sites that win a race for the witness.
-    ``pool_offline`` means that the cluster has taken the volumes of the storage pool offline.
+    ``pools_offline`` names the storage pools whose volumes the cluster has taken offline.
 
     ``mediator_down``, ``mediator_missed`` and ``witness_side`` are as in ``Down``. ``io_pauses`` names the LUNs whose
     I/O is paused while their arrays arbitrate.
@@ -557,7 +557,7 @@ class ClusterState:
     witness_side: tuple[str, ...] = ()
     io_pauses: tuple[str, ...] = ()
     follows: str = ""
-    pool_offline: bool = False
+    pools_offline: tuple[str, ...] = ()
 
     def node(self, node_id: str) -> NodeState:
         return next(node for node in self.nodes if node.id == node_id)

@@ -24,20 +24,21 @@ from designer.model.pool import StoragePool
 from designer.resilience.network.fair_share import BITS_PER_KIB
 from designer.storage.access import nodes_with_pool
 from designer.storage.pool_quorum import serves_pool
-from designer.storage.pool_repair import can_rebuild, drive_kib, left_behind, missed_kib, repair_kib_s
+from designer.storage.pool_repair import can_rebuild, drive_kib, left_behind, missed_kib, repair_kib_s, served_nodes
 from designer.storage.pool_texts import offline_text
 from designer.topology.down import Down
 
 _DRIVE, _WRITES = "drive", "writes"
 
 
-def pool_health(design: Design, state: ClusterState) -> str:
+def pool_health(design: Design, state: ClusterState, pool_id: str) -> str:
     """Return the operational status of the pool's volumes: Healthy, In Service, Degraded or Offline."""
-    if state.pool_offline:
+    if pool_id in state.pools_offline:
         return "Offline"
-    if any(state.procedure_of(pool.id) is not None for pool in design.pools):
+    if state.procedure_of(pool_id) is not None:
         return "In Service"
-    return "Degraded" if any(node.missed_us or node.unrebuilt for node in state.nodes) else "Healthy"
+    behind = (design.pool_by_node[node.id].id for node in state.nodes if node.missed_us or node.unrebuilt)
+    return "Degraded" if pool_id in behind else "Healthy"
 
 
 def change_drives(turn: EventContext, down: Down, *, lost: bool) -> None:
@@ -51,10 +52,9 @@ def record_without_room(turn: EventContext, down: Down) -> None:
     """Record which of the drives that have just failed cannot be rebuilt for lack of space."""
     for node_id in sorted(down.drives):
         if not can_rebuild(turn.plan.design, turn.down, turn.plan.nodes[node_id]):
-            before = pool_health(turn.plan.design, turn.state)
-            _record(
-                turn, turn.plan.pool_of[node_id], explain_no_room(turn.plan.name(node_id)), Phase.DETECT, before=before
-            )
+            pool = turn.plan.design.pool_by_node[node_id]
+            before = pool_health(turn.plan.design, turn.state, pool.id)
+            _record(turn, pool, explain_no_room(turn.plan.name(node_id)), Phase.DETECT, before=before)
 
 
 def evaluate_pool(turn: EventContext) -> None:
@@ -78,7 +78,7 @@ def begin_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None
 
 def end_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Mark the repaired copies as current."""
-    node, pool = turn.state.node(procedure.target), turn.plan.pool_of[procedure.target]
+    node, pool = turn.state.node(procedure.target), turn.plan.design.pool_by_node[procedure.target]
     if _job_of(turn, node) is None:  # a failure at this very instant
         _record(turn, pool, explain_interrupted_repair(turn.plan.name(node.id)), stage.phase, before="In Service")
         return
@@ -88,12 +88,12 @@ def end_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 
 def _switch_volumes(turn: EventContext, pool: StoragePool) -> None:
     design, quorum, down = turn.plan.design, turn.state.quorum, turn.down
-    offline = not serves_pool(design, down, quorum.living)
-    if offline is turn.state.pool_offline:
+    offline = not serves_pool(design, pool, down, quorum.living)
+    if offline is (pool.id in turn.state.pools_offline):
         return
-    before, name = pool_health(turn.plan.design, turn.state), pool.name
-    turn.set(pool_offline=offline)
-    why = offline_text(design, down, quorum.living) if quorum.living else msg("The cluster has no quorum.")
+    before, name = pool_health(turn.plan.design, turn.state, pool.id), pool.name
+    turn.set(pools_offline=tuple(sorted({pool.id}.symmetric_difference(turn.state.pools_offline))))
+    why = offline_text(design, pool, down, quorum.living) if quorum.living else msg("The cluster has no quorum.")
     _record(turn, pool, explain_offline(name, why) if offline else explain_online(name), Phase.REGROUP, before=before)
 
 
@@ -103,7 +103,7 @@ def _mark_absent(turn: EventContext, pool: StoragePool) -> None:
     nodes = [node for node in _nodes_of(turn, pool) if node.id in absent]
     if not nodes:
         return
-    before = pool_health(plan.design, turn.state)
+    before = pool_health(plan.design, turn.state, pool.id)
     for node in nodes:
         turn.put_node(replace(node, missed_us=(turn.now_us,)))
     narration = explain_left_behind(pool.name, tuple(plan.name(node.id) for node in nodes))
@@ -139,7 +139,7 @@ def _start_repair(turn: EventContext, pool: StoragePool) -> None:
 
 
 def _nodes_of(turn: EventContext, pool: StoragePool) -> list[NodeState]:
-    return [node for node in turn.state.nodes if turn.plan.pool_of.get(node.id) is pool]
+    return [node for node in turn.state.nodes if turn.plan.design.pool_by_node.get(node.id) is pool]
 
 
 def _job_of(turn: EventContext, node: NodeState) -> tuple[str, int] | None:
@@ -148,10 +148,12 @@ def _job_of(turn: EventContext, node: NodeState) -> tuple[str, int] | None:
     design, designed = plan.design, plan.nodes[node.id]
     if not (node.missed_us or node.unrebuilt) or node.id not in turn.state.quorum.living:
         return None
-    if node.id not in nodes_with_pool(design, down) or not serves_pool(design, down, turn.state.quorum.living):
+    if node.id not in nodes_with_pool(design, down) or node.id not in served_nodes(
+        design, down, turn.state.quorum.living
+    ):
         return None
     if node.missed_us:
-        volumes = (lun for lun in design.luns if plan.pool_of[node.id].id in lun.arrays)
+        volumes = design.luns_on(design.pool_by_node[node.id].id)
         rate = sum(rate_kib_s(plan, lun, plan.vms_of_lun[lun.id]) for lun in volumes)
         return _WRITES, missed_kib(design, designed, rate, absent_us=turn.now_us - node.missed_us[0])
     return (_DRIVE, drive_kib(design, designed)) if can_rebuild(design, down, designed) else None
@@ -162,5 +164,5 @@ def _rate_kib_s(turn: EventContext, node: NodeState) -> int:
 
 
 def _record(turn: EventContext, pool: StoragePool, narration: Narration, phase: Phase, *, before: str) -> None:
-    after = pool_health(turn.plan.design, turn.state)
+    after = pool_health(turn.plan.design, turn.state, pool.id)
     turn.record(narration, phase=phase, subject=pool.id, before=before, after=after)

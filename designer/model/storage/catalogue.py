@@ -259,6 +259,7 @@ S2D_STRETCH = replace(
     label="Storage Spaces Direct stretch",
     technology=ReplicationTechnology.S2D_STRETCH,
     switching=Switching.CLUSTER_POOLS,
+    sources=("S56", "S87", "S200"),
     array=None,
     first_era=Era.W2025,
 )

@@ -242,7 +242,7 @@ def _replicated_by_nodes(case: Case) -> list[LunPair]:
 
 
 def _keeps_pool(design: Design, before: Down, down: Down) -> bool:
-    """Whether the nodes that still run have the same access to the storage pool, if there is one."""
+    """Whether the nodes that still run have the same access to the storage pools."""
     return not design.pool_nodes or nodes_with_pool(design, down) == nodes_with_pool(design, before) - down.nodes
 
 

@@ -35,7 +35,6 @@ from designer.resilience.failover.placement import (
 )
 from designer.resilience.failover.resync_wait import copied_us
 from designer.storage.failover_table import LOSS_RANK, DataLoss
-from designer.storage.lookup import spans_racks
 from designer.storage.pair import (
     after_manual_change,
     apply_consistency_groups,
@@ -215,7 +214,7 @@ def _with_resyncs(case: Case, quorum: Quorum) -> Case:
 
 
 def _pool_text(case: Case, quorum: Quorum) -> Message | None:
-    if not spans_racks(case.design):
+    if not case.design.pools:
         return None
     return pool_text(case.design, case.down, quorum.living, surviving_nodes(case, quorum, {}))
 

@@ -3,7 +3,7 @@
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.pool import StoragePool
-from designer.storage.pool_quorum import racks_of
+from designer.storage.pool_quorum import PoolLayout
 
 MOST_RESERVE_DRIVES = 4
 """Microsoft advises leaving one drive of each node unallocated, up to this number (S100)."""
@@ -31,7 +31,7 @@ class PoolCapacity:
 
 def capacity_of(design: Design, pool: StoragePool) -> PoolCapacity:
     """Return the pool's capacity. Each rack holds all data, so the smaller rack limits it."""
-    racks = racks_of(design).values()
+    racks = PoolLayout(design, pool).racks.values()
     nodes = [node for rack in racks for node in rack]
     sizes = [sum(node.drives * node.drive_gib for node in rack) for rack in racks]
     reserve = min(len(nodes), MOST_RESERVE_DRIVES) * max((node.drive_gib for node in nodes), default=0)

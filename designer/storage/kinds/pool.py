@@ -1,10 +1,9 @@
 """A Storage Spaces Direct pool over two racks (docs/storage/s2d-campus.md)."""
 
-from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.storage.kind import StorageKind
 from designer.storage.pair import PairCondition
-from designer.storage.pool_repair import is_pool_data_lost, is_pool_unprotected
+from designer.storage.pool_repair import is_pool_unprotected
 from designer.topology.down import Down
 
 
@@ -16,6 +15,3 @@ class CampusPool(StorageKind):
 
     def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
         return is_pool_unprotected(design, down)
-
-    def is_data_lost(self, design: Design, down: Down, lun: LunPair) -> bool:
-        return is_pool_data_lost(design, down)
