@@ -1,11 +1,15 @@
-"""Storage Spaces Direct campus clusters, and for each pool rule a design that breaks it and one that just does not."""
+"""Storage Spaces Direct clusters, and for each pool rule a design that breaks it and one that just does not."""
+
+from dataclasses import replace
 
 from designer.model.era import Era
 from designer.model.node import Edition
 from designer.model.pool import PoolPlatform
 from designer.model.products import product_named
+from designer.model.witness import Witness, WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_change import StorageChoice
+from designer.planning.storage_choice import usual_choice
 
 AZURE = PoolPlatform.AZURE_LOCAL
 
@@ -21,6 +25,17 @@ def campus(nodes=2, copies=2, *, secondary=None, witness=WitnessPlace.THIRD, gib
         luns=tuple(lun.evolve(r1=lun.r1.evolve(size_gib=gib)) for lun in design.luns),
         network_links=(lan,),
     )
+
+
+def stretch(nodes=2, *, witness=WitnessPlace.THIRD, vms=2, spread=False, **pool):
+    """A pool at each site, with the usual number of copies, and two replicated volumes."""
+    storage = replace(usual_choice(product_named("s2d-stretch"), nodes, nodes), volumes=2)
+    design = build(Blueprint(nodes, nodes, era=Era.W2025, witness=witness, vms=vms, storage=storage, spread=spread))
+    return design.evolve(pools=tuple(one.evolve(**pool) for one in design.pools))
+
+
+def _with_disk_witness(design):
+    return design.evolve(witness=Witness(id="witness", name="Disk", kind=WitnessKind.DISK))
 
 
 def with_nodes(design, count=None, **fields):
@@ -46,4 +61,8 @@ POOL_CASES = {
     "SD09": (lambda: campus(gib=3001), lambda: campus(gib=3000)),
     "SD10": (lambda: campus(link={"rate_mbit": 19_999}), lambda: campus(link={"rate_mbit": 20_000})),
     "SD11": (campus, lambda: campus(2, 4)),
+    "SD12": (lambda: with_nodes(stretch(), os=Era.W2022), stretch),
+    "SD13": (lambda: stretch(9), lambda: stretch(8)),
+    "SD14": (lambda: stretch(2, copies=3), lambda: stretch(3, copies=3)),
+    "SD15": (lambda: _with_disk_witness(stretch()), stretch),
 }

@@ -392,7 +392,7 @@ def array_overfull(design: Design) -> Iterator[Observation]:
 def _sites_with_copy(design: Design, lun: LunPair) -> set[str]:
     if kind_of(design, lun).spans_racks:
         return {node.site for node in design.nodes}
-    return {array.site for array in copy_arrays(design, lun)}
+    return {design.site_of(store) for store in lun.arrays}
 
 
 def _moves_with_group(lun: LunPair) -> bool:

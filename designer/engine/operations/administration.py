@@ -14,7 +14,7 @@ from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Promote
 from designer.engine.kernel.machines.volume import PAIR, PairTrigger
 from designer.engine.kernel.queries import replicates
-from designer.engine.kernel.state import Health, PairCondition, Phase, Waiting
+from designer.engine.kernel.state import PairCondition, Phase, Waiting
 from designer.engine.narration.pair import (
     explain_manual_promote,
     explain_manual_resume,
@@ -162,8 +162,10 @@ def _promotions(turn: EventContext, loss: Loss) -> dict[str, tuple[PairTrigger, 
     lun_id, _, array_id = loss.id.partition("/")
     pair, members = turn.pair(lun_id), turn.plan.together(lun_id)
     ways = {member: way for member in members if (way := _promotion_triggers(turn, turn.pair(member), array_id))}
-    if turn.state.array(array_id).health is Health.DOWN:
+    if array_id in turn.down.arrays:
         reason = msg("The array is down.")
+    elif array_id in turn.down.pools:
+        reason = msg("The pool is offline.")
     elif any(is_changing(turn, member) and not _is_copying(turn, member) for member in members):
         reason = msg("Replication is being reversed.")
     elif not ways:

@@ -25,7 +25,6 @@ from designer.engine.kernel.restart_limits import failovers_left, restarts_left
 from designer.engine.kernel.stages import disk_lost, enabler_lost
 from designer.engine.kernel.state import (
     Act,
-    Health,
     PairCondition,
     Phase,
     Procedure,
@@ -55,6 +54,7 @@ from designer.resilience.cluster.condition import Case
 from designer.resilience.failover.options import is_tried_in_vain, neighbour_of
 from designer.storage.failover_table import CopyAge
 from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES, halts, resumes_automatically
+from designer.storage.pool_repair import lost_stores
 from designer.topology.down import Down
 
 _JOINED = REPLICATING_STATES | {PairState.R1_UPDATING, PairState.R1_UPDATED}
@@ -127,7 +127,7 @@ def _abort_resync(turn: EventContext, pair: PairCondition, missing_kib: int) -> 
     """Mark a partly overwritten copy as unusable; if the newer copy has failed, record the data at stake."""
     turn.put_pair(replace(turn.pair(pair.id), copy=CopyAge.PARTIAL))
     newer, since_us = pair.writable or pair.source, turn.writes(pair.id).alone_since_us
-    if since_us is None or turn.state.array(newer).health is Health.UP:
+    if since_us is None or newer not in lost_stores(turn.plan.design, turn.down):
         return
     older = next(array for array in (pair.source, pair.target or "") if array != newer)
     name, state = turn.plan.name, turn.pair(pair.id).state.value
