@@ -270,11 +270,11 @@ def _branches(design: Design) -> _Branches:
         _ROOT: [*_ids(design.sites), *sections],
         **{site.id: _ids((*design.nodes_in(site.id), *design.arrays_in(site.id))) for site in design.sites},
         **{node.id: _ids(design.vms_on(node.id)) for node in design.nodes},
+        **sections,
         **{
             store: _ids(lun for lun in design.luns_on(store) if lun.r1.array == store)
             for store in _ids((*design.arrays, *design.pools))
         },
-        **sections,
     }
 
 
