@@ -14,8 +14,9 @@ from designer.model.products import mediator_of
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
 from designer.storage.arbitration import lacks_preference
+from designer.storage.lookup import spans_racks
 from designer.storage.pool_quorum import copies_per_node, has_four_copies
-from designer.storage.selection import arbitrated_volumes, array_volumes, is_campus, replica_volumes
+from designer.storage.selection import arbitrated_volumes, array_volumes, replica_volumes
 
 
 class Result(Enum):
@@ -108,7 +109,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "campus-loss",
         (Result.AVAILABILITY,),
-        is_campus,
+        spans_racks,
         msg(
             "The availability counts the two racks as independent sites. It does not cover a power failure or a "
             "disaster that strikes the whole campus."
@@ -136,7 +137,7 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "rack-tie-break",
         (*_FAILOVER, Result.SURVIVAL),
-        is_campus,
+        spans_racks,
         msg(
             "Neither rack can be preferred. Where votes are tied, the rack with the core group is assumed to continue; "
             "in reality it may be the other."

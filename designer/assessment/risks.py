@@ -28,7 +28,7 @@ from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.single_failures import left_down, losing_writes, worse_ending
 from designer.resilience.evaluation.verdict import Verdict
 from designer.storage.failover_table import DataLoss
-from designer.storage.selection import is_campus
+from designer.storage.lookup import spans_racks
 
 _REPAIR_S = 8 * 3600
 """The outage that orders a risk whose VMs wait for a repair. It is an assumption, and is never shown."""
@@ -161,7 +161,7 @@ def _risk(design: Design, groups: list[list[_Harm]], likelihood: Likelihood) -> 
 def _campus(design: Design) -> Iterator[Risk]:
     """Two racks share one campus. It has no estimate, since a site's figures count outages, not disasters."""
     racks = [site for site in design.sites if site.role is not SiteRole.THIRD]
-    if is_campus(design) and design.vms and racks:
+    if spans_racks(design) and design.vms and racks:
         yield Risk(evaluated(design, (failing(racks),)), None, CAMPUS_CAUSE, CAMPUS_CONSEQUENCE, CAMPUS_REMEDY)
 
 

@@ -13,7 +13,7 @@ from designer.model.policy import HeartbeatSettings, Isolation, MigrationSetting
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.network.migration_options import cluster_facts, parallel_migrations, transport_of
-from designer.storage.selection import is_campus
+from designer.storage.lookup import spans_racks
 
 
 @record
@@ -35,7 +35,7 @@ def changed_settings(design: Design) -> tuple[ChangedSetting, ...]:
 
 def is_site_aware(design: Design) -> bool:
     """Whether the preferred site and the cross-site heartbeat apply: from 2016 on, and not to racks."""
-    return bool(design.nodes) and not is_campus(design) and cluster_facts(design).preferred_site
+    return bool(design.nodes) and not spans_racks(design) and cluster_facts(design).preferred_site
 
 
 def _resiliency(design: Design) -> Iterator[ChangedSetting]:

@@ -19,7 +19,8 @@ from designer.model.design import Design
 from designer.model.policy import Targets
 from designer.model.products import product_of, products_of
 from designer.model.reference.limits import Standing
-from designer.storage.selection import is_campus, protected_volumes
+from designer.storage.lookup import spans_racks
+from designer.storage.selection import protected_volumes
 
 _ANY_FAILURE = msg("any single failure")
 
@@ -167,7 +168,7 @@ def _availability(design: Design, downtime: Minutes | None) -> Iterator[TargetCh
             None if target is None else msg("{value}\u00a0%", value=Decimal(target, 6, keep_zeros=False)),
             nines_text(downtime.unavailability),
             None if target is None else 100 * (1 - downtime.unavailability) >= target,
-            msg("the average VM, without a loss of the whole campus") if is_campus(design) else msg("the average VM"),
+            msg("the average VM, without a loss of the whole campus") if spans_racks(design) else msg("the average VM"),
             is_estimate=True,
         )
 

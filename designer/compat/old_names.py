@@ -911,7 +911,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "by_person": "resilience.failover.options:as_manual",
         "has_own_way": "resilience.failover.options:has_direct_access",
         "is_halted": "resilience.cluster.access:is_halted",
-        "may_pass": "resilience.failover.options:may_fail_over",
+        "may_pass": "compat.retired:may_fail_over",
         "moved_together": "resilience.failover.storage_plan:moved_together",
         "once_checked": "resilience.failover.options:after_forced_quorum",
     },

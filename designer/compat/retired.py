@@ -1,6 +1,7 @@
 """Released names that the program no longer uses. They are reached only through the table of old names."""
 
 import dataclasses
+from collections.abc import Iterable
 from statistics import median
 from typing import Any, TypeVar
 
@@ -15,9 +16,12 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.reference import limits
+from designer.model.workload import VirtualMachine
 from designer.report.content import Align, Cell, Column, Table
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row
+from designer.resilience.failover.options import confined_to
 from designer.resilience.failover.resync import entered_mib_s
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 from designer.resilience.network.migration_path import MigrationPath, stream_limit_bps
@@ -99,3 +103,8 @@ def shift_between(before: Scene, after: Scene) -> tuple[float, float]:
 
 def no_ground() -> None:
     """Return the ``ground`` of a case that shares no answers."""
+
+
+def may_fail_over(case: Case, vm: VirtualMachine, node_id: str, living: Iterable[str]) -> bool:
+    """Whether the failover threshold lets the VM's group come online on this node automatically (S6)."""
+    return confined_to(case, vm, living) in {None, node_id}

@@ -10,6 +10,7 @@ from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.storage.access import reachable_arrays
 from designer.storage.lookup import kind_of
+from designer.storage.pair import handled_together
 from designer.topology.down import Down
 
 _HEALTHY = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
@@ -29,18 +30,13 @@ def with_storage_following(design: Design, vm_ids: Collection[str]) -> Design:
     for vm in design.vms:
         for lun_id in vm.luns:
             hosts.setdefault(lun_id, []).append(reached[vm.node])
-    astray = {lun.id for lun in design.luns if lun.id in wanted and _is_out_of_reach(lun, hosts[lun.id])}
-    changed = {
-        lun.id: _reversed_pair(lun)
-        for together in _by_consistency_group(design, astray)
-        if all(_may_follow(design, lun, hosts.get(lun.id, ())) for lun in together)
-        for lun in together
-    }
+    changed: dict[str, LunPair] = {}
+    for lun in map(design.lun, wanted):
+        if lun.id not in changed and any(lun.writable_array not in arrays for arrays in hosts[lun.id]):
+            together = [design.lun(lun_id) for lun_id in handled_together(design, lun.id)]
+            if all(_may_follow(design, member, hosts.get(member.id, ())) for member in together):
+                changed |= {member.id: _reversed_pair(member) for member in together}
     return design.evolve(luns=tuple(changed.get(lun.id, lun) for lun in design.luns)) if changed else design
-
-
-def _is_out_of_reach(lun: LunPair, hosts: Iterable[frozenset[str]]) -> bool:
-    return any(lun.writable_array not in reached for reached in hosts)
 
 
 def _may_follow(design: Design, lun: LunPair, hosts: Iterable[frozenset[str]]) -> bool:
@@ -48,15 +44,6 @@ def _may_follow(design: Design, lun: LunPair, hosts: Iterable[frozenset[str]]) -
         return False
     other = lun.other_store(lun.writable_array)
     return all(other in reached for reached in hosts)
-
-
-def _by_consistency_group(design: Design, lun_ids: Collection[str]) -> list[list[LunPair]]:
-    """Group the LUNs with the other members of their consistency groups."""
-    groups = {design.lun(lun_id).consistency_group for lun_id in lun_ids} - {None}
-    alone = [[lun] for lun in design.luns if lun.id in lun_ids and lun.consistency_group is None]
-    return alone + [
-        [lun for lun in design.luns if lun.consistency_group == group] for group in sorted(filter(None, groups))
-    ]
 
 
 def _reversed_pair(lun: LunPair) -> LunPair:

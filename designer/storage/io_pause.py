@@ -22,19 +22,13 @@ def io_pause_text(design: Design, pause_us: int) -> Message | None:
     lun = next((lun for lun in design.luns if kind_of(design, lun).io_pause_us(design, lun) == pause_us), None)
     if lun is None or not pause_us:
         return None
-    origin = _ORIGINS[arbitration_of(design, lun).io_pause_s.standing]
+    is_published = arbitration_of(design, lun).io_pause_s.standing is Standing.PUBLISHED
+    origin = msg("the vendor's approximate figure") if is_published else msg("an assumed figure")
     return msg(
         "I/O pauses for {time} while the arrays arbitrate ({origin}).",
         time=seconds_text(pause_us / US_PER_S, 1 if pause_us % US_PER_S else 0),
         origin=origin if design.cluster.timings.io_pause_ms is None else msg("the value set for this design"),
     )
-
-
-_ORIGINS = {
-    Standing.PUBLISHED: msg("the vendor's approximate figure"),
-    Standing.JUDGEMENT: msg("an assumed figure"),
-    Standing.TO_VERIFY: msg("an assumed figure"),
-}
 
 
 def ruling_text(design: Design, lun: LunPair, preferred: str, ruling: Ruling) -> Message:

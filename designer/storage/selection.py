@@ -9,7 +9,7 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.products import product_for
 from designer.storage.kind import StorageKind
-from designer.storage.lookup import kind_for, kind_of
+from designer.storage.lookup import kind_for, kind_of, spans_racks
 
 
 def configured_kind(lun: LunPair) -> StorageKind:
@@ -52,14 +52,9 @@ def arbitrated_volumes(design: Design) -> tuple[LunPair, ...]:
     return tuple(lun for lun in design.luns if kind_of(design, lun).has_mediator)
 
 
-def is_campus(design: Design) -> bool:
-    """Whether the two sites are racks that share one pool, even if it has no volume yet."""
-    return design.pool is not None
-
-
 def has_racks(design: Design) -> bool:
     """Whether the design is a campus cluster without arrays, so that texts speak of racks instead of sites."""
-    return is_campus(design) and not design.arrays
+    return spans_racks(design) and not design.arrays
 
 
 def _pairs(design: Design, matches: Callable[[StorageKind], bool]) -> tuple[LunPair, ...]:

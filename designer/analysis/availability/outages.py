@@ -8,13 +8,7 @@ from collections.abc import Iterable, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING
 
-from designer.analysis.availability.durations import (
-    LEVEL_AFTER,
-    US_PER_HOUR,
-    Durations,
-    Hours,
-    transition_states,
-)
+from designer.analysis.availability.durations import LEVEL_AFTER, US_PER_HOUR, Durations, Hours, transition_states
 from designer.analysis.availability.logic.assumptions import HOURS_PER_YEAR, MINUTES_PER_YEAR, Assumptions
 from designer.analysis.availability.logic.frequencies import Change, Crossing, Passes, Rates, VectorPasses, crossings
 from designer.analysis.availability.logic.states import Level

@@ -16,7 +16,7 @@ from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.reference import limits
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S, WriteRate, write_rates_by_lun
-from designer.storage.selection import is_campus
+from designer.storage.lookup import spans_racks
 
 _MIB_PER_GIB = 1024
 _BITS_PER_MEGABIT = 1_000_000
@@ -191,7 +191,7 @@ def link_loads(design: Design) -> tuple[LinkLoad, ...]:
 
 def rack_links(design: Design) -> tuple[ReplicationLink, ...]:
     """Return the IP links between the racks of a pool as the replication links that they are to its mirrors."""
-    racks = {node.site for node in design.nodes if node.drives} if is_campus(design) else set()
+    racks = {node.site for node in design.nodes if node.drives} if spans_racks(design) else set()
     return tuple(
         ReplicationLink(
             **link.model_dump(include={"id", "name", "a", "b", "rate_mbit", "rtt_us", "distance_km", "route"}),

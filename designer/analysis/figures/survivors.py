@@ -187,8 +187,7 @@ def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Ins
     known = _placement_cache(design)
     if lost not in known:
         ahead, has_quorum = _candidates(design.reduced).after(instant, design.classes.vms.counts)
-        places = _at_first_choice(design, ahead) or _place_individually(design, ahead, has_quorum=has_quorum)
-        known[lost] = _of_places(lost, rest, places)
+        known[lost] = _of_places(lost, rest, _placed(design, ahead, has_quorum=has_quorum))
     return known[lost]
 
 
@@ -196,18 +195,13 @@ _Places = tuple[Mapping[str, tuple[str, ...]], tuple[str, ...]]
 """The ids of the running VMs by node, in design order, and of the VMs that lack memory to start."""
 
 
-def _at_first_choice(design: Design, ahead: Mapping[str, Prospect]) -> _Places | None:
-    if _bonds(design).of or any(prospect.in_vain for prospect in ahead.values()):
-        return None
-    firsts = (
-        (vm_id, prospect.stays or next((way.node for way in chain(*prospect.turns)), ""))
-        for vm_id, prospect in ahead.items()
-    )
-    running = _first_choices(design).granted({vm_id: node_id for vm_id, node_id in firsts if node_id})
-    return None if running is None else (running, ())
-
-
-def _place_individually(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) -> _Places:
+def _placed(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) -> _Places:
+    """Place whole classes on their first choice if all fit there, and otherwise one VM at a time."""
+    if not (_bonds(design).of or any(prospect.in_vain for prospect in ahead.values())):
+        firsts = {vm_id: one.stays or next((way.node for way in chain(*one.turns)), "") for vm_id, one in ahead.items()}
+        granted = _first_choices(design).granted({vm_id: node_id for vm_id, node_id in firsts.items() if node_id})
+        if granted is not None:
+            return granted, ()
     running, off = placed(design, design.classes.vms.of, ahead, bonds=_bonds(design), has_quorum=has_quorum)
     return _in_order(design, running), off
 

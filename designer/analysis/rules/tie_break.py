@@ -17,14 +17,14 @@ from designer.resilience.cluster.votes import (
     settled_votes,
     tie_break_candidates,
 )
-from designer.storage.selection import is_campus
+from designer.storage.lookup import spans_racks
 from designer.topology.down import Down
 
 
 def preference_without_effect(design: Design) -> Iterator[Observation]:
     """QU17: PreferredSite exists from 2016 on; 2012 R2 has a substitute that needs dynamic quorum. Racks have none."""
     site, era = design.cluster.quorum.preferred_site, oldest_era(design)
-    if site is not None and is_campus(design):
+    if site is not None and spans_racks(design):
         yield Observation(
             (site,),
             msg(
@@ -86,7 +86,7 @@ def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
             "chance decides which site can keep quorum alone."
         ),
         msg("Set a preferred site that has voting nodes.")
-        if not is_campus(design)
+        if not spans_racks(design)
         else msg("A preferred site cannot tell racks apart. Keep a witness available, and monitor it."),
         severity=Severity.INFO if has_witness else None,
     )

@@ -34,6 +34,14 @@ def vm_access(case: Case, vm: VirtualMachine, node_id: str) -> VolumeAccess:
     return VolumeAccess.NONE if case.carrier_of(vm, node_id) is None else VolumeAccess.REDIRECTED
 
 
+def running_node(case: Case, vm: VirtualMachine) -> str | None:
+    """Return the VM's node if it keeps that and its disks, even if the cluster stops it later; otherwise None."""
+    node_id = case.before.node_of(vm.id)
+    if node_id is None or node_id in case.down.nodes or vm_access(case, vm, node_id) is VolumeAccess.NONE:
+        return None
+    return node_id
+
+
 def redirected_through(case: Case, vm: VirtualMachine, node_id: str) -> str:
     """Return the node that carries the VM's I/O while it runs on this one; empty if none does."""
     return "" if case.reaches_disks(vm, node_id) else case.carrier_of(vm, node_id) or ""

@@ -35,13 +35,11 @@ class Option:
     beside: tuple[str, ...] = ()
     over_limit: bool = False
 
+    def on(self, node_id: str) -> "Option":
+        """Return the same failover to another node."""
+        return Option(node_id, self.effort, self.data_loss, self.decision, self.changes, self.beside, self.over_limit)
 
-@record
-class StoragePlan:
-    """How a VM's storage would come online; the same for all nodes with the same arrays and policy."""
-
-    effort: FailoverKind
-    data_loss: DataLoss
-    decision: RoleDecision | None
-    changes: tuple[str, ...] = ()
-    beside: tuple[str, ...] = ()
+    @property
+    def row(self) -> str:
+        """The row of the storage decision table; empty if the storage needs no decision."""
+        return "" if self.decision is None else self.decision.row

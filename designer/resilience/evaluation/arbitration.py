@@ -7,23 +7,18 @@ from designer.base.units import US_PER_MS
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.access import running_node
 from designer.resilience.cluster.array_race import ruling_on
 from designer.resilience.cluster.condition import Case, Condition, per_case
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
-from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.pausing import pause_us
 from designer.storage.arbitration import Ruling
-from designer.storage.io_pause import (
-    crossing_text,
-    exceeds_disk_timeout,
-    io_pause_text,
-    ruling_text,
-)
+from designer.storage.io_pause import crossing_text, exceeds_disk_timeout, io_pause_text, ruling_text
 from designer.storage.lookup import kind_of
 
 
-def rulings(case: Case) -> dict[str, Ruling]:
+def _rulings(case: Case) -> dict[str, Ruling]:
     """Return the ruling for each LUN whose arrays lose contact in this case, unless both have failed."""
     return {
         lun.id: ruling_on(case.design, case.down, lun, pair.writable)
@@ -41,24 +36,17 @@ def _active_luns(case: Case) -> tuple[LunPair, ...]:
 def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
     """Add the I/O pause to the VMs that use the array that continues. A pause beyond the disk timeout is downtime."""
     design = case.design
-    continuing = (design.lun(lun_id) for lun_id, ruling in rulings(case).items() if ruling.continues)
+    continuing = (design.lun(lun_id) for lun_id, ruling in _rulings(case).items() if ruling.continues)
     pauses = {lun.id: kind_of(design, lun).io_pause_us(design, lun) for lun in continuing}
     if not pauses:
         return vms
+    crashed = case.down.vms
     return tuple(
         _paused(case, verdict, max((pauses.get(lun_id, 0) for lun_id in design.vm(verdict.vm).luns), default=0))
-        if verdict.outcome is Outcome.N or _outlives_failure(case, design.vm(verdict.vm))
+        if verdict.outcome is Outcome.N or (verdict.vm not in crashed and running_node(case, design.vm(verdict.vm)))
         else verdict
         for verdict in vms
     )
-
-
-def _outlives_failure(case: Case, vm: VirtualMachine) -> bool:
-    """Whether the VM keeps its node and its disks, even if the cluster stops it later for lack of quorum."""
-    node_id = case.before.node_of(vm.id)
-    if node_id is None or node_id in case.down.nodes or vm.id in case.down.vms:
-        return False
-    return keeps_storage(case, vm, case.design.node(node_id))
 
 
 def _paused(case: Case, verdict: VmVerdict, time_us: int) -> VmVerdict:
@@ -85,7 +73,7 @@ def arbitration_text(case: Case, vms: tuple[VmVerdict, ...], after: Condition) -
         return None
     alike = {
         (case.before.pair(lun_id).writable, ruling, design.lun(lun_id).no_preference): lun_id
-        for lun_id, ruling in rulings(case).items()
+        for lun_id, ruling in _rulings(case).items()
     }
     serving = {pair.lun: pair.writable for pair in after.pairs if pair.state is PairState.SYNCHRONIZED}
     texts = (

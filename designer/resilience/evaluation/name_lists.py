@@ -1,19 +1,14 @@
 """Lists of element names for use in sentences. Long lists are shortened to counts."""
 
-from collections.abc import Iterable, Sequence
-from typing import Protocol
+from collections.abc import Callable, Iterable, Sequence
 
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 
 _MAX_NAMED_NODES = 4
 _LISTED = 6
-
-
-class _AllNodesPhrase(Protocol):
-    """A phrase for all nodes of a site."""
-
-    def __call__(self, n: int, site: str) -> Message: ...
+_AllNodesPhrase = Callable[[int, str], Message]
+"""A phrase for all nodes of a site, from their number and its name."""
 
 
 def nodes_text(design: Design, node_ids: Sequence[str]) -> Message:

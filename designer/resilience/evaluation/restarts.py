@@ -11,20 +11,10 @@ from designer.resilience.cluster.isolation import held_us
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.recovery import Recovery, claims_of
-from designer.resilience.evaluation.vm_verdicts import (
-    kept_down,
-    outcome_of,
-    started,
-    stranded,
-    without_room,
-)
-from designer.resilience.failover.durations import (
-    notice_us,
-)
+from designer.resilience.evaluation.vm_verdicts import kept_down, outcome_of, started, stranded, without_room
+from designer.resilience.failover.durations import notice_us
 from designer.resilience.failover.failed_resources import repeated_failover
-from designer.resilience.failover.options import (
-    options,
-)
+from designer.resilience.failover.options import options
 from designer.resilience.failover.pending_timeout import never_online
 from designer.resilience.failover.placement import (
     comes_online,
@@ -120,29 +110,21 @@ def fail_over_faulty_groups(recovery: Recovery) -> None:
     for vm in case.design.vms if broken else ():
         group = case.design.group_of(vm.id)
         untouched = group is not None and group.id in broken and verdicts[vm.id].outcome is Outcome.N
-        way = repeated_failover(case, vm, _available_options(case, quorum, vm, verdicts)) if untouched else None
+        way = repeated_failover(case, vm, _available_options(recovery, vm)) if untouched else None
         if way is not None:
             outcome = outcome_of(way.option, quorum)
             verdicts[vm.id] = VmVerdict(vm.id, outcome, way.option.node, DataLoss.NONE, way.runs_us, started=True)
             recovery.failovers[vm.id] = way.option
 
 
-def _available_options(
-    case: Case, quorum: Quorum, vm: VirtualMachine, verdicts: dict[str, VmVerdict]
-) -> tuple[Option, ...]:
+def _available_options(recovery: Recovery, vm: VirtualMachine) -> tuple[Option, ...]:
     """Return a group's options while other VMs stay put: nodes with enough memory and no storage conflict."""
-    design = case.design
-    others = {
-        other.id: verdicts[other.id].node for other in design.vms if other.id != vm.id and verdicts[other.id].started
-    }
-    claims = claims_of(case, map(verdicts.__getitem__, others))
-    loads = Loads(design)
-    for other_vm in design.vms:
-        node_id = others.get(other_vm.id)
-        if node_id is not None:
-            loads.add(other_vm, node_id)
-    return tuple(
-        option
-        for option in claims.open(vm.id, options(case, vm, quorum.living))
-        if loads.has_room(option.node, needed_mib(vm))
-    )
+    case = recovery.case
+    verdicts = ((other, recovery.verdicts[other.id]) for other in case.design.vms if other.id != vm.id)
+    others = [(other, verdict) for other, verdict in verdicts if verdict.started]
+    claims, loads = claims_of(case, (verdict for _, verdict in others)), Loads(case.design)
+    for other, verdict in others:
+        if verdict.node is not None:
+            loads.add(other, verdict.node)
+    unclaimed = claims.open(vm.id, options(case, vm, recovery.quorum.living))
+    return tuple(option for option in unclaimed if loads.has_room(option.node, needed_mib(vm)))

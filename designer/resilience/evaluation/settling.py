@@ -3,22 +3,16 @@
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.access import running_node
 from designer.resilience.cluster.condition import Case, Condition, per_case, settle_pair
 from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.cluster.outcome import AUTOMATIC, VmVerdict
 from designer.resilience.cluster.votes import Quorum, settled_votes
-from designer.resilience.failover.options import (
-    keeps_enabler,
-    keeps_storage,
-)
+from designer.resilience.failover.options import keeps_enabler
 from designer.resilience.failover.pending_timeout import is_left_halfway
 from designer.storage.arbitration import remembered
 from designer.storage.lookup import kind_of
-from designer.storage.pair import (
-    PairCondition,
-    apply_consistency_groups,
-)
+from designer.storage.pair import PairCondition, apply_consistency_groups
 from designer.storage.pool_repair import settled_pool
 
 
@@ -58,22 +52,14 @@ def with_last_writes(case: Case, quorum: Quorum) -> Case:
     written = {
         lun_id
         for vm in case.design.vms
+        if (node_id := running_node(case, vm)) and quorum.lives(node_id) and not keeps_enabler(case, vm, node_id)
         for lun_id in vm.luns
-        if _still_writes(case, quorum, vm) and not keeps_enabler(case, vm, case.before.node_of(vm.id) or "")
     }
     pairs = tuple(
         settle_pair(case, case.design.lun(pair.lun), pair, written=True) if pair.lun in written else pair
         for pair in case.before.pairs
     )
     return replace(case, before=replace(case.before, pairs=pairs), ground=None)
-
-
-def _still_writes(case: Case, quorum: Quorum, vm: VirtualMachine) -> bool:
-    """Whether the VM's node is in the surviving partition and reaches its disks."""
-    node_id = case.before.node_of(vm.id)
-    if node_id is None or node_id in case.down.nodes or not quorum.lives(node_id):
-        return False
-    return keeps_storage(case, vm, case.design.node(node_id))
 
 
 def _settled_pairs(

@@ -8,12 +8,8 @@ from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.failover_kind import FailoverKind
 from designer.resilience.evaluation.recovery import Recovery
 from designer.resilience.evaluation.restarts import Start
-from designer.resilience.evaluation.vm_verdicts import (
-    copy_ready_us,
-)
-from designer.resilience.failover.durations import (
-    start_queue_us,
-)
+from designer.resilience.evaluation.vm_verdicts import copy_ready_us
+from designer.resilience.failover.durations import start_queue_us
 from designer.resilience.failover.options import after_forced_quorum
 from designer.resilience.failover.resync_wait import copied_back_us
 

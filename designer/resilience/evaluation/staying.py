@@ -12,23 +12,11 @@ from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.recovery import Recovery, claims_of
-from designer.resilience.evaluation.vm_verdicts import (
-    WITH_QUORUM,
-    kept_down,
-)
+from designer.resilience.evaluation.vm_verdicts import WITH_QUORUM, kept_down
 from designer.resilience.failover.dependencies import VM, group_chain
-from designer.resilience.failover.durations import (
-    crashed_for_us,
-    fails_over,
-    is_passed_on,
-    notice_us,
-)
+from designer.resilience.failover.durations import crashed_for_us, fails_over, is_passed_on, notice_us
 from designer.resilience.failover.failed_resources import keeps_down
-from designer.resilience.failover.options import (
-    keeps_enabler,
-    keeps_storage,
-    options,
-)
+from designer.resilience.failover.options import keeps_enabler, keeps_storage, options
 from designer.resilience.failover.pausing import continues_after, first_automatic, pause_us, volume_failover_us
 from designer.resilience.failover.pending_timeout import pending_limit_ms
 from designer.storage.failover_table import DataLoss
@@ -88,7 +76,7 @@ def continue_paused(recovery: Recovery) -> None:
             DataLoss.NONE,
             noticed + queued + volume_failover_us(design, option),
             started=True,
-            row="" if option.decision is None else option.decision.row,
+            row=option.row,
             through="" if option.node == home else option.node,
             paused=True,
         )

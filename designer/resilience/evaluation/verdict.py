@@ -11,13 +11,7 @@ from designer.base.texts import Message, sentences
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.resilience.cluster.condition import (
-    Case,
-    Condition,
-    at_start,
-    case_of_loss,
-    is_unprotected,
-)
+from designer.resilience.cluster.condition import Case, Condition, at_start, case_of_loss, is_unprotected
 from designer.resilience.cluster.fault_syntax import Instant, LossKind, newly_down
 from designer.resilience.cluster.outcome import MANUAL, RANK, Outcome, VmVerdict, affected, worst_outcome
 from designer.resilience.cluster.votes import Quorum, count_votes
@@ -27,19 +21,10 @@ from designer.resilience.evaluation.restarts import fail_over_faulty_groups, res
 from designer.resilience.evaluation.settling import settle, with_last_writes
 from designer.resilience.evaluation.start_times import time_starts
 from designer.resilience.evaluation.staying import continue_paused, keep_running
-from designer.resilience.failover.placement import (
-    Prospect,
-    open_options,
-    prospect,
-    surviving_nodes,
-)
+from designer.resilience.failover.placement import Prospect, open_options, prospect, surviving_nodes
 from designer.resilience.failover.resync_wait import copied_us
 from designer.storage.failover_table import LOSS_RANK, DataLoss
-from designer.storage.pair import (
-    after_manual_change,
-    apply_consistency_groups,
-    handled_together,
-)
+from designer.storage.pair import after_manual_change, apply_consistency_groups, handled_together
 from designer.storage.pool_texts import pool_text
 
 
@@ -145,7 +130,7 @@ def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlie
     vms = with_io_pauses(case, tuple(map(recovery.verdicts.__getitem__, case.before.vm_ids)))
     after = settle(case, quorum, affected(vms), recovery.failovers)  # 7. Settling
     if earlier:
-        vms = _worst_of(earlier, vms)
+        vms = tuple(map(_worst_of, earlier, vms))
     return _evaluate_from(case.design, after, rest, vms) if rest else _verdict(case, quorum, vms, after)
 
 
@@ -226,14 +211,10 @@ def _side(design: Design, winner: tuple[str, ...]) -> str:
     return "primary" if primary is not None and primary.id in sites else "secondary"
 
 
-def _worst_of(earlier: tuple[VmVerdict, ...], now: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
-    now = tuple(
-        replace(second, io_pause_us=first.io_pause_us) if first.io_pause_us > second.io_pause_us else second
-        for first, second in zip(earlier, now, strict=True)
-    )
-    return tuple(
-        replace(second, outcome=first.outcome, rto_us=first.rto_us, row=first.row, held_us=first.held_us)
-        if RANK[first.outcome] > RANK[second.outcome] and not first.never_ran
-        else second
-        for first, second in zip(earlier, now, strict=True)
-    )
+def _worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
+    """Return the VM's present verdict, with an earlier outcome and I/O pause where those were worse."""
+    if earlier.io_pause_us > now.io_pause_us:
+        now = replace(now, io_pause_us=earlier.io_pause_us)
+    if RANK[earlier.outcome] > RANK[now.outcome] and not earlier.never_ran:
+        return replace(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)
+    return now

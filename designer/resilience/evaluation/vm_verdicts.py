@@ -8,14 +8,8 @@ from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.isolation import held_us
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
-from designer.resilience.failover.durations import (
-    fails_over,
-    notice_us,
-    restart_time_us,
-)
-from designer.resilience.failover.options import (
-    owners_of,
-)
+from designer.resilience.failover.durations import fails_over, notice_us, restart_time_us
+from designer.resilience.failover.options import owners_of
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.storage.volumes import is_data_lost
 
@@ -30,7 +24,7 @@ WITH_QUORUM = {
 
 def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: Option) -> VmVerdict:
     """Return the verdict for a VM that starts by this option, without the wait for other VMs."""
-    outcome, row = outcome_of(option, quorum), _row_of(option)
+    outcome, row = outcome_of(option, quorum), option.row
     held = _waited_us(case, quorum, vm, outcome)
     ready = max(copy_ready_us(case, option) - held, 0)
     time = held + restart_time_us(case, quorum, vm, outcome, row=row, ready_us=ready)
@@ -51,7 +45,7 @@ def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: Option) -> V
 def without_room(quorum: Quorum, vm: VirtualMachine, best: Option) -> VmVerdict:
     """Return the verdict for a VM that has options, but fits on none of their nodes."""
     outcome = outcome_of(best, quorum)
-    return VmVerdict(vm.id, outcome, None, _loss_of(best, outcome), None, started=False, row=_row_of(best))
+    return VmVerdict(vm.id, outcome, None, _loss_of(best, outcome), None, started=False, row=best.row)
 
 
 def stranded(case: Case, vm: VirtualMachine) -> VmVerdict:
@@ -81,10 +75,6 @@ def outcome_of(option: Option, quorum: Quorum) -> Outcome:
 def copy_ready_us(case: Case, option: Option) -> int:
     """Return when the resyncs that the option needs are complete; 0 if there are none."""
     return max((case.copied.get(lun_id, 0) for lun_id in option.changes), default=0) if case.copied else 0
-
-
-def _row_of(option: Option) -> str:
-    return "" if option.decision is None else option.decision.row
 
 
 def _loss_of(option: Option, outcome: Outcome) -> DataLoss:

@@ -155,19 +155,14 @@ def crashed_for_us(case: Case, vm: VirtualMachine) -> int | None:
     return restart_in_place_us(design, vm) + settings.retry_period_ms * US_PER_MS
 
 
-def _has_crashed_only(case: Case, vm: VirtualMachine, node_id: str) -> bool:
-    whole = keeps_storage(case, vm, case.design.node(node_id)) and keeps_enabler(case, vm, node_id)
-    return vm.id in case.down.vms and whole
-
-
 def fails_over(case: Case, vm: VirtualMachine) -> bool:
     """Whether the restart action of the resource that failed on a running node triggers a failover (S5)."""
     node_id = case.before.node_of(vm.id)
     if node_id is None or node_id in case.down.nodes:
         return True
-    if _has_crashed_only(case, vm, node_id):
-        return _settings(case.design, vm, "vm").restart_action is RestartAction.FAIL_OVER
-    name = "enabler" if keeps_storage(case, vm, case.design.node(node_id)) else "disk"
+    name = "disk"
+    if keeps_storage(case, vm, case.design.node(node_id)):
+        name = "vm" if vm.id in case.down.vms and keeps_enabler(case, vm, node_id) else "enabler"
     return _settings(case.design, vm, name).restart_action is RestartAction.FAIL_OVER
 
 

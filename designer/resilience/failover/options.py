@@ -14,10 +14,7 @@ from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
 from designer.resilience.failover.storage_plan import storage_plan
-from designer.storage.failover_table import (
-    DataLoss,
-    RoleAction,
-)
+from designer.storage.failover_table import DataLoss, RoleAction
 from designer.storage.lookup import kind_of
 from designer.storage.volumes import leaves_volumes_behind
 
@@ -73,7 +70,7 @@ def _redirected_after_resync(
         return []
     others = node_ids.difference((option.node for option in found), case.down.nodes)
     return [
-        replace(waiting[0], node=owner)
+        waiting[0].on(owner)
         for owner in _owners(case.base, group)
         if owner in others and any(carries(case.design, option.node, owner) for option in waiting)
     ]
@@ -95,11 +92,10 @@ def _policy_key(group: ResourceGroup) -> Hashable:
 def _option_by_node(case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]) -> dict[str, Option]:
     """Return how the VM's storage would come online on each node with paths to it, possible owner or not."""
     found: dict[str, Option] = {}
-    for (arrays, policy), node_ids in _nodes_by_access(case, group).items():
-        plan = storage_plan(case, vm, policy, arrays, outside)
-        if plan is not None:
-            steps = plan.effort, plan.data_loss, plan.decision, plan.changes, plan.beside
-            found |= {node_id: Option(node_id, *steps) for node_id in node_ids if node_id not in outside}
+    for (_, policy), node_ids in _nodes_by_access(case, group).items():
+        option = storage_plan(case, vm, policy, node_ids[0], outside)
+        if option is not None:
+            found |= {node_id: option.on(node_id) for node_id in node_ids if node_id not in outside}
     return found
 
 
@@ -173,11 +169,6 @@ def failovers_of(design: Design, vm: VirtualMachine) -> int:
     if is_started_by_hand(design, vm):
         return 0
     return len(design.nodes) - 1 if group is None or group.failover_threshold is None else group.failover_threshold
-
-
-def may_fail_over(case: Case, vm: VirtualMachine, node_id: str, living: Iterable[str]) -> bool:
-    """Whether the failover threshold lets the VM's group come online on this node automatically (S6)."""
-    return confined_to(case, vm, living) in {None, node_id}
 
 
 def confined_to(case: Case, vm: VirtualMachine, living: Iterable[str]) -> str | None:

@@ -6,7 +6,7 @@ See docs/model/failover.md; S5.
 from designer.model.design import Design
 from designer.model.workload import ResourceSettings, RestartAction, VirtualMachine
 from designer.resilience.cluster.failover_kind import FailoverKind
-from designer.resilience.failover.dependencies import CONFIGURATION, DISK, ENABLER, VM, group_chain
+from designer.resilience.failover.dependencies import CONFIGURATION, DISK, ENABLER, VM, group_chain, kinds_of
 from designer.resilience.failover.options import has_enabler
 
 
@@ -29,7 +29,7 @@ def never_online(design: Design, vm: VirtualMachine, effort: FailoverKind) -> st
         return group_chain(design, group).name_of(VM)
     if timings.config_online_ms > pending_limit_ms(group.configuration_resource):
         return group_chain(design, group).name_of(CONFIGURATION)
-    if timings.disk_online_ms > pending_limit_ms(group.disk_resource) and not _is_shared(design, vm):
+    if timings.disk_online_ms > pending_limit_ms(group.disk_resource) and DISK in kinds_of(design, group):
         return DISK
     enabler = group.enabler_resource
     if effort is FailoverKind.LOCAL:
@@ -62,7 +62,3 @@ def _swap_times_out(design: Design, vm: VirtualMachine, effort: FailoverKind) ->
         return False
     is_late = design.cluster.timings.takeover_link_up_ms > pending_limit_ms(group.enabler_resource)
     return is_late and has_enabler(design, group)
-
-
-def _is_shared(design: Design, vm: VirtualMachine) -> bool:
-    return all(design.lun(lun_id).csv for lun_id in vm.luns)

@@ -57,13 +57,11 @@ def option_tiers(
         yield (replace(as_manual(option), over_limit=False) for option in found)
     elif not quorum.winners:
         yield found
+    elif (only := confined_to(case, vm, quorum.living)) is None:
+        yield from (found, ())
     else:
-        only = confined_to(case, vm, quorum.living)
-        if only is None:
-            yield from (found, ())
-        else:
-            yield [option for option in found if option.node == only]
-            yield (as_manual(option) for option in found if option.node != only)
+        yield [option for option in found if option.node == only]
+        yield (as_manual(option) for option in found if option.node != only)
 
 
 def choose_option(
@@ -71,19 +69,13 @@ def choose_option(
 ) -> Option | None:
     """Return the best option of the first tier that has a node with ``mib`` free, or None."""
     if vm.id in design.kept_apart:
-        return _choose_with_anti_affinity(design, vm, turns, loads, mib=mib)
+        fitting = ([option for option in turn if loads.has_room(option.node, mib)] for turn in turns)
+        return choose_with_anti_affinity(design, vm, next(filter(None, fitting), ()), loads.vms)
     for turn in turns:
         for option in turn:
             if loads.has_room(option.node, mib):
                 return option
     return None
-
-
-def _choose_with_anti_affinity(
-    design: Design, vm: VirtualMachine, turns: Iterable[Iterable[Option]], loads: Loads, *, mib: int
-) -> Option | None:
-    fitting = ([option for option in turn if loads.has_room(option.node, mib)] for turn in turns)
-    return choose_with_anti_affinity(design, vm, next(filter(None, fitting), ()), loads.vms)
 
 
 def place_in_start_order(

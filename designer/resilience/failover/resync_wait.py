@@ -7,10 +7,11 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
+from designer.resilience.cluster.access import running_node
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.durations import notice_us
-from designer.resilience.failover.options import keeps_enabler, keeps_storage
+from designer.resilience.failover.options import keeps_enabler
 from designer.resilience.failover.resync import (
     backlog_kib,
     copy_us,
@@ -40,7 +41,7 @@ def copied_us(case: Case, quorum: Quorum) -> Mapping[str, int]:
         return {}
     written = write_rates(design, {vm_id for vm_id, node in before.vms if node is not None})
     running = _still_running(case)
-    stops = {vm_id: notice_us(case, quorum, design.vm(vm_id)) for vm_id in _written_until_noticed(case, quorum)}
+    stops = _written_until_noticed(case, quorum)
     mirrored = [lun.id for lun in design.luns if before.pair(lun.id).state in REPLICATING_STATES | COPYING]
     writes = []
     for since_us in sorted({0, *stops.values()}):
@@ -66,7 +67,7 @@ def copied_back_us(
     if not moving:
         return {}
     written = write_rates(design, {vm_id for vm_id, node in before.vms if node is not None})
-    stopped = {vm_id: notice_us(case, quorum, design.vm(vm_id)) for vm_id in _written_until_noticed(case, quorum)}
+    stopped = _written_until_noticed(case, quorum)
     live = write_rates(design, _still_running(case) - stopped.keys())
     volumes, on_lun = {}, vms_by_lun(design)
     for lun in moving:
@@ -81,27 +82,20 @@ def copied_back_us(
     return _sent_us(case, volumes, [(0, {lun.id: live[lun.id] for lun in (*mirrored, *moving)})])
 
 
-def _written_until_noticed(case: Case, quorum: Quorum) -> tuple[str, ...]:
-    """Return the VMs that keep writing after the failure until the cluster stops them."""
-    return tuple(
-        vm_id
-        for vm_id in sorted(_still_running(case))
-        if (node := case.before.node_of(vm_id)) is not None
-        and case.design.group_of(vm_id) is not None
-        and (not quorum.lives(node) or not keeps_enabler(case, case.design.vm(vm_id), node))
-    )
+def _written_until_noticed(case: Case, quorum: Quorum) -> dict[str, int]:
+    """Return the VMs that keep writing after the failure, and after how many microseconds the cluster stops each."""
+    return {
+        vm.id: notice_us(case, quorum, vm)
+        for vm in case.design.vms_by_id(sorted(_still_running(case)))
+        if (node := case.before.node_of(vm.id)) is not None
+        and case.design.group_of(vm.id) is not None
+        and (not quorum.lives(node) or not keeps_enabler(case, vm, node))
+    }
 
 
 def _still_running(case: Case) -> frozenset[str]:
     """Return the VMs still running right after the failure, before the cluster reacts."""
-    return frozenset(
-        vm.id
-        for vm in case.design.vms
-        if (node := case.before.node_of(vm.id)) is not None
-        and node not in case.down.nodes
-        and vm.id not in case.down.vms
-        and keeps_storage(case, vm, case.design.node(node))
-    )
+    return frozenset(vm.id for vm in case.design.vms if running_node(case, vm)) - case.down.vms
 
 
 def _sent_us(case: Case, volumes: Mapping[str, int], writes: Sequence[tuple[int, Mapping[str, int]]]) -> dict[str, int]:

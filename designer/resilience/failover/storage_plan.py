@@ -6,7 +6,7 @@ from designer.model.policy import FailoverPolicy
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import is_halted
 from designer.resilience.cluster.condition import Case, per_case
-from designer.resilience.cluster.failover_kind import FailoverKind, StoragePlan
+from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.storage.failover_table import LOSS_RANK, DataLoss, RoleAction, RoleDecision, Situation
 from designer.storage.kind import StorageKind
 from designer.storage.lookup import kind_of
@@ -14,10 +14,10 @@ from designer.storage.pair import R2_WRITABLE, PairCondition
 
 
 def storage_plan(  # noqa: PLR0917 - the result depends on all of them
-    case: Case, vm: VirtualMachine, policy: FailoverPolicy, arrays: tuple[str, ...], outside: frozenset[str]
-) -> StoragePlan | None:
-    """Plan the storage for nodes that reach ``arrays``; None if some LUN cannot come online there."""
-    best = StoragePlan(FailoverKind.LOCAL, DataLoss.NONE, None)
+    case: Case, vm: VirtualMachine, policy: FailoverPolicy, node_id: str, outside: frozenset[str]
+) -> Option | None:
+    """Plan the storage for the node, and all that reach the same arrays; None if some LUN cannot come online there."""
+    best, arrays = Option(node_id, FailoverKind.LOCAL, DataLoss.NONE, None), case.arrays_at_paths(node_id)
     for lun_id in moved_together(case.design, vm):
         lun, pair = case.design.lun(lun_id), case.before.pair(lun_id)
         decision = _decision(case, policy, lun, arrays)
@@ -71,16 +71,15 @@ def _effort(kind: StorageKind, decision: RoleDecision) -> FailoverKind:
             )
 
 
-def _worse(
-    best: StoragePlan, lun_id: str, decision: RoleDecision, effort: FailoverKind, *, beside: bool
-) -> StoragePlan:
+def _worse(best: Option, lun_id: str, decision: RoleDecision, effort: FailoverKind, *, beside: bool) -> Option:
     loss = DataLoss.SECONDS if beside and decision.data_loss is DataLoss.NONE else decision.data_loss
     # A resync of any one LUN keeps the whole group waiting.
     waits, waited = (
         candidate is not None and candidate.action is RoleAction.WAIT for candidate in (decision, best.decision)
     )
     is_worse = (effort, waits, LOSS_RANK[loss]) > (best.effort, waited, LOSS_RANK[best.data_loss])
-    return StoragePlan(
+    return Option(
+        node=best.node,
         effort=max(effort, best.effort),
         data_loss=max(loss, best.data_loss, key=LOSS_RANK.__getitem__),
         decision=decision if best.decision is None or is_worse else best.decision,

@@ -14,7 +14,8 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.steps import Step
 from designer.runbook.timing.rehearsal import Move
-from designer.storage.selection import is_campus, mirrored_volumes
+from designer.storage.lookup import spans_racks
+from designer.storage.selection import mirrored_volumes
 
 _SOURCES = ("S46", "S140")
 
@@ -22,7 +23,7 @@ _SOURCES = ("S46", "S140")
 def is_site_aware(design: Design, dialect: Dialect) -> bool:
     """Whether Build creates a fault domain for each site; a campus cluster has racks instead."""
     sites = sum(site.role is not SiteRole.THIRD for site in design.sites)
-    return dialect is Dialect.W2016 and sites > 1 and not is_campus(design)
+    return dialect is Dialect.W2016 and sites > 1 and not spans_racks(design)
 
 
 def place_volumes(design: Design, dialect: Dialect) -> Iterator[Step]:

@@ -11,8 +11,7 @@ from designer.storage.kinds.active_active import ActiveActive
 from designer.storage.kinds.pool import CampusPool
 from designer.storage.kinds.storage_replica import StorageReplica
 from designer.storage.kinds.stretched_pools import StretchedPools
-from designer.storage.lookup import kinds_of
-from designer.storage.selection import is_campus
+from designer.storage.lookup import kinds_of, spans_racks
 
 _STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
     CampusPool: (CampusSteps(),),
@@ -25,5 +24,5 @@ _STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
 
 def storage_steps(design: Design) -> tuple[StorageSteps, ...]:
     """Return the entries of the design's kinds, in the table's order. A pool is built even if it has no volume."""
-    used = {type(kind) for kind in kinds_of(design)} | ({CampusPool} if is_campus(design) else set())
+    used = {type(kind) for kind in kinds_of(design)} | ({CampusPool} if spans_racks(design) else set())
     return tuple(steps for kind, entry in _STEPS.items() if kind in used for steps in entry)

@@ -63,8 +63,10 @@ class Replicated(StorageKind):
 
         A running resync completes if the link works, and otherwise leaves an unusable copy.
         """
+        if replicating and pair.state is PairState.R1_UPDATING:
+            return replace(pair, state=PairState.R1_UPDATED, copy=CopyAge.OLD)
         if replicating:
-            return _caught_up(lun, pair)
+            return healthy_pair(lun, pair.writable) if pair.state is PairState.SYNC_IN_PROGRESS else pair
         if halts(lun, pair, replicating=False):
             return replace(pair, state=PairState.PARTITIONED, halted=True)
         return _interrupted(pair, written=written)
@@ -80,16 +82,6 @@ class Replicated(StorageKind):
     def _resumed_state(self, lun: LunPair, state: PairState) -> PairState | None:
         """Return the state that a working link leads to by itself; None if replication does not resume."""
         return PairState.SYNC_IN_PROGRESS if state is PairState.PARTITIONED and resumes_automatically(lun) else None
-
-
-def _caught_up(lun: LunPair, pair: PairCondition) -> PairCondition:
-    match pair.state:
-        case PairState.SYNC_IN_PROGRESS:
-            return healthy_pair(lun, pair.writable)
-        case PairState.R1_UPDATING:
-            return replace(pair, state=PairState.R1_UPDATED, copy=CopyAge.OLD)
-        case _:
-            return pair
 
 
 def _interrupted(pair: PairCondition, *, written: bool) -> PairCondition:

@@ -25,10 +25,7 @@ from designer.resilience.cluster.shared_volumes import carries, on_shared_volume
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.evaluation.verdict import evaluate
-from designer.resilience.failover.options import (
-    failovers_of,
-    owners_of,
-)
+from designer.resilience.failover.options import failovers_of, owners_of
 from designer.storage.volumes import leaves_volumes_behind, needs_cluster
 
 MOST_JUDGED = 40_000

@@ -24,8 +24,8 @@ from designer.resilience.evaluation.name_lists import named
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.usage import VolumeUsage, volume_usage
-from designer.storage.lookup import kind_of, kinds_of
-from designer.storage.selection import has_racks, is_campus
+from designer.storage.lookup import kind_of, kinds_of, spans_racks
+from designer.storage.selection import has_racks
 
 _TYPED = Origin.TYPED
 
@@ -262,7 +262,7 @@ def _copy_columns(design: Design) -> tuple[Column, ...]:
     roles = {(product.words.source, product.words.target) for product in products_of(design)}
     if has_racks(design):
         return (Column(msg("Pool")),)
-    if len(roles) > 1 or is_campus(design) or any(map(lacks_preference, design.luns)):
+    if len(roles) > 1 or spans_racks(design) or any(map(lacks_preference, design.luns)):
         return Column(msg("First copy")), Column(msg("Second copy"))
     if roles <= {("R1", "R2")}:
         return Column(msg("R1 at")), Column(msg("R2 at"))
