@@ -3,12 +3,13 @@
 from collections.abc import Iterator, Sequence
 
 from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.graphics.geometry import Point, Rect, rounded_polyline, towards
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, Path
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
-from designer.drawing.overlays.storage_state import pair_look
+from designer.drawing.overlays.storage_state import pair_look, storage_healths
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import LinkKind, cross, directed, stroke_of
 from designer.drawing.symbols.pill import label
@@ -105,7 +106,8 @@ class Storage:
         return len(sites) > 1 and sites == {site.id for site in self._layout.sites}
 
     def _array_items(self, site: SiteBox, state: ClusterState) -> Iterator[SceneItem]:
-        design, down = self._design, down_of(state).arrays
+        design = self._design
+        down = down_of(state).arrays | {key for key, health in storage_healths(design, state) if health is Health.DOWN}
         arrays = self._arrays(site.id) or self._stores_at(site.id)
         if not arrays:
             return
@@ -169,8 +171,9 @@ class Storage:
     def _san_items(self, node_id: str, box: Rect, state: ClusterState) -> Iterator[SceneItem]:
         node = self._design.node(node_id)
         arrays = self._arrays(node.site)
-        link = next((link for link in self._design.san_links_of(node_id) if link.array in arrays), None)
-        if link is None:
+        lines = [(link.id, link.id) for link in self._design.san_links_of(node_id) if link.array in arrays]
+        lines += [(path_key(pool.id, node_id), pool.id) for pool in self._design.pools if pool.id in arrays]
+        if not lines:
             return
         storage = next(site.storage for site in self._layout.sites if site.id == node.site)
         x = min(max(box.centre.x, storage.x + 2 * PADDING), storage.right - 2 * PADDING)
@@ -188,7 +191,7 @@ class Storage:
             words = msg("I/O via {node}", node=self._design.name_of(vm.through))
             at = Point(x + 10, baseline(middle.y, _NOTE.size))
             marks.append(self._lettering.line(words, at, _NOTE, room=NODE_WIDTH / 2 - PADDING))
-        yield item(link.id, link.id, marks, LINE_Z)
+        yield item(*lines[0], marks, LINE_Z)
 
     def _carries_io(self, node_id: str, reached: set[str], state: ClusterState) -> bool:
         """Whether the node has the VM's disk mounted; on a shared volume, while the VM's configuration is online."""

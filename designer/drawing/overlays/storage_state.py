@@ -29,11 +29,12 @@ def storage_healths(design: Design, state: ClusterState) -> Iterator[tuple[str, 
     for pool in design.pools:
         present = [node for node in state.quorum.living if node not in down.nodes]
         complete = complete_racks(design, down, present)
-        incomplete = sorted({node.site for node in design.nodes if node.drives} - set(complete))
+        members = [node for node in design.pool_nodes if pool.site in {None, node.site}]
+        incomplete = sorted({node.site for node in members} - set(complete))
         yield from ((path_key(pool.id, rack), Health.DOWN) for rack in incomplete)
-        if pool.id in state.pools_offline:
+        if pool.id in state.pools_offline or pool.site in down.sites:
             yield pool.id, Health.DOWN
-        elif down.stale or down.unrebuilt or any(node.drives and node.id not in present for node in design.nodes):
+        elif any(node.id in down.stale | down.unrebuilt or node.id not in present for node in members):
             yield pool.id, Health.PENDING
 
 
