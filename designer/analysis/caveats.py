@@ -63,7 +63,7 @@ CAVEATS: tuple[Caveat, ...] = (
         _FAILOVER,
         lambda design: bool(replica_volumes(design)),
         msg(
-            "Storage Replica is assumed to fail over as fast as replicated arrays. The I/O pause of a volume move is "
+            "Storage Replica is assumed to fail over as fast as SAN replication. The I/O pause of a volume move is "
             "an assumption too."
         ),
     ),

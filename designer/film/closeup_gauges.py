@@ -178,14 +178,14 @@ def stopwatch_item(
 
 
 def legend_item(migration: Migration, layout: Layout, lettering: Lettering, *, has_luns: bool) -> SceneItem:
-    """Explain the pages and the SAN paths in one centred row."""
+    """Explain the pages and the paths to storage in one centred row."""
     entries: list[tuple[Page | Stroke, Message]] = [(Page.CURRENT, msg("memory page"))]
     if migration.kind is ProcedureKind.LIVE:
         entries.append((Page.DIRTY, msg("dirty page (changed since copied)")))
     if migration.kind is not ProcedureKind.MOVE:
         entries.append((Page.RESERVED, msg("reserved page")))
     if has_luns:
-        entries += [(ACTIVE_PATH, msg("active SAN path")), (IDLE_PATH, msg("idle SAN path"))]
+        entries += [(ACTIVE_PATH, msg("active I/O path")), (IDLE_PATH, msg("idle I/O path"))]
     widths = [(14 if isinstance(sign, Page) else 24) + lettering.width(words, _SMALL) for sign, words in entries]
     x, y = layout.legend.centre.x - (sum(widths) + 20 * (len(widths) - 1)) / 2, layout.legend.centre.y + 3
     marks: list[Mark] = []

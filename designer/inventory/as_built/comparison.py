@@ -192,7 +192,7 @@ def _storage(design: Design, found: CollectedCluster) -> Iterator[Check]:
         if lun.csv or lun.id in used:
             yield of.word(msg("State"), "Online", disk.text("State"))
         yield of.flag(
-            field_label("csv"), designed=lun.csv or pool_of(design, lun) is not None, found=shared is not None
+            field_label("csv"), designed=lun.csv or kind_of(design, lun).spans_racks, found=shared is not None
         )
         if shared is not None:
             left.remove(shared)

@@ -227,6 +227,8 @@ def _objective(design: Design) -> Message:
     vms = role_counts(design.vms, spelled_out=True)
     if has_racks(design):
         return msg("The objective is to keep {vms} available when a drive, a server or an entire rack fails.", vms=vms)
+    if design.pools and not design.arrays:
+        return msg("The objective is to keep {vms} available when a drive, a server or an entire site fails.", vms=vms)
     return msg(
         "The objective is to keep {vms} available when a server, a storage array or an entire site fails.", vms=vms
     )

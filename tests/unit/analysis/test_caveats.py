@@ -18,7 +18,7 @@ from tests.support.designs import changed, changed_all
 from tests.support.scripts import with_share
 
 REPLICA = changed_all(with_share(era=Era.W2022), "luns", technology=ReplicationTechnology.STORAGE_REPLICA)
-REPLICA_WORDS = "as fast as replicated arrays"
+REPLICA_WORDS = "as fast as SAN replication"
 
 
 @pytest.mark.parametrize(
