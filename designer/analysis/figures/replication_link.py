@@ -10,7 +10,7 @@ from designer.analysis.design_cache import cached_per_design
 from designer.analysis.lookups import links_between, pairs_by_arrays
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import BITS_PER_MIB, US_PER_S, duration_text, milliseconds_text, rate_text
+from designer.base.units import BITS_PER_MIB, MIB_PER_GIB, US_PER_S, duration_text, milliseconds_text, rate_text
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
@@ -18,7 +18,6 @@ from designer.model.reference import limits
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S, WriteRate, write_rates_by_lun
 from designer.storage.lookup import spans_racks
 
-_MIB_PER_GIB = 1024
 _BITS_PER_MEGABIT = 1_000_000
 
 
@@ -230,7 +229,7 @@ def _load(
     capacity = sum(_carried_mbit(design, link) for link in links)
     outage_s = limits.OUTAGE_S.value
     changed_gb = copies * sum(_changed_gb(lun, rates[lun.id], outage_s) for lun in luns)
-    whole_gb = copies * _megabits(sum(lun.r1.size_gib for lun in luns) * _MIB_PER_GIB) / 8000
+    whole_gb = copies * _megabits(sum(lun.r1.size_gib for lun in luns) * MIB_PER_GIB) / 8000
 
     def copy_s(gigabytes: float, writes_mbit: float) -> float | None:
         return resync_s(gigabytes / compression, rate_mbit=capacity, live_mbit=writes_mbit / compression)
@@ -289,7 +288,7 @@ def _megabits(mib_s: float) -> float:
 
 def _changed_gb(lun: LunPair, rate: WriteRate, outage_s: int) -> float:
     """Return the data to resync after an outage: everything written, capped at the LUN's size."""
-    mib = min(rate.average_mib_s * outage_s, lun.r1.size_gib * _MIB_PER_GIB)
+    mib = min(rate.average_mib_s * outage_s, lun.r1.size_gib * MIB_PER_GIB)
     return _megabits(mib) / 8000
 
 

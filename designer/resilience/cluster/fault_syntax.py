@@ -188,27 +188,29 @@ def _parse_fault(part: str, design: Design) -> Loss:
             ),
         )
     kind = LossKind(word)
+    if kind in _SUBJECTS and _is_subject(design, kind, element_id):
+        return Loss(kind, element_id)
+    known, text = _known_ids(design, kind)
+    if element_id in known:
+        return Loss(kind, element_id)
+    text = text if known else msg("“{target}”: the design {design} has no elements of this type.")
+    params = ("target", part), ("design", design.label), *([("known", known)] if known else [])
+    raise UnknownElement("target-unknown", replace(text, params=params), subjects=(element_id,))
+
+
+def _known_ids(design: Design, kind: LossKind) -> tuple[tuple[str, ...], Message]:
+    """Return the ids that this kind of fault can name, and the text that rejects any other."""
     if kind is LossKind.NIC:
-        return _parse_adapter(part, element_id, design)
+        ids = (f"{node.id}/{nic.network}" for node in design.nodes for nic in node.nics)
+        return tuple(ids), msg("“{target}”: the design {design} has no such adapter; it has {known}.")
     if kind is LossKind.RESOURCE:
-        return _parse_resource(part, element_id, design)
+        ids = (f"{group.id}/{name}" for group in design.groups for name in resource_names(design.vm(group.vm), group))
+        return tuple(ids), msg("“{target}”: the design {design} has no such resource; it has {known}.")
     if kind is LossKind.PROMOTE:
-        return _parse_side(part, element_id, design)
-    if not _is_subject(design, kind, element_id):
-        known = tuple(element.id for element in subjects(design, kind))
-        raise UnknownElement(
-            "target-unknown",
-            msg(
-                "“{target}”: the design {design} has no such element; it has {known}.",
-                target=part,
-                design=design.label,
-                known=known,
-            )
-            if known
-            else _none_of_a_kind(part, design),
-            subjects=(element_id,),
-        )
-    return Loss(kind, element_id)
+        ids = (f"{lun.id}/{copy.array}" for lun in design.luns if lun.r2 is not None for copy in lun.copies)
+        return tuple(ids), msg("“{target}”: the design {design} has no such side of a pair; it has {known}.")
+    ids = (element.id for element in subjects(design, kind))
+    return tuple(ids), msg("“{target}”: the design {design} has no such element; it has {known}.")
 
 
 def _parse_arbiter(kind: LossKind, design: Design) -> Loss:
@@ -253,49 +255,6 @@ def _parse_degraded_link(part: str, text: str, design: Design) -> Loss:
     return Loss(LossKind.LINK, loss.id, Quality(loss_ppm, latency_us))
 
 
-def _parse_adapter(part: str, text: str, design: Design) -> Loss:
-    known = tuple(f"{node.id}/{nic.network}" for node in design.nodes for nic in node.nics)
-    unknown = (
-        msg(
-            "“{target}”: the design {design} has no such adapter; it has {known}.",
-            target=part,
-            design=design.label,
-            known=known,
-        )
-        if known
-        else _none_of_a_kind(part, design)
-    )
-    return _require_known(LossKind.NIC, text, known, unknown)
-
-
-def _parse_resource(part: str, text: str, design: Design) -> Loss:
-    known = tuple(
-        f"{group.id}/{name}" for group in design.groups for name in resource_names(design.vm(group.vm), group)
-    )
-    unknown = (
-        msg(
-            "“{target}”: the design {design} has no such resource; it has {known}.",
-            target=part,
-            design=design.label,
-            known=known,
-        )
-        if known
-        else _none_of_a_kind(part, design)
-    )
-    return _require_known(LossKind.RESOURCE, text, known, unknown)
-
-
-def _none_of_a_kind(part: str, design: Design) -> Message:
-    return msg("“{target}”: the design {design} has no elements of this type.", target=part, design=design.label)
-
-
-def _require_known(kind: LossKind, text: str, known: tuple[str, ...], unknown: Message) -> Loss:
-    """Return the fault if ``text`` is a known id, otherwise raise ``UnknownElement``."""
-    if text not in known:
-        raise UnknownElement("target-unknown", unknown, subjects=(text,))
-    return Loss(kind, text)
-
-
 def subjects(design: Design, kind: LossKind) -> tuple[Element, ...]:
     """Return the elements that this kind of fault can name with a plain id, in order."""
     return tuple(
@@ -308,21 +267,6 @@ def _is_subject(design: Design, kind: LossKind, element_id: str) -> bool:
     if kind is LossKind.DRIVE:
         return element in design.pool_nodes
     return isinstance(element, _SUBJECTS[kind]) and not (isinstance(element, LunPair) and element.r2 is None)
-
-
-def _parse_side(part: str, text: str, design: Design) -> Loss:
-    known = tuple(f"{lun.id}/{copy.array}" for lun in design.luns if lun.r2 is not None for copy in lun.copies)
-    unknown = (
-        msg(
-            "“{target}”: the design {design} has no such side of a pair; it has {known}.",
-            target=part,
-            design=design.label,
-            known=known,
-        )
-        if known
-        else _none_of_a_kind(part, design)
-    )
-    return _require_known(LossKind.PROMOTE, text, known, unknown)
 
 
 def _ends_of_adapter(loss: Loss) -> tuple[str, str]:
@@ -413,7 +357,8 @@ def _components(design: Design, loss: Loss) -> Down:  # noqa: C901, PLR0911, PLR
         case LossKind.MEDIATOR:
             return Down(mediator=True)
         case LossKind.LINK:
-            return Down() if loss.quality is not None else Down(links=ids | _carried_links(design, loss.id))
+            carried = (link.id for link in design.replication_links if link.carrier == loss.id)
+            return Down() if loss.quality is not None else Down(links=ids.union(carried))
         case LossKind.NIC:
             return Down(nics=frozenset({_ends_of_adapter(loss)}))
         case LossKind.DRIVE:
@@ -424,19 +369,12 @@ def _components(design: Design, loss: Loss) -> Down:  # noqa: C901, PLR0911, PLR
             return Down(vms=ids)
         case LossKind.SWAP:
             return Down(swaps=frozenset(handled_together(design, loss.id)))
-        case LossKind.QUORUM | LossKind.PAIR | LossKind.SPLIT | LossKind.PROMOTE | LossKind.UPDATE:
-            return Down()
         case LossKind.RESOURCE:
             return Down(resources=ids)
         case LossKind.RACE:
             return Down(first=ids)
-        case LossKind.PREVENT_QUORUM:
+        case _:  # an administrator's action
             return Down()
-
-
-def _carried_links(design: Design, line_id: str) -> frozenset[str]:
-    """Return the replication links that run over an IP link and fail with it."""
-    return frozenset(link.id for link in design.replication_links if link.carrier == line_id)
 
 
 def _fabric(design: Design, site_id: str, *, shared: bool) -> Down:
@@ -501,7 +439,7 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
             return msg("node {name}", name=name)
         case LossKind.NODES:
             return msg("all nodes of {name}", name=name)
-        case LossKind.ARRAY:
+        case LossKind.ARRAY | LossKind.SITE:
             return msg("{name}", name=name)
         case LossKind.PATH:
             return msg("one host path of {name}", name=name)
@@ -509,8 +447,6 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
             return msg("all host fabrics of {name}", name=name)
         case LossKind.FABRIC_SHARED:
             return msg("host and replication fabric of {name}", name=name)
-        case LossKind.SITE:
-            return msg("{name}", name=name)
         case LossKind.WITNESS:
             return msg("witness")
         case LossKind.MEDIATOR:

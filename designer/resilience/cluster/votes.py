@@ -268,21 +268,8 @@ def count_votes(design: Design, votes: Votes, down: Down) -> Quorum:
         )
         for group in partitions(design, down)
     )
-    alone = [standing for standing in standings if standing.own >= votes.need]
-    if alone:
-        return Quorum(
-            standings, (alone[0].nodes,), needed_witness=False, need=votes.need, total=votes.total, votes=votes
-        )
-    rivals = [
-        standing for standing in standings if standing.reaches_witness and standing.own + votes.witness >= votes.need
-    ]
+    alone = [one.nodes for one in standings if one.own >= votes.need]
+    rivals = [one.nodes for one in standings if one.reaches_witness and one.own + votes.witness >= votes.need]
     favoured = min(down.first, default=favoured_site(design))
-    rivals.sort(key=lambda rival: not any(design.node(node_id).site == favoured for node_id in rival.nodes))
-    return Quorum(
-        standings,
-        tuple(rival.nodes for rival in rivals),
-        needed_witness=bool(rivals),
-        need=votes.need,
-        total=votes.total,
-        votes=votes,
-    )
+    rivals.sort(key=lambda nodes: not any(design.node(node_id).site == favoured for node_id in nodes))
+    return Quorum(standings, tuple(alone or rivals), bool(rivals and not alone), votes.need, votes.total, votes)

@@ -13,6 +13,7 @@ from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant
 from designer.resilience.failover import placement
 from designer.resilience.failover.representatives import representatives
+from tests.support.pool_designs import stretch
 
 ROOT = Path(__file__).resolve().parents[4]
 
@@ -63,3 +64,14 @@ def test_node_failures_share_their_answers_about_storage_and_a_site_failure_does
 
     assert all(_case(design, f"node:{node.id}", start).base is start.as_case(design) for node in design.nodes)
     assert _case(design, f"site:{design.nodes[0].site}", start).ground is None
+
+
+def test_node_failures_that_take_one_of_two_pools_offline_share_no_answers():
+    """Two of a site's three nodes take its pool quorum with them (S101), though replication had stopped before."""
+    design = stretch(3)
+    cut = "+".join(f"link:{link.id}" for link in design.replication_links)
+    before = row(design, cut).verdict.after
+    pool = design.luns[0].r1.array
+
+    assert pool in _case(design, "node:p1", before).arrays_reached("p3")
+    assert pool not in _case(design, "node:p1+node:p2", before).arrays_reached("p3")
