@@ -14,6 +14,7 @@ MIB_PER_GIB = 1024
 BITS_PER_MIB = 8 * 1024 * 1024
 US_PER_MIN = 60 * US_PER_S
 US_PER_H = 60 * US_PER_MIN
+US_PER_DAY = 24 * US_PER_H
 
 
 def seconds(microseconds: int) -> float:

@@ -1,7 +1,8 @@
 """Released step explanations that the engine now chooses by the kind of storage."""
 
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.movement import explain_host_check, explain_memory_check, explain_state_check
 from designer.engine.narration.storage import ArrayPairWording
 from designer.engine.narration.transitions import REPLICA_TRANSITIONS, explain_transition
@@ -21,3 +22,38 @@ def check_saying(what: str, vm: str, source: str, target: str, **facts: Message 
 
 def replica_saying(pair: str, trigger: str, source: str, target: str) -> Narration:
     return explain_transition(pair, trigger, source, target, table=REPLICA_TRANSITIONS)
+
+
+def explain_partition(pair: str, left: str, suspended: str) -> Narration:
+    """Explain a partition of an active-active pair; ``left`` is the array that continues."""
+    return Narration(
+        msg(
+            "{pair}: the arrays have lost connectivity; {left} continues, and {suspended} suspends I/O",
+            pair=pair,
+            left=left,
+            suspended=suspended,
+        ),
+        msg("Only one side may continue: the preferred side or, if a witness confirms its failure, the other."),
+        msg("Both sides would accept writes and diverge (split brain)."),
+        "docs/model/storage.md#decision-table rows D15, D16; S28, S41",
+        StepKind.ARRAYS_SEPARATED,
+    )
+
+
+def explain_stop(pair: str, lost: str, suspended: str) -> Narration:
+    """Explain the failure of an active-active pair's preferred array without a mediator."""
+    return Narration(
+        msg(
+            "{pair}: {lost} has failed, and {suspended} suspends I/O because no mediator confirms the failure",
+            pair=pair,
+            lost=lost,
+            suspended=suspended,
+        ),
+        msg(
+            "Without a witness, an array failure looks like a link failure, in which only the preferred side may "
+            "continue."
+        ),
+        msg("A link failure alone would leave both sides accepting writes."),
+        "docs/model/storage.md#decision-table row D16; S28, S41",
+        StepKind.ARRAYS_SEPARATED,
+    )

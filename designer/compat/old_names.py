@@ -553,7 +553,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "keep_out": "engine.cluster.isolation:quarantine",
         "kept_out": "engine.cluster.isolation:quarantined_nodes",
         "stays_on": "engine.cluster.isolation:keep_on_isolated_node",
-        "waited_for": "engine.cluster.isolation:isolated_nodes",
+        "waited_for": "compat.engine_queries:isolated_nodes",
     },
     "engine.cluster.membership": {
         "respond": "engine.cluster.membership:regroup_if_needed",
@@ -570,6 +570,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "judge_groups": "engine.cluster.recovery:recover_groups",
     },
     "engine.cluster.restart_policy": {
+        "name_of": "compat.engine_queries:name_of",
         "answer": "engine.cluster.restart_policy:apply_restart_policy",
         "begin_again": "engine.cluster.restart_policy:retry_resource",
         "hold_for_want": "engine.cluster.restart_policy:hold_without_target",
@@ -599,6 +600,8 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "watched": "engine.kernel.pending_timeout:apply_timeouts",
     },
     "engine.kernel.queries": {
+        "arrivals": "compat.engine_queries:arrivals",
+        "condition_of": "compat.engine_queries:condition_of",
         "hear_each_other": "engine.kernel.queries:are_connected",
     },
     "engine.kernel.safety": {
@@ -651,9 +654,9 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "mend_saying": "engine.narration.group:explain_service_restart",
     },
     "engine.narration.isolation": {
-        "given_up_saying": "engine.narration.isolation:explain_given_up",
+        "given_up_saying": "engine.narration.isolation:explain_node_given_up",
         "isolated_saying": "engine.narration.isolation:explain_isolation",
-        "paused_saying": "engine.narration.isolation:explain_pause",
+        "paused_saying": "engine.narration.isolation:explain_isolated_pause",
         "resumed_saying": "engine.narration.isolation:explain_resumption",
         "broken_off_saying": "engine.narration.isolation:explain_abort",
         "kept_out_saying": "engine.narration.isolation:explain_quarantine",
@@ -697,14 +700,14 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "pair_saying": "engine.narration.transitions:explain_transition",
         "r1_updated_saying": "engine.narration.pair:explain_r1_updated",
         "replica_saying": "compat.narration:replica_saying",
-        "resumed_saying": "engine.narration.pair:explain_resumption",
-        "stopped_saying": "engine.narration.pair:explain_stop",
+        "resumed_saying": "engine.narration.pair:explain_replica_resume",
+        "stopped_saying": "compat.narration:explain_stop",
         "swap_failed_saying": "engine.narration.pair:explain_swap_failed",
         "asked_promote_saying": "engine.narration.pair:explain_manual_promote",
         "asked_resume_saying": "engine.narration.pair:explain_manual_resume",
         "by_hand_saying": "engine.narration.pair:explain_manual_suspend",
         "half_copied_saying": "engine.narration.pair:explain_resync_interrupted",
-        "parted_saying": "engine.narration.pair:explain_partition",
+        "parted_saying": "compat.narration:explain_partition",
     },
     "engine.narration.redirection": {
         "direct_saying": "engine.narration.redirection:explain_direct_access",

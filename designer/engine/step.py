@@ -21,10 +21,9 @@ from designer.engine.kernel.events import (
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Step
 from designer.engine.operations.administration import promote
-from designer.engine.operations.arbitration import begin_io_pauses, consult_mediator
+from designer.engine.operations.arbitration import begin_io_pauses, consult_mediator, end_io_pause
 from designer.engine.operations.failback import evaluate_failback
 from designer.engine.operations.faults import fail, repair
-from designer.engine.operations.io_pause import end_io_pause
 from designer.engine.operations.movement import cancel_on_request, move_next, request
 from designer.engine.operations.pool_repair import evaluate_pool
 from designer.engine.operations.procedures import advance

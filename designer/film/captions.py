@@ -10,12 +10,10 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, separation_caption
-from designer.film.topics import Passage, Topic, movement_of, moving_vms
+from designer.film.topics import Caption, Passage, Topic, movement_of, moving_vms
 from designer.help.role_texts import counted, has_only_vms
 from designer.model.array import LunPair
 from designer.model.design import Design
-
-Caption = tuple[Message, Message | None]
 
 _NAMES_LISTED = 4
 

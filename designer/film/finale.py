@@ -13,8 +13,8 @@ from designer.drawing.graphics.marks import Group, Mark, area, card, line
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene, SceneItem
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import SentRound, Timeline
-from designer.film.captions import Caption
 from designer.film.lateral import Comparison, phase_times
+from designer.film.topics import Caption
 
 _WIDTH, _HEIGHT = 760.0, 420.0
 _LEFT, _RIGHT = 22.0, 738.0

@@ -5,8 +5,8 @@ from math import log2
 
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Beat, BeatKind
-from designer.film.captions import Caption, caption_of, closing_caption, opening_caption
-from designer.film.topics import Passage, Topic, passages_of
+from designer.film.captions import caption_of, closing_caption, opening_caption
+from designer.film.topics import Caption, Passage, Topic, passages_of
 from designer.model.design import Design
 
 _OPENING_S, _CLOSING_S, _FINALE_S = 2.0, 4.0, 7.0

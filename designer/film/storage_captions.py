@@ -6,20 +6,18 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.step_kind import StepKind
-from designer.film.topics import Passage, Topic
+from designer.film.topics import Caption, Passage, Topic
 from designer.model.design import Design
 from designer.storage.lookup import kind_of
 
-_Caption = tuple[Message, Message | None]
 
-
-def _mediator_missed(_design: Design, _passage: Passage) -> _Caption:
+def _mediator_missed(_design: Design, _passage: Passage) -> Caption:
     return msg("The arrays go on without the mediator"), msg(
         "If they lose contact now, only the preferred one can continue."
     )
 
 
-def _io_pause(design: Design, passage: Passage) -> _Caption:
+def _io_pause(design: Design, passage: Passage) -> Caption:
     sides = (array for lun in passage.after.io_pauses for array in passage.after.pair(lun).arrays_writable)
     return msg("I/O pauses while the arrays decide which one continues"), msg(
         "{arrays} will serve the volumes. The VMs wait up to {time} for their disks.",
@@ -28,18 +26,18 @@ def _io_pause(design: Design, passage: Passage) -> _Caption:
     )
 
 
-def _io_resumes(_design: Design, passage: Passage) -> _Caption:
+def _io_resumes(_design: Design, passage: Passage) -> Caption:
     return msg("The I/O pause ends"), passage.steps[0].why
 
 
-def _volume_pause(_design: Design, passage: Passage) -> _Caption:
+def _volume_pause(_design: Design, passage: Passage) -> Caption:
     return msg("I/O pauses while replication is reversed"), msg(
         "The VMs keep their memory and wait {time} (assumed) for their disks.",
         time=duration_text(max(step.duration_us for step in passage.steps)),
     )
 
 
-def _volume_switch(design: Design, passage: Passage) -> _Caption:
+def _volume_switch(design: Design, passage: Passage) -> Caption:
     told = next((step for step in passage.steps if step.kind is StepKind.VOLUME_OWNER_CHANGED), passage.steps[0])
     return told.text, new_source_text(design, passage) or told.why
 
@@ -55,7 +53,7 @@ def new_source_text(design: Design, passage: Passage) -> Message | None:
     return None
 
 
-def separation_caption(design: Design, passage: Passage) -> _Caption | None:
+def separation_caption(design: Design, passage: Passage) -> Caption | None:
     """Tell which of two active arrays continues when replication stops; None for other storage."""
     if any(step.kind is not StepKind.ARRAYS_SEPARATED for step in passage.steps):
         return None
@@ -68,7 +66,7 @@ def separation_caption(design: Design, passage: Passage) -> _Caption | None:
     return msg("Replication stops"), msg("The arbitration leaves the volumes with {arrays}.", arrays=serving)
 
 
-def _redirected(design: Design, passage: Passage) -> _Caption:
+def _redirected(design: Design, passage: Passage) -> Caption:
     subjects = {step.subject for step in passage.steps}
     carriers = dict.fromkeys(vm.through for vm in passage.after.vms if vm.id in subjects and vm.through)
     return msg_n("The I/O of {n} VM is redirected", "The I/O of {n} VMs is redirected", len(subjects)), msg(
@@ -77,11 +75,11 @@ def _redirected(design: Design, passage: Passage) -> _Caption:
     )
 
 
-def _pool(_design: Design, passage: Passage) -> _Caption:
+def _pool(_design: Design, passage: Passage) -> Caption:
     return passage.steps[0].text, passage.steps[0].why
 
 
-STORAGE_TELLERS: dict[Topic, Callable[[Design, Passage], _Caption]] = {
+STORAGE_TELLERS: dict[Topic, Callable[[Design, Passage], Caption]] = {
     Topic.MEDIATOR_MISSED: _mediator_missed,
     Topic.IO_PAUSE: _io_pause,
     Topic.IO_RESUMES: _io_resumes,

@@ -4,11 +4,15 @@ from enum import Enum, auto
 from itertools import chain, groupby
 
 from designer.base.record import record
+from designer.base.texts import Message
 from designer.engine.kernel.state import MOVEMENTS, ClusterState, Phase, Procedure, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.kernel.tracking.differences import exchanged
 from designer.storage.pair import COPYING
+
+Caption = tuple[Message, Message | None]
+"""A title and one line of detail."""
 
 
 class Topic(Enum):

@@ -5,15 +5,14 @@ In earlier versions, a node that leaves the cluster releases its VMs immediately
 
 from dataclasses import replace
 
-from designer.base.units import US_PER_S
+from designer.base.units import US_PER_H, US_PER_S
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateStorage
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
-from designer.engine.kernel.safety import ON_A_NODE
 from designer.engine.kernel.state import (
     MOVEMENTS,
+    ON_A_NODE,
     Act,
     ClusterState,
     NodeCondition,
@@ -26,9 +25,9 @@ from designer.engine.kernel.state import (
     VmState,
 )
 from designer.engine.narration.isolation import (
-    explain_given_up,
+    explain_isolated_pause,
     explain_isolation,
-    explain_pause,
+    explain_node_given_up,
     explain_quarantine,
     explain_quarantine_end,
     explain_resumption,
@@ -37,14 +36,8 @@ from designer.engine.narration.isolation import (
 from designer.resilience.cluster.isolation import isolation_us, most_quarantined, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
 
-_US_PER_H = 3600 * US_PER_S
 _SINGLE_NODE_PHASES = frozenset({Phase.PRE_CHECK, Phase.SETUP, Phase.MEMORY, Phase.STOP_AND_COPY, Phase.CLEAN_UP})
 """Migration phases in which the VM's whole group is on the VM's current node."""
-
-
-def isolated_nodes(state: ClusterState) -> frozenset[str]:
-    """Return the nodes in their resiliency period, whose groups do not fail over yet."""
-    return frozenset(procedure.subject for procedure in state.procedures if procedure.kind is ProcedureKind.ISOLATION)
 
 
 def quarantined_nodes(state: ClusterState) -> frozenset[str]:
@@ -69,7 +62,7 @@ def keep_on_isolated_node(turn: EventContext, vm_id: str) -> bool:
 
     A VM on cluster disks is paused; one without a disk keeps running, unmonitored. Other roles go down.
     """
-    vm, busy = turn.vm(vm_id), turn.state.procedure_of(vm_id)
+    vm, busy = turn.vm(vm_id), turn.procedure_of(vm_id)
     if turn.state.node(vm.node).condition is not NodeCondition.ISOLATED or vm_id in turn.plan.roles:
         return False
     if vm.condition is VmCondition.STALLED and _has_storage_resiliency(turn, vm_id):
@@ -92,9 +85,7 @@ def _has_storage_resiliency(turn: EventContext, vm_id: str) -> bool:
 
 def take_back(turn: EventContext, node_id: str) -> None:
     """Resume the paused VMs of a rejoined node; those with storage resiliency wait until their volume responds."""
-    waiting = turn.state.procedure_of(node_id)
-    if waiting is not None:
-        turn.drop(waiting)
+    turn.drop_procedure_of(node_id)
     for vm in turn.state.vms:
         if (
             vm.node == node_id
@@ -130,7 +121,7 @@ def begin_resiliency_periods(turn: EventContext, members: tuple[str, ...] = ()) 
         return
     owners = _vm_owners(turn)
     for node in turn.state.nodes:
-        running = turn.state.procedure_of(node.id)
+        running = turn.procedure_of(node.id)
         is_isolated = node.condition is NodeCondition.ISOLATED
         is_missed = bool(living) and node.id in members and node.id not in living and node.id in owners
         if running is None and (is_isolated or is_missed):
@@ -145,18 +136,14 @@ def isolate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     node = procedure.subject
     condition = turn.state.node(node).condition
     if condition is not NodeCondition.ISOLATED:
-        narration = explain_unmonitored(turn.plan.name(node), stage.duration_us)
-        turn.record_stage(narration, stage, subject=node, before=condition.value)
+        turn.record_stage(explain_unmonitored(turn.plan.name(node), stage.duration_us), stage, subject=node)
         return
     narration = explain_isolation(turn.plan.name(node), stage.duration_us)
     turn.record_stage(narration, stage, subject=node, before="up", after="isolated")
-    cause = turn.cause
-    for vm in paused(turn.state):
+    for vm in turn.with_same_cause(paused(turn.state)):
         if vm.node == node:
-            turn.cause = cause
-            narration = explain_pause(turn.plan.name(vm.id), turn.plan.name(node))
+            narration = explain_isolated_pause(turn.plan.name(vm.id), turn.plan.name(node))
             turn.record(narration, phase=stage.phase, subject=vm.id, before="running", after=vm.condition.value)
-    turn.cause = cause
 
 
 def end_resiliency_period(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -169,10 +156,10 @@ def end_resiliency_period(turn: EventContext, procedure: Procedure, stage: Stage
     for vm_id in there:
         turn.crash(vm_id)
     names = tuple(turn.plan.name(vm_id) for vm_id in there)
-    narration = explain_given_up(turn.plan.name(node_id), names, lives=bool(state.quorum.living))
+    narration = explain_node_given_up(turn.plan.name(node_id), names, lives=bool(state.quorum.living))
     after = turn.state.node(node_id).condition.value
     turn.record(narration, phase=stage.phase, subject=node_id, before=before, after=after)
-    turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
+    turn.call(EvaluateStorage(parts=True))
 
 
 # --- quarantine ---
@@ -189,13 +176,11 @@ def note_losses(turn: EventContext, living: tuple[str, ...]) -> None:
     for node in turn.state.nodes:
         if node.id not in turn.state.quorum.living or node.id in living:
             continue
-        recent = (*(lost_us for lost_us in node.lost_us if turn.now_us - lost_us < _US_PER_H), turn.now_us)
+        recent = (*(lost_us for lost_us in node.lost_us if turn.now_us - lost_us < US_PER_H), turn.now_us)
         turn.put_node(replace(node, lost_us=recent))
         room = len(quarantined_nodes(turn.state)) < most_quarantined(design)
         if living and room and resiliency.quarantine_s and len(recent) >= resiliency.quarantine_threshold:
-            waiting = turn.state.procedure_of(node.id)
-            if waiting is not None:
-                turn.drop(waiting)
+            turn.drop_procedure_of(node.id)
             time_us = resiliency.quarantine_s * US_PER_S
             stages = (Stage(Phase.REGROUP, Act.KEEP_OUT, time_us), Stage(Phase.REGROUP, Act.LET_IN))
             turn.start(Procedure(0, ProcedureKind.QUARANTINE, node.id, node.id, "", stages))
@@ -205,14 +190,13 @@ def quarantine(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of a node's quarantine."""
     node = turn.state.node(procedure.subject)
     narration = explain_quarantine(turn.plan.name(node.id), len(node.lost_us), stage.duration_us)
-    state = node.condition.value
-    turn.record_stage(narration, stage, subject=node.id, before=state)
+    turn.record_stage(narration, stage, subject=node.id)
 
 
 def end_quarantine(turn: EventContext, node_id: str, *, by_hand: bool) -> None:
     """Let a node rejoin and reset its failure count."""
     node = turn.state.node(node_id)
     turn.put_node(replace(node, lost_us=()))
-    narration, state = explain_quarantine_end(turn.plan.name(node_id), by_hand=by_hand), node.condition.value
+    narration = explain_quarantine_end(turn.plan.name(node_id), by_hand=by_hand)
     phase = Phase.MANUAL if by_hand else Phase.REGROUP
-    turn.record(narration, phase=phase, subject=node_id, before=state, after=state)
+    turn.record(narration, phase=phase, subject=node_id)

@@ -3,11 +3,10 @@
 Votes are counted by :mod:`designer.resilience.cluster.votes`; partitions follow from network reachability.
 """
 
-import dataclasses
 from dataclasses import replace
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import msg
 from designer.engine.cluster.isolation import (
     begin_resiliency_periods,
     keep_on_isolated_node,
@@ -20,14 +19,12 @@ from designer.engine.cluster.isolation import (
 )
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.link_quality import arbitration_us
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.queries import votes_of
-from designer.engine.kernel.safety import ON_A_NODE
 from designer.engine.kernel.stages import membership
 from designer.engine.kernel.state import (
+    ON_A_NODE,
     Act,
     NodeCondition,
     Phase,
@@ -122,17 +119,15 @@ def force(turn: EventContext, node_id: str) -> None:
     if turn.state.node(node_id).condition is NodeCondition.DOWN:
         problem = msg("{node} is not running.", node=node)
     elif quorum.living:
-        problem = msg("{nodes} have quorum; both sides would run the same VMs.", nodes=_names(turn, quorum.living))
+        problem = msg(
+            "{nodes} have quorum; both sides would run the same VMs.", nodes=tuple(map(plan.name, quorum.living))
+        )
     if problem is not None:
-        narration = explain_forced_quorum_refusal(node, problem)
-        turn.record(narration, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
+        turn.record(explain_forced_quorum_refusal(node, problem), phase=Phase.MANUAL, subject=node_id, before=text)
         return
-    running = turn.state.procedure_of(CLUSTER)
-    if running is not None:
-        turn.drop(running)
+    turn.drop_procedure_of(CLUSTER)
     turn.set(quorum=replace(quorum, settled=False, forced_by=node_id, by_hand=True))
-    narration = explain_forced_quorum(node)
-    turn.record(narration, phase=Phase.MANUAL, subject=node_id, before=text, after=text)
+    turn.record(explain_forced_quorum(node), phase=Phase.MANUAL, subject=node_id, before=text)
     turn.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(plan, 0)))
 
 
@@ -151,8 +146,7 @@ def start_to_join(turn: EventContext, node_id: str) -> None:
 def detect(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """Record the wait for the heartbeat threshold."""
     narration = explain_missed_heartbeats(stage.duration_us)
-    state = _membership_text(turn)
-    turn.record_stage(narration, stage, subject=CLUSTER, before=state)
+    turn.record_stage(narration, stage, subject=CLUSTER, before=_membership_text(turn))
 
 
 def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -160,20 +154,7 @@ def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     count = _count(turn)
     partitions = tuple(standing.nodes for standing in count.standings)
     turn.set(quorum=replace(turn.state.quorum, partitions=partitions))
-    narration = explain_regroup(
-        len(partitions),
-        tuple(
-            (
-                _standing_text(turn, nodes, own)
-                for nodes, own in ((standing.nodes, standing.own) for standing in count.standings)
-            )
-        )
-        or ("–",),
-        need=count.need,
-        total=count.total,
-    )
-    state = _membership_text(turn)
-    turn.record_stage(narration, stage, subject=CLUSTER, before=state)
+    turn.record_stage(explain_regroup(turn.plan.design, count), stage, subject=CLUSTER, before=_membership_text(turn))
     if count.needed_witness:
         arbitration = Stage(Phase.ARBITRATE, Act.ARBITRATE, arbitration_us(turn.plan, turn.state))
         head, tail = procedure.stages[: procedure.index + 1], procedure.stages[procedure.index + 1 :]
@@ -184,9 +165,8 @@ def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 def arbitrate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """Record which partition locks the witness; in a race the default side wins and the loser is named."""
     count = _count(turn)
-    state = _membership_text(turn)
     narration = explain_arbitration(turn.plan.design, count, is_scripted=bool(turn.state.first))
-    turn.record_stage(narration, stage, subject=CLUSTER, before=state)
+    turn.record_stage(narration, stage, subject=CLUSTER, before=_membership_text(turn))
 
 
 def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -203,19 +183,20 @@ def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if count.living:
         narration = explain_quorum_retained(turn.plan.design, count, is_forced=turn.state.quorum.forced_by is not None)
     elif waiting:
-        narration = explain_wait_to_join(_names(turn, waiting))
+        narration = explain_wait_to_join(tuple(map(turn.plan.name, waiting)))
     else:
         narration = explain_quorum_loss(turn.plan.design, count)
     turn.record(narration, phase=stage.phase, subject=CLUSTER, before=before, after=after)
-    _record_stopped(turn, stopped, stage.phase)
+    for vm in map(turn.vm, stopped):
+        narration = explain_service_stop(turn.plan.name(vm.id), turn.plan.name(vm.node))
+        turn.record(narration, phase=stage.phase, subject=vm.id, before="running", after="failed")
     record_resumed(turn, waited, stage.phase)
     begin_resiliency_periods(turn, held)
     if not count.living and held:
-        _record_quorum_lost(turn)
+        turn.record(explain_manual_intervention(), phase=Phase.MANUAL, subject=CLUSTER, before=after)
     if count.living and not held:
         _keep_off(turn)
-    turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
-    turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+    turn.reevaluate()
 
 
 def _backdate_outages(turn: EventContext, regrouping: Procedure, members: tuple[str, ...]) -> None:
@@ -243,14 +224,9 @@ def _keep_off(turn: EventContext) -> None:
             and plan.vms[vm.id].priority is not StartPriority.NONE
         )
     ]
-    cause = turn.cause
-    for vm in kept:
-        turn.cause = cause
+    for vm in turn.with_same_cause(kept):
         turn.put_vm(replace(vm, waits_for=Waiting.START))
-        narration = explain_manual_start(plan.name(vm.id))
-        state = vm.condition.value
-        turn.record(narration, phase=Phase.MANUAL, subject=vm.id, before=state, after=state)
-    turn.cause = cause
+        turn.record(explain_manual_start(plan.name(vm.id)), phase=Phase.MANUAL, subject=vm.id)
 
 
 def _apply(turn: EventContext, count: Quorum) -> tuple[str, ...]:
@@ -299,20 +275,6 @@ def _apply(turn: EventContext, count: Quorum) -> tuple[str, ...]:
     return stopped
 
 
-def _record_stopped(turn: EventContext, stopped: tuple[str, ...], phase: Phase) -> None:
-    for vm_id in stopped:
-        node = turn.plan.name(turn.vm(vm_id).node)
-        vm = turn.plan.name(vm_id)
-        narration = explain_service_stop(vm, node)
-        turn.record(narration, phase=phase, subject=vm_id, before="running", after="failed")
-
-
-def _record_quorum_lost(turn: EventContext) -> None:
-    narration = explain_manual_intervention()
-    text = _membership_text(turn)
-    turn.record(narration, phase=Phase.MANUAL, subject=CLUSTER, before=text, after=text)
-
-
 def _count(turn: EventContext) -> Quorum:
     """Count the votes; after forced quorum, only the partition of that node can win."""
     count = _without_joining_only(turn, _by_votes(turn))
@@ -320,14 +282,14 @@ def _count(turn: EventContext) -> Quorum:
     mine = next((standing.nodes for standing in count.standings if forced in standing.nodes), None)
     if mine is None or mine == count.living:
         return count
-    return dataclasses.replace(count, winners=(mine,), needed_witness=False)
+    return replace(count, winners=(mine,), needed_witness=False)
 
 
 def _without_joining_only(turn: EventContext, count: Quorum) -> Quorum:
     """Exclude partitions whose nodes were all started with prevent quorum."""
     joining = {node.id for node in turn.state.nodes if node.joins_only}
     winners = tuple(winner for winner in count.winners if not joining.issuperset(winner))
-    return count if winners == count.winners else dataclasses.replace(count, winners=winners, needed_witness=False)
+    return count if winners == count.winners else replace(count, winners=winners, needed_witness=False)
 
 
 def _by_votes(turn: EventContext) -> Quorum:
@@ -339,7 +301,7 @@ def _by_votes(turn: EventContext) -> Quorum:
         return count
     nodes = turn.plan.nodes
     winners = sorted(count.winners, key=lambda winner: all(nodes[node].site != core for node in winner))
-    return dataclasses.replace(count, winners=tuple(winners))
+    return replace(count, winners=tuple(winners))
 
 
 def _core_site(turn: EventContext, living: tuple[str, ...]) -> str | None:
@@ -355,14 +317,6 @@ def _still_forced(turn: EventContext, living: tuple[str, ...]) -> str | None:
     """Return the node on which quorum was forced, until its partition has a real majority or is gone."""
     forced = turn.state.quorum.forced_by
     return forced if forced in living and _by_votes(turn).living != living else None
-
-
-def _names(turn: EventContext, nodes: tuple[str, ...]) -> Message:
-    return msg("{nodes}", nodes=tuple(turn.plan.name(node) for node in nodes) or ("–",))
-
-
-def _standing_text(turn: EventContext, nodes: tuple[str, ...], own: int) -> Message:
-    return msg_n("{nodes} ({n} vote)", "{nodes} ({n} votes)", own, nodes=_names(turn, nodes))
 
 
 def _membership_text(turn: EventContext) -> str:

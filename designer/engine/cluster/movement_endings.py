@@ -4,7 +4,6 @@ from dataclasses import replace
 
 from designer.base.texts import Message
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, MoveNext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.queries import has_storage, lacks_enabler
@@ -25,18 +24,11 @@ def cancel(turn: EventContext, procedure: Procedure, reason: Message, *, phase: 
     turn.drop(procedure)
     turn.conclude(procedure.subject, Outcome.CANCELLED)
     vm, source = turn.plan.name(procedure.subject), turn.plan.name(procedure.source)
-    state = turn.vm(procedure.subject).condition.value
     service_stopped = lacks_enabler(turn.state, procedure.subject, procedure.source)
-    turn.record(
-        explain_service_stopped(vm, source, reason, is_vm=turn.plan.is_vm(procedure.subject))
-        if service_stopped
-        else explain_cancellation(vm, source, reason, is_vm=turn.plan.is_vm(procedure.subject)),
-        phase=phase,
-        subject=procedure.subject,
-        before=state,
-        after=state,
-    )
-    turn.call(MoveNext(), Priority.WORKLOAD)
+    explain = explain_service_stopped if service_stopped else explain_cancellation
+    narration = explain(vm, source, reason, is_vm=turn.plan.is_vm(procedure.subject))
+    turn.record(narration, phase=phase, subject=procedure.subject)
+    turn.call(MoveNext())
 
 
 def fail_movement(turn: EventContext, procedure: Procedure, reason: Message) -> None:
@@ -44,22 +36,11 @@ def fail_movement(turn: EventContext, procedure: Procedure, reason: Message) -> 
     turn.drop(procedure)
     turn.resources_do(procedure.subject, ResourceTrigger.LOSE_OWNER, ResourceTrigger.SETTLE_OFFLINE)
     turn.conclude(procedure.subject, Outcome.FAILED)
-    phase = procedure.phase or Phase.PRE_CHECK
-    state = turn.vm(procedure.subject).condition.value
-    turn.record(
-        explain_failed_move(
-            turn.plan.name(procedure.subject),
-            reason,
-            turn.vm(procedure.subject).condition,
-            is_vm=turn.plan.is_vm(procedure.subject),
-        ),
-        phase=phase,
-        subject=procedure.subject,
-        before="moving",
-        after=state,
-    )
-    turn.call(EvaluateGroups(), Priority.AVAILABILITY)
-    turn.call(MoveNext(), Priority.WORKLOAD)
+    vm, phase = turn.vm(procedure.subject), procedure.phase or Phase.PRE_CHECK
+    narration = explain_failed_move(turn.plan.name(vm.id), reason, vm.condition, is_vm=turn.plan.is_vm(vm.id))
+    turn.record(narration, phase=phase, subject=vm.id, before="moving", after=vm.condition.value)
+    turn.call(EvaluateGroups())
+    turn.call(MoveNext())
 
 
 def abort_movement(turn: EventContext, procedure: Procedure) -> None:
@@ -67,9 +48,9 @@ def abort_movement(turn: EventContext, procedure: Procedure) -> None:
     turn.drop(procedure)
     turn.conclude(procedure.subject, Outcome.FAILED)
     vm = turn.vm(procedure.subject)
-    narration, state = explain_abort(turn.plan.name(vm.id), turn.plan.name(vm.node)), vm.condition.value
-    turn.record(narration, phase=procedure.phase or Phase.PRE_CHECK, subject=vm.id, before=state, after=state)
-    turn.call(MoveNext(), Priority.WORKLOAD)
+    narration = explain_abort(turn.plan.name(vm.id), turn.plan.name(vm.node))
+    turn.record(narration, phase=procedure.phase or Phase.PRE_CHECK, subject=vm.id)
+    turn.call(MoveNext())
 
 
 def start_roll_back(turn: EventContext, procedure: Procedure, reason: Message) -> None:
@@ -77,8 +58,7 @@ def start_roll_back(turn: EventContext, procedure: Procedure, reason: Message) -
     vm_id, plan = procedure.subject, turn.plan
     turn.resources_do(vm_id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
     turn.own(vm_id, procedure.source)
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     turn.drop(procedure)
     stages = roll_back(plan, group, procedure.kind, source=procedure.source, memory_mib=turn.vm(vm_id).assigned_mib)
     turn.start(replace(procedure, stages=stages, index=-1, target=procedure.source, reserved_mib=0))

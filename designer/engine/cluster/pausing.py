@@ -11,7 +11,6 @@ from designer.engine.cluster.isolation import record_resumed
 from designer.engine.cluster.placement import failover_options
 from designer.engine.cluster.restart_policy import roles_of
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.queries import case_of, has_storage, is_up, storage_case
@@ -19,9 +18,8 @@ from designer.engine.kernel.stages import restart
 from designer.engine.kernel.state import Act, Phase, Procedure, ProcedureKind, Stage, VmCondition, VmState
 from designer.engine.narration.pausing import (
     CANNOT_CONTINUE,
-    TIMED_OUT,
     explain_continuation,
-    explain_pause,
+    explain_storage_pause,
     explain_turn_off,
     explain_volume_failover,
 )
@@ -61,32 +59,21 @@ def _begin(turn: EventContext, vm: VmState, *, tries_us: int) -> None:
 def record_paused(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of the pause."""
     plan, vm = turn.plan, turn.vm(procedure.subject)
-    narration = explain_pause(plan.name(vm.id), plan.name(vm.node), pause_us(plan.design, plan.vms[vm.id]))
+    narration = explain_storage_pause(plan.name(vm.id), plan.name(vm.node), pause_us(plan.design, plan.vms[vm.id]))
     turn.record(narration, phase=stage.phase, subject=vm.id, before="stalled", after=vm.condition.value)
 
 
 def await_storage(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """Allow the volume to fail over, as it did not come online locally."""
-    turn.call(EvaluateGroups(), Priority.AVAILABILITY)
-
-
-def time_out(turn: EventContext, vm_id: str) -> None:
-    """Turn off a VM whose pause has reached AutomaticCriticalErrorActionTimeout."""
-    _turn_off(turn, vm_id, TIMED_OUT)
-
-
-def _paused(turn: EventContext) -> list[VmState]:
-    return turn.plan.residents.paused(turn.state)
+    turn.call(EvaluateGroups())
 
 
 def resume_paused(turn: EventContext) -> None:
     """Resume paused VMs on member nodes once their storage is back; until then they keep waiting."""
-    cause = turn.cause
-    for vm in _paused(turn):
+    for vm in turn.with_same_cause(turn.plan.residents.paused(turn.state)):
         procedure = turn.procedure_of(vm.id)
         if not is_up(turn.state, vm.node) or (procedure is not None and procedure.stages[-1].act is Act.CONTINUE):
             continue
-        turn.cause = cause
         if not has_storage(turn.plan, turn.state, vm.id, vm.node):
             if procedure is None:
                 _begin(turn, vm, tries_us=0)
@@ -94,19 +81,18 @@ def resume_paused(turn: EventContext) -> None:
             turn.put_vm(replace(vm, waits_for=None, only_copies=()))
             turn.vm_does(vm.id, VmTrigger.RESUME)
             record_resumed(turn, (vm,), Phase.REGROUP)
-            turn.call(EvaluateStorage(parts=False), Priority.STORAGE)
+            turn.call(EvaluateStorage(parts=False))
         else:
             turn.drop(procedure)
             _end_pause(turn, vm, continues=all(turn.pair(lun).writable == array for lun, array in vm.only_copies))
-    turn.cause = cause
 
 
 def fail_volumes_over(turn: EventContext) -> list[tuple[str, Option]]:
     """Fail over, in sequence, the volumes that paused VMs wait for; return the cases that need an administrator."""
-    plan, cause = turn.plan, turn.cause
+    plan = turn.plan
     manual: list[tuple[str, Option]] = []
     queue: dict[tuple[str, ...], int] = {}
-    for vm in _paused(turn):
+    for vm in turn.with_same_cause(turn.plan.residents.paused(turn.state)):
         procedure = turn.procedure_of(vm.id)
         if procedure is None or procedure.stage is None or procedure.stage.act is not Act.AWAIT_STORAGE:
             continue
@@ -115,14 +101,12 @@ def fail_volumes_over(turn: EventContext) -> list[tuple[str, Option]]:
         if option is None:
             manual += [(vm.id, way) for way in ways[:1]]
             continue
-        turn.cause = cause
         turn.drop(procedure)
         left_us = procedure.since_us + procedure.stage.duration_us - turn.now_us
         if continues_after(case_of(plan, turn.state), option, left_us):
             _fail_over(turn, vm, option, position=queue.setdefault(option.changes, len(queue)))
         else:
-            _turn_off(turn, vm.id, CANNOT_CONTINUE)
-    turn.cause = cause
+            turn_off(turn, vm.id, CANNOT_CONTINUE)
     return manual
 
 
@@ -144,8 +128,8 @@ def _fail_over(turn: EventContext, vm: VmState, option: Option, *, position: int
         Stage(Phase.ONLINE, Act.WAIT, plan.timings.disk_online_ms * US_PER_MS),
         Stage(Phase.RESUME, Act.CONTINUE),
     )
-    narration, state = explain_volume_failover(plan.name(vm.id), plan.name(option.node)), vm.condition.value
-    turn.record(narration, phase=Phase.ROLE_CHANGE, subject=vm.id, before=state, after=state)
+    narration = explain_volume_failover(plan.name(vm.id), plan.name(option.node))
+    turn.record(narration, phase=Phase.ROLE_CHANGE, subject=vm.id)
     turn.start(Procedure(0, ProcedureKind.RESTART, vm.id, vm.node, option.node, stages))
 
 
@@ -159,17 +143,17 @@ def end_volume_failover(turn: EventContext, procedure: Procedure, stage: Stage) 
 def _end_pause(turn: EventContext, vm: VmState, *, continues: bool) -> None:
     """Resume the VM if the volume has all its writes; otherwise turn it off."""
     if not continues:
-        _turn_off(turn, vm.id, CANNOT_CONTINUE)
+        turn_off(turn, vm.id, CANNOT_CONTINUE)
         return
     since_us = turn.now_us if vm.down_since_us is None else vm.down_since_us
     turn.put_vm(replace(vm, waits_for=None, only_copies=()))
     turn.vm_does(vm.id, VmTrigger.RESUME)
     narration = explain_continuation(turn.plan.name(vm.id), turn.plan.name(vm.node), turn.now_us - since_us)
     turn.record(narration, phase=Phase.RESUME, subject=vm.id, before=vm.condition.value, after="running")
-    turn.call(EvaluateStorage(parts=False), Priority.STORAGE)
+    turn.call(EvaluateStorage(parts=False))
 
 
-def _turn_off(turn: EventContext, vm_id: str, why: Message) -> None:
+def turn_off(turn: EventContext, vm_id: str, why: Message) -> None:
     before = turn.vm(vm_id).condition.value
     turn.put_vm(replace(turn.vm(vm_id), only_copies=()))
     turn.crash(vm_id)

@@ -5,7 +5,7 @@ from functools import partial
 
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.queries import can_start_on, destination_of, storage_case
-from designer.engine.kernel.safety import ON_A_NODE
+from designer.engine.kernel.state import ON_A_NODE
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.storage_affinity import Claim, Claims
@@ -64,7 +64,6 @@ def with_room(turn: EventContext, ways: Iterable[Option], vm_id: str) -> tuple[O
 
 def automatic_failover_options(turn: EventContext, vm_id: str) -> tuple[Option, ...]:
     """Return the options for an automatic failover to another node."""
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     ways = with_room(turn, failover_options(turn, storage_case(turn.plan, turn.state), vm_id), vm_id)
     return tuple(way for way in ways if way.node != group.owner and way.effort < FailoverKind.MANUAL_SWAP)

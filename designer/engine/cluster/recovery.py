@@ -26,16 +26,13 @@ from designer.engine.kernel.state import (
     Waiting,
 )
 from designer.engine.narration.waiting import (
+    STAYS_OFF,
     explain_decision,
     explain_failover_threshold,
     explain_local_disks,
     explain_memory_shortage,
-    explain_missing_copy,
-    explain_missing_enabler,
-    explain_missing_owners,
     explain_restart_in_place,
     explain_resync_wait,
-    explain_start_priority,
     explain_storage_claim,
 )
 from designer.engine.transfer.resync import bring_up_to_date, lacks_changes
@@ -111,8 +108,7 @@ def _choose(turn: EventContext, case: Case, vm: VirtualMachine, living: tuple[st
     """Choose where to start the VM; if it has to wait, record the reason once and return None."""
     plan = turn.plan
     found = failover_options(turn, case, vm.id)
-    group = turn.group(vm.id)
-    assert group is not None
+    group = turn.require_group(vm.id)
     # A group stays on its owner if that node can run it: preferred owners apply only to a failover.
     fits = tuple(
         sorted(with_room(turn, found, vm.id), key=lambda option: (option.node, option.effort) != (group.owner, 0))
@@ -130,7 +126,9 @@ def _choose(turn: EventContext, case: Case, vm: VirtualMachine, living: tuple[st
         fits = tuple(option for option in others if option.node not in tried) or others
     rule = plan.group(vm.id)
     crowded = fits if rule is not None and rule.anti_affinity else ()
-    neighbours = {option.node: tuple(other.id for other in _vms_on_node(turn, option.node)) for option in crowded}
+    neighbours = {
+        option.node: tuple(other.id for other in vms_on(turn.plan, turn.state, option.node)) for option in crowded
+    }
     allowed = (option for option in fits if _may_move_to(turn, vm.id, option.node))
     fitting = choose_with_anti_affinity(plan.design, vm, allowed, neighbours)
     if fitting is None and fits and fits[0].effort < FailoverKind.MANUAL_SWAP:
@@ -171,9 +169,7 @@ def _restart_without_resource(
     if back is None:
         return None
     turn.put_group(replace(group, left_by=""))
-    narration = explain_restart_in_place(vm.name, plan.name(back.node))
-    state = turn.vm(vm.id).condition.value
-    turn.record(narration, phase=Phase.RESTART, subject=vm.id, before=state, after=state)
+    turn.record(explain_restart_in_place(vm.name, plan.name(back.node)), phase=Phase.RESTART, subject=vm.id)
     _reserve(turn, vm, back)
     return back
 
@@ -197,8 +193,7 @@ def _give_up(turn: EventContext, vm: VirtualMachine) -> None:
     A group with no failovers allowed is not retried.
     """
     _wait_for(turn, vm, Waiting.THRESHOLD, None)
-    group = turn.group(vm.id)
-    assert group is not None
+    group = turn.require_group(vm.id)
     wait = retry_us(turn.plan, group, ResourceKind.VM)
     if failovers_allowed(turn.plan, group) and wait is not None and turn.procedure_of(group.id) is None:
         turn.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(wait)))
@@ -213,10 +208,6 @@ def _no_node_reason(case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> 
     return Waiting.ENABLER if case.down.enablers and options(served, vm, living) else Waiting.STORAGE
 
 
-def _vms_on_node(turn: EventContext, node_id: str) -> tuple[VirtualMachine, ...]:
-    return vms_on(turn.plan, turn.state, node_id)
-
-
 def _reserve(turn: EventContext, vm: VirtualMachine, option: Option) -> None:
     """Add the procedure now, so that the next VM sees the memory as reserved; :func:`_start` adds its stages."""
     turn.reserve(Procedure(0, ProcedureKind.RESTART, vm.id, turn.vm(vm.id).node, option.node, ()))
@@ -226,18 +217,15 @@ def _start(turn: EventContext, vm: VirtualMachine, option: Option, *, position: 
     """Begin a restart. Storage operations run one group at a time, boots in waves per node (docs/model/timings.md)."""
     plan, timings = turn.plan, turn.plan.timings
     reserved = turn.procedure_of(vm.id)
-    group = turn.group(vm.id)
+    group = turn.require_group(vm.id)
     assert reserved is not None
-    assert group is not None
     turn.drop(reserved)
-    waiting = turn.procedure_of(group.id)
-    if waiting is not None:
-        turn.drop(waiting)
+    turn.drop_procedure_of(group.id)
     state = turn.vm(vm.id)
     turn.put_vm(replace(state, waits_for=None))
     if option.node != group.owner:
         turn.resources_do(vm.id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
-        group = turn.group(vm.id) or group
+        group = turn.require_group(vm.id)
     stages = restart(
         plan,
         group,
@@ -258,7 +246,7 @@ def _wait_for(turn: EventContext, vm: VirtualMachine, reason: Waiting, option: O
     turn.put_vm(replace(state, waits_for=reason))
     phase = Phase.MANUAL if reason is Waiting.PERSON else Phase.RESTART
     narration = _explain_storage(turn, vm, reason) or _explain_waiting(turn, vm, reason, option)
-    turn.record(narration, phase=phase, subject=vm.id, before=state.condition.value, after=state.condition.value)
+    turn.record(narration, phase=phase, subject=vm.id)
 
 
 def _explain_storage(turn: EventContext, vm: VirtualMachine, reason: Waiting) -> Narration | None:
@@ -276,44 +264,29 @@ def _explain_storage(turn: EventContext, vm: VirtualMachine, reason: Waiting) ->
 
 def _explain_waiting(turn: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> Narration:
     name = vm.name
-    why: Message = msg("–") if option is None or option.decision is None else option.decision.why
-    row = (
-        "docs/model/storage.md#decision-table"
-        if option is None or option.decision is None
-        else f"docs/model/storage.md#decision-table row {option.decision.row}"
-    )
+    why, row = msg("–"), "docs/model/storage.md#decision-table"
+    if option is not None and option.decision is not None:
+        why, row = option.decision.why, f"{row} row {option.decision.row}"
     match reason:
         case Waiting.MEMORY:
             able = {option.node for option in failover_options(turn, storage_case(turn.plan, turn.state), vm.id)}
-            return explain_memory_shortage(
-                name,
-                memory_text(needed_mib(vm)),
-                tuple(_capacity_text(turn, node) for node in turn.plan.design.nodes if node.id in able),
-            )
+            rooms = tuple(_capacity_text(turn, node) for node in turn.plan.design.nodes if node.id in able)
+            return explain_memory_shortage(name, memory_text(needed_mib(vm)), rooms)
         case Waiting.PERSON:
             assert option is not None
             return explain_decision(name, turn.plan.name(option.node), why=why, source=row)
         case Waiting.COPY:
             return explain_resync_wait(name, why, row)
-        case Waiting.ENABLER:
-            return explain_missing_enabler(name)
         case Waiting.THRESHOLD:
-            group = turn.group(vm.id)
-            assert group is not None
+            group = turn.require_group(vm.id)
             return explain_failover_threshold(name, (retry_us(turn.plan, group, ResourceKind.VM) or 0))
-        case Waiting.OWNERS:
-            return explain_missing_owners(name)
-        case Waiting.STORAGE:
-            return explain_missing_copy(name)
-        case Waiting.START:
-            return explain_start_priority(name)
-        case Waiting.RESTARTS:
-            raise AssertionError(f"{reason} is recorded by the restart policy")
+        case _:
+            return STAYS_OFF[reason].naming(vm=name)
 
 
 def _capacity_text(turn: EventContext, node: Node) -> Message:
     """Describe a node's free memory, or that it has reached the VM limit of its Windows version."""
-    held = _vms_on_node(turn, node.id)
+    held = vms_on(turn.plan, turn.state, node.id)
     most = facts(node.os).max_vms_per_host
     if len(held) >= most:
         return msg_n("{node} is at its limit of {n} VM", "{node} is at its limit of {n} VMs", most, node=node.name)

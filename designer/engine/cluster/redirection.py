@@ -10,14 +10,11 @@ from designer.engine.narration.redirection import explain_direct_access, explain
 
 def redirect(turn: EventContext) -> None:
     """Update the node through which each VM on a CSV accesses it, and record the changes."""
-    cause = turn.cause
-    for vm_id, through in new_carriers(turn.plan, turn.state).items():
+    for vm_id, through in turn.with_same_cause(new_carriers(turn.plan, turn.state).items()):
         vm = turn.vm(vm_id)
         turn.put_vm(replace(vm, through=through))
         if vm.condition is VmCondition.RUNNING:
-            turn.cause = cause
             _record_change(turn, vm_id, before=vm.through, through=through)
-    turn.cause = cause
 
 
 def _record_change(turn: EventContext, vm_id: str, *, before: str, through: str) -> None:
@@ -28,5 +25,4 @@ def _record_change(turn: EventContext, vm_id: str, *, before: str, through: str)
         narration = explain_other_carrier(name(vm_id), name(through))
     else:
         narration = explain_redirection(name(vm_id), name(vm.node), name(through))
-    state = vm.condition.value
-    turn.record(narration, phase=Phase.DETECT, subject=vm_id, before=state, after=state)
+    turn.record(narration, phase=Phase.DETECT, subject=vm_id)

@@ -10,7 +10,6 @@ from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, US_PER_S, seconds_text
 from designer.engine.cluster.placement import automatic_failover_options, claim_against, claims_on
 from designer.engine.kernel.event_context import EventContext, Narration
-from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
@@ -26,7 +25,6 @@ from designer.engine.kernel.restart_limits import (
     with_restart,
     with_tried,
 )
-from designer.engine.kernel.safety import ON_A_NODE
 from designer.engine.kernel.stages import (
     RETURN_ROLES,
     SWAP_ROLES,
@@ -39,6 +37,7 @@ from designer.engine.kernel.stages import (
     retry,
 )
 from designer.engine.kernel.state import (
+    ON_A_NODE,
     GroupState,
     Phase,
     Procedure,
@@ -64,6 +63,7 @@ from designer.resilience.failover.dependencies import WORDS
 from designer.resilience.failover.options import options
 
 _PENDING = frozenset({ResourceStatus.ONLINE_PENDING, ResourceStatus.OFFLINE_PENDING})
+_NO_TARGET = msg("Its restart attempts are exhausted, and no node is available for automatic failover.")
 
 
 def watch_resources(turn: EventContext) -> None:
@@ -75,7 +75,7 @@ def watch_resources(turn: EventContext) -> None:
 
 def _watch(turn: EventContext, group: GroupState) -> None:
     vm = turn.vm(group.vm)
-    busy = turn.state.procedure_of(group.vm) is not None or turn.state.procedure_of(group.id) is not None
+    busy = turn.procedure_of(group.vm) is not None or turn.procedure_of(group.id) is not None
     if busy or vm.condition is not VmCondition.RUNNING or group.held_by or group.left_by:
         return
     chain, online = turn.plan.chain(group.vm), group.online
@@ -102,12 +102,11 @@ def fail_resource(
 
     ``is_late`` means that it timed out while pending, and will again unless something changes.
     """
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     before = group.resource(key)
     assert before is not None
     fell = take_down_with(turn, vm_id, key)
-    label = name_of(turn, vm_id, key)
+    label = turn.plan.resource_name(vm_id, key)
     turn.record(
         saying,
         phase=phase,
@@ -116,20 +115,14 @@ def fail_resource(
         after=status_text(label, ResourceStatus.FAILED),
     )
     if ResourceKind.VM in fell and key != ResourceKind.VM:
-        _record_vm_down(turn, vm_id, label)
+        narration = explain_lost_dependency(turn.plan.name(vm_id), label)
+        turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="running", after="failed")
     apply_restart_policy(turn, vm_id, key, is_late=is_late)
-
-
-def _record_vm_down(turn: EventContext, vm_id: str, label: str) -> None:
-    name = turn.plan.name(vm_id)
-    narration = explain_lost_dependency(name, label)
-    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="running", after="failed")
 
 
 def take_down_with(turn: EventContext, vm_id: str, key: str) -> frozenset[str]:
     """Fail ``key`` and take its dependents offline; return all resources that went down, including ``key``."""
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     chain = turn.plan.chain(vm_id)
     up = {
         resource.kind
@@ -143,9 +136,8 @@ def take_down_with(turn: EventContext, vm_id: str, key: str) -> frozenset[str]:
         if dependent in fallen and turn.resource_does(vm_id, dependent, ResourceTrigger.TAKE_OFFLINE) in _PENDING:
             turn.resource_does(vm_id, dependent, ResourceTrigger.REPORT_OFFLINE)
     if any(resource.kind == key and resource.status is ResourceStatus.OFFLINE for resource in group.resources):
-        turn.resource_does(
-            vm_id, key, ResourceTrigger.BRING_ONLINE
-        )  # an offline resource can fail only in an online attempt
+        # An offline resource can fail only in an online attempt.
+        turn.resource_does(vm_id, key, ResourceTrigger.BRING_ONLINE)
     turn.resource_does(vm_id, key, ResourceTrigger.FAIL)
     return frozenset(fallen | {key})
 
@@ -153,62 +145,33 @@ def take_down_with(turn: EventContext, vm_id: str, key: str) -> frozenset[str]:
 def apply_restart_policy(turn: EventContext, vm_id: str, key: str, *, is_late: bool = False) -> None:
     """Apply the restart policy to a failed resource: restart it, fail the group over, or leave it failed."""
     plan, now = turn.plan, turn.now_us
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     settings = plan.chain(vm_id).settings[key]
     is_late = is_late or not _starts_within_timeout(turn, vm_id, key, FailoverKind.LOCAL)
     lasting = is_late or key in group.faults
     endless = lasting and restarts_without_end(settings, _round_ms(turn, group, key, is_late=is_late))
     if settings.restart_action is RestartAction.NONE:
-        _hold(
-            turn,
-            group,
-            key,
-            msg("Its restart action is to do nothing, so an administrator must investigate."),
-            lasting=lasting,
-        )
+        why = msg("Its restart action is to do nothing, so an administrator must investigate.")
     elif endless:
-        _hold(
-            turn,
-            group,
-            key,
-            msg(
-                "Its restart count resets after {period}, before reaching the threshold: it would be restarted "
-                "endlessly.",
-                period=seconds_text(settings.restart_period_ms * US_PER_MS / US_PER_S),
-            ),
-            lasting=True,
+        why = msg(
+            "Its restart count resets after {period}, before reaching the threshold: it would be restarted endlessly.",
+            period=seconds_text(settings.restart_period_ms * US_PER_MS / US_PER_S),
         )
     elif restarts_left(plan, group, key, now):
         turn.put_group(with_restart(group, key, now))
         _record_restart(turn, group, key)
         _restart_locally(turn, group, key)
+        return
     elif settings.restart_action is RestartAction.RESTART:
-        _hold(
-            turn,
-            group,
-            key,
-            msg("Its restart attempts are exhausted, and its restart action does not fail the group over."),
-            lasting=lasting,
-        )
+        why = msg("Its restart attempts are exhausted, and its restart action does not fail the group over.")
     elif not failovers_left(plan, group, now) or group.wandered >= failovers_allowed(plan, group):
-        _hold(
-            turn,
-            group,
-            key,
-            msg("Its restart attempts are exhausted, and its group has reached its failover threshold."),
-            lasting=lasting,
-        )
+        why = msg("Its restart attempts are exhausted, and its group has reached its failover threshold.")
     elif not automatic_failover_options(turn, vm_id):
-        _hold(
-            turn,
-            group,
-            key,
-            msg("Its restart attempts are exhausted, and no node is available for automatic failover."),
-            lasting=lasting,
-        )
+        why = _NO_TARGET
     else:
         _fail_over(turn, group, key)
+        return
+    _hold(turn, group, key, why, lasting=lasting)
 
 
 def _round_ms(turn: EventContext, group: GroupState, key: str, *, is_late: bool) -> int:
@@ -252,9 +215,7 @@ def _restart_locally(turn: EventContext, group: GroupState, key: str) -> None:
     here = claims_on(turn, case, group.vm).open(group.vm, options(case, turn.plan.vms[group.vm], (group.owner,)))
     roles = roles_of(turn, here[0]) if here and ResourceKind.ENABLER not in group.online else ()
     saved = vm.assigned_mib if vm.condition is VmCondition.SAVED else None
-    now = turn.group(group.vm)
-    assert now is not None
-    stages = in_place(turn.plan, now, roles, key, saved_mib=saved)
+    stages = in_place(turn.plan, turn.require_group(group.vm), roles, key, saved_mib=saved)
     if vm.waits_for is not None:
         turn.put_vm(replace(vm, waits_for=None))
     turn.start(Procedure(0, ProcedureKind.RESTART, group.vm, group.owner, group.owner, stages))
@@ -265,22 +226,22 @@ def _record_restart(turn: EventContext, group: GroupState, key: str) -> None:
         return  # the boot step of the crashed guest covers it
     settings = turn.plan.chain(group.vm).settings[key]
     left = restarts_left(turn.plan, group, key, turn.now_us) - 1
-    label = name_of(turn, group.vm, key)
+    label = turn.plan.resource_name(group.vm, key)
     narration = explain_resource_restart(
         label, turn.plan.name(group.vm), turn.plan.name(group.owner), settings=settings, left=left
     )
     state = status_text(label, ResourceStatus.FAILED)
-    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
+    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state)
 
 
 def _fail_over(turn: EventContext, group: GroupState, key: str) -> None:
     """Take the group offline, dependents first, so that it can fail over."""
     plan, vm = turn.plan, turn.vm(group.vm)
     turn.put_group(replace(with_tried(group, turn.now_us), left_by=key, wandered=group.wandered + 1))
-    label = name_of(turn, group.vm, key)
+    label = turn.plan.resource_name(group.vm, key)
     narration = explain_group_failover(label, plan.name(group.vm), plan.name(group.owner), is_vm=plan.is_vm(group.vm))
     state = status_text(label, ResourceStatus.FAILED)
-    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
+    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state)
     runs = vm.condition is VmCondition.RUNNING
     stages = leave_node(plan, group, saved_mib=vm.assigned_mib if runs else None)
     turn.start(Procedure(0, ProcedureKind.RESTART, group.vm, group.owner, group.owner, stages))
@@ -288,7 +249,7 @@ def _fail_over(turn: EventContext, group: GroupState, key: str) -> None:
 
 def _hold(turn: EventContext, group: GroupState, key: str, why: Message, *, lasting: bool = False) -> None:
     """Leave a resource failed and its group on its owner; retry after the retry period if that can help."""
-    plan, label = turn.plan, name_of(turn, group.vm, key)
+    plan, label = turn.plan, turn.plan.resource_name(group.vm, key)
     hold(turn, group, key)
     vm = turn.vm(group.vm)
     down = vm.condition not in ON_A_NODE
@@ -304,7 +265,7 @@ def _hold(turn: EventContext, group: GroupState, key: str, why: Message, *, last
         otherwise=_retry_text(wait if tried_again else None, lasting=lasting),
     )
     state = status_text(label, ResourceStatus.FAILED)
-    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)
+    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state)
     # While the fault persists every retry ends the same way, so the retries are not simulated.
     if tried_again and wait is not None and not lasting:
         turn.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(wait, key)))
@@ -322,19 +283,15 @@ def _retry_text(wait_us: int | None, *, lasting: bool) -> Message:
 
 def hold(turn: EventContext, group: GroupState, key: str) -> None:
     """Mark a group as held on its owner by a failed resource."""
-    now = turn.group(group.vm)
-    assert now is not None
-    turn.put_group(replace(now, held_by=key, left_by="", held_since_us=turn.now_us))
+    turn.put_group(replace(turn.require_group(group.vm), held_by=key, left_by="", held_since_us=turn.now_us))
 
 
 def release(turn: EventContext, group: GroupState) -> None:
     """Clear a group's hold and failover state after it has recovered or been repaired."""
-    waiting = turn.state.procedure_of(group.id)
+    waiting = turn.procedure_of(group.id)
     if waiting is not None and waiting.kind is ProcedureKind.RETRY:
         turn.drop(waiting)
-    now = turn.group(group.vm)
-    assert now is not None
-    turn.put_group(replace(now, held_by="", left_by="", wandered=0, held_since_us=0))
+    turn.put_group(replace(turn.require_group(group.vm), held_by="", left_by="", wandered=0, held_since_us=0))
     vm = turn.vm(group.vm)
     if vm.waits_for in {Waiting.RESTARTS, Waiting.THRESHOLD, Waiting.START}:
         turn.put_vm(replace(vm, waits_for=None))
@@ -342,9 +299,7 @@ def release(turn: EventContext, group: GroupState) -> None:
 
 def hold_without_target(turn: EventContext, group: GroupState) -> None:
     """Leave the resource failed because its group has no failover target."""
-    key = group.left_by
-    why = msg("Its restart attempts are exhausted, and no node is available for automatic failover.")
-    _hold(turn, group, key, why, lasting=not _could_work(turn, group, key))
+    _hold(turn, group, group.left_by, _NO_TARGET, lasting=not _could_work(turn, group, group.left_by))
 
 
 def resume_held(turn: EventContext, group: GroupState) -> None:
@@ -355,7 +310,7 @@ def resume_held(turn: EventContext, group: GroupState) -> None:
     key = group.held_by
     wait = retry_us(turn.plan, group, key)
     settings = turn.plan.chain(group.vm).settings[key]
-    idle = turn.state.procedure_of(group.id) is None
+    idle = turn.procedure_of(group.id) is None
     if wait is None or settings.restart_action is RestartAction.NONE or not idle:
         return
     if _could_work(turn, group, key):
@@ -399,10 +354,9 @@ def repair_resources(turn: EventContext, losses: tuple[Loss, ...]) -> None:
     repaired_vms = dict.fromkeys(group.vm for group, _ in _referenced_resources(turn, losses))
     repaired_vms |= dict.fromkeys(loss.id for loss in losses if loss.kind is LossKind.VM)
     for group, key in _referenced_resources(turn, losses):
-        now = turn.group(group.vm)
-        assert now is not None
+        now = turn.require_group(group.vm)
         turn.put_group(replace(now, faults=tuple(fault for fault in now.faults if fault != key)))
-        running = turn.state.procedure_of(group.vm)
+        running = turn.procedure_of(group.vm)
         if running is not None and any(stage.trigger == "fault" for stage in running.stages):
             turn.drop(running)
     for vm_id in repaired_vms:
@@ -427,11 +381,10 @@ def _referenced_resources(turn: EventContext, losses: tuple[Loss, ...]) -> tuple
 def retry_resource(turn: EventContext, group: GroupState, key: str) -> None:
     """Begin a new restart cycle after RetryPeriodOnFailure (S5)."""
     release(turn, group)
-    now = turn.group(group.vm)
-    assert now is not None
+    now = turn.require_group(group.vm)
     resource = now.resource(key)
     if resource is None or now.owner not in turn.state.quorum.living or _has_lost_its_place(turn, now):
-        turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+        turn.call(EvaluateGroups())
         return
     turn.put_group(with_restart(now, key, turn.now_us))
     _restart_locally(turn, now, key)
@@ -444,8 +397,3 @@ def _has_lost_its_place(turn: EventContext, group: GroupState) -> bool:
         return False
     fits = can_start(plan.nodes[group.owner], vms_on(plan, state, group.owner, without=group.vm), plan.vms[group.vm])
     return not fits or claim_against(turn, case_of(plan, state), group.vm, (group.owner,)) is not None
-
-
-def name_of(turn: EventContext, vm_id: str, key: str) -> str:
-    """Return the display name of a resource."""
-    return turn.plan.resource_name(vm_id, key)

@@ -12,8 +12,6 @@ from designer.engine.transfer.resync import bring_up_to_date
 from designer.storage.pair import R2_WRITABLE
 
 _UNHEARD = "unheard"
-
-
 _UPDATING = "updating"
 
 
@@ -31,14 +29,12 @@ def hold_for_regroup(turn: EventContext, procedure: Procedure) -> bool:
         return False
     index, vm_id = procedure.index, procedure.subject
     phase = procedure.stages[max(index - 1, 0)].phase
-    wait = Stage(phase, Act.WAIT, wait_us, trigger=_UNHEARD)
-    turn.put_procedure(replace(procedure, stages=(*procedure.stages[:index], wait, *procedure.stages[index:])))
-    turn.call(Advance(procedure.serial, index), PRIORITY_OF[procedure.kind], wait_us)
-    name, state = turn.plan.name, turn.vm(vm_id).condition.value
+    _insert_wait(turn, procedure, Stage(phase, Act.WAIT, wait_us, trigger=_UNHEARD))
+    name = turn.plan.name
     narration = explain_unreachable(
         name(vm_id), name(procedure.source), name(procedure.target), is_vm=turn.plan.is_vm(vm_id)
     )
-    turn.record(narration, phase=phase, subject=vm_id, before=state, after=state, duration_us=wait_us)
+    turn.record(narration, phase=phase, subject=vm_id, duration_us=wait_us)
     return True
 
 
@@ -59,14 +55,17 @@ def hold_for_update(turn: EventContext, procedure: Procedure) -> bool:
     if not copying:
         return False
     wait_us = max(1, *(_left_us(resync, turn.now_us) for resync in copying))
-    wait = Stage(Phase.PRE_CHECK, Act.WAIT, wait_us, trigger=_UPDATING)
-    turn.put_procedure(replace(procedure, stages=(*procedure.stages[:index], wait, *procedure.stages[index:])))
-    turn.call(Advance(procedure.serial, index), PRIORITY_OF[procedure.kind], wait_us)
+    _insert_wait(turn, procedure, Stage(Phase.PRE_CHECK, Act.WAIT, wait_us, trigger=_UPDATING))
     if not waited:
-        state = turn.vm(vm_id).condition.value
         narration = explain_update_first(name(vm_id), name(procedure.source), name(procedure.target))
-        turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state, duration_us=wait_us)
+        turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, duration_us=wait_us)
     return True
+
+
+def _insert_wait(turn: EventContext, procedure: Procedure, wait: Stage) -> None:
+    index, stages = procedure.index, procedure.stages
+    turn.put_procedure(replace(procedure, stages=(*stages[:index], wait, *stages[index:])))
+    turn.call(Advance(procedure.serial, index), PRIORITY_OF[procedure.kind], wait.duration_us)
 
 
 def _left_us(procedure: Procedure, now_us: int) -> int:
@@ -100,7 +99,5 @@ def waits_for_update(procedure: Procedure) -> bool:
 
 
 def _end_wait(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
-    ended = replace(stage, duration_us=turn.now_us - procedure.since_us)
-    stages = (*procedure.stages[: procedure.index], ended, *procedure.stages[procedure.index + 1 :])
-    turn.put_procedure(replace(procedure, stages=stages))
+    turn.put_procedure(procedure.with_stage(replace(stage, duration_us=turn.now_us - procedure.since_us)))
     turn.call(Advance(procedure.serial, procedure.index), PRIORITY_OF[procedure.kind])

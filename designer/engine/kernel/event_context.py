@@ -3,17 +3,17 @@
 Every state change goes through here, and through a transition table of :mod:`designer.engine.kernel.machines`.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import chain
-from typing import Any
+from typing import Any, TypeVar
 
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.engine.kernel.active_sides import with_open_sides
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import Advance, Event
+from designer.engine.kernel.events import Advance, EndIoPause, EvaluateGroups, EvaluateStorage, Event, MoveNext, Promote
 from designer.engine.kernel.machines.node import NODE, NodeTrigger
 from designer.engine.kernel.machines.resource import RESOURCE, ResourceTrigger
 from designer.engine.kernel.machines.vm import VM, VmTrigger
@@ -61,6 +61,15 @@ PRIORITY_OF = {
 }
 """Priority of each kind of procedure among events at the same instant."""
 
+_PRIORITY_OF_EVENT: dict[type[Event], Priority] = {
+    EvaluateStorage: Priority.STORAGE,
+    EndIoPause: Priority.STORAGE,
+    Promote: Priority.STORAGE,
+    EvaluateGroups: Priority.AVAILABILITY,
+    MoveNext: Priority.WORKLOAD,
+}
+_Item = TypeVar("_Item")
+
 
 @record
 class Narration:
@@ -71,6 +80,12 @@ class Narration:
     otherwise: Message
     source: str
     kind: StepKind = StepKind.OTHER
+
+    def naming(self, **names: str) -> "Narration":
+        """Fill the names into the sentences of a table's row."""
+        params = tuple(names.items())
+        text, why, otherwise = (replace(sentence, params=params) for sentence in (self.text, self.why, self.otherwise))
+        return replace(self, text=text, why=why, otherwise=otherwise)
 
 
 @record
@@ -96,9 +111,20 @@ class EventContext:
         self._next_n = next_n
 
     def record(
-        self, narration: Narration, *, phase: Phase, subject: str, before: str, after: str, duration_us: int = 0
+        self,
+        narration: Narration,
+        *,
+        phase: Phase,
+        subject: str,
+        before: str = "",
+        after: str = "",
+        duration_us: int = 0,
     ) -> None:
-        """Record a step with the current state. It becomes the cause of whatever follows in this event."""
+        """Record a step with the current state. It becomes the cause of whatever follows in this event.
+
+        ``before`` defaults to the present condition of the VM, pair or node, and ``after`` to ``before``.
+        """
+        before = before or self._condition_of(subject)
         step = Step(
             n=self._next_n,
             time_us=self.now_us,
@@ -106,7 +132,7 @@ class EventContext:
             phase=phase,
             subject=subject,
             before=before,
-            after=after,
+            after=after or before,
             cause=self.cause,
             text=narration.text,
             why=narration.why,
@@ -120,13 +146,31 @@ class EventContext:
         self._next_n += 1
 
     def record_stage(
-        self, narration: Narration, stage: Stage, *, subject: str, before: str, after: str | None = None
+        self, narration: Narration, stage: Stage, *, subject: str, before: str = "", after: str | None = None
     ) -> None:
-        """Record a step with the stage's phase and duration. Without ``after`` the subject's state is unchanged."""
-        state = before if after is None else after
+        """Record a step with the stage's phase and duration."""
         self.record(
-            narration, phase=stage.phase, subject=subject, before=before, after=state, duration_us=stage.duration_us
+            narration,
+            phase=stage.phase,
+            subject=subject,
+            before=before,
+            after=after or "",
+            duration_us=stage.duration_us,
         )
+
+    def _condition_of(self, subject: str) -> str:
+        if subject in self.plan.vms:
+            return self.vm(subject).condition.value
+        if subject in self.plan.luns:
+            return self.pair(subject).state.value
+        return self.state.node(subject).condition.value
+
+    def with_same_cause(self, items: Iterable[_Item]) -> Iterator[_Item]:
+        """Yield the items so that the steps of each follow from the present cause, not from the previous item."""
+        cause = self.cause
+        for item in items:
+            yield item
+            self.cause = cause
 
     @property
     def down(self) -> Down:
@@ -135,9 +179,15 @@ class EventContext:
 
     tell, tell_stage = record, record_stage  # the names in 0.1.0
 
-    def call(self, event: Event, priority: Priority, delay_us: int = 0) -> None:
-        """Schedule an event after ``delay_us``."""
+    def call(self, event: Event, priority: Priority | None = None, delay_us: int = 0) -> None:
+        """Schedule an event after ``delay_us``, by default with the priority of its type."""
+        priority = _PRIORITY_OF_EVENT[type(event)] if priority is None else priority
         self.calls.append(ScheduledEvent(self.now_us + delay_us, priority, event, self.cause))
+
+    def reevaluate(self, *, parts: bool = True) -> None:
+        """Schedule an evaluation of the storage and then of the groups; ``parts`` is whether a component changed."""
+        self.call(EvaluateStorage(parts))
+        self.call(EvaluateGroups())
 
     def set(self, **parts: Any) -> None:  # noqa: ANN401 - fields of the state, checked by its constructor
         """Replace whole parts of the state."""
@@ -181,13 +231,16 @@ class EventContext:
         index = self.plan.group_index.get(vm_id)
         return None if index is None else self.state.groups[index]
 
+    def require_group(self, vm_id: str) -> GroupState:
+        """Return the group of a VM that is known to be clustered."""
+        return self.state.groups[self.plan.group_index[vm_id]]
+
     def put_group(self, group: GroupState) -> None:
         self.set(groups=spliced(self.state.groups, self.plan.group_index[group.vm], 1, group))
 
     def resource_does(self, vm_id: str, kind: str, trigger: ResourceTrigger) -> ResourceStatus:
         """Apply a transition to one resource of the VM's group and return its new status."""
-        group = self.group(vm_id)
-        assert group is not None
+        group = self.require_group(vm_id)
         resources = tuple(
             _apply_trigger(resource, trigger) if resource.kind == kind else resource for resource in group.resources
         )
@@ -315,6 +368,11 @@ class EventContext:
         """Remove a finished or aborted procedure."""
         self._count_shared_writes(swapped_by(procedure))
         self._exchange(procedure.serial, None)
+
+    def drop_procedure_of(self, subject: str) -> None:
+        """Abort the subject's procedure, if it has one."""
+        if (procedure := self.procedure_of(subject)) is not None:
+            self.drop(procedure)
 
     def _exchange(self, serial: int, new: Procedure | None, **parts: int) -> None:
         """Add, replace or remove the procedure with this serial number."""

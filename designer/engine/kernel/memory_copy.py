@@ -3,7 +3,7 @@
 from math import ceil
 
 from designer.base.record import record
-from designer.base.units import US_PER_MS, US_PER_S, mib_per_second, microseconds
+from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S, mib_per_second, microseconds
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import VmState
 from designer.model.node import Node
@@ -13,7 +13,6 @@ from designer.resilience.network.migration_path import MigrationPath, path_betwe
 from designer.resilience.network.precopy import Precopy, PrecopyProgress, precopy_from
 from designer.topology.down import Down
 
-KIB_PER_MIB = 1024
 BPS_PER_MBIT = 1_000_000
 
 

@@ -1,7 +1,7 @@
 """State queries shared across the engine. Votes, R1/R2 roles and memory are delegated to ``resilience``."""
 
 from designer.base.texts import Message, msg
-from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import (
     ON_A_NODE,
     ClusterState,
@@ -10,15 +10,13 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
-from designer.engine.kernel.tracking.procedures import MOVING_NO_VM
-from designer.engine.kernel.tracking.storage import judged
 from designer.model.array import ReplicationMode
 from designer.model.era import facts
 from designer.model.policy import FailoverPolicy
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import VolumeAccess, access
 from designer.resilience.cluster.admission import held_at_least_mib, needed_mib
-from designer.resilience.cluster.condition import Case, Condition
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.options import keeps_storage
@@ -43,16 +41,6 @@ def are_connected(plan: Plan, state: ClusterState, first: str, second: str) -> b
 def votes_of(state: ClusterState) -> Votes:
     """Return the current votes."""
     return Votes(state.quorum.votes, state.quorum.witness_votes, state.quorum.members)
-
-
-def condition_of(state: ClusterState) -> Condition:
-    """Convert the state to the resilience layer's ``Condition``."""
-    return Condition(
-        down=down_of(state),
-        votes=votes_of(state),
-        pairs=tuple(judged(pair) for pair in state.pairs),
-        vms=tuple((vm.id, vm.node if vm.condition in ON_A_NODE else None) for vm in state.vms),
-    )
 
 
 def case_of(plan: Plan, state: ClusterState) -> Case:
@@ -181,7 +169,7 @@ def planned_obstacle(
             continue
         if decision.action not in {RoleAction.SWAP, RoleAction.FAILBACK}:
             return msg(
-                "{lun} is {state}. {why}", lun=plan.name(lun), state=_state_of(state, plan, lun), why=decision.why
+                "{lun} is {state}. {why}", lun=plan.name(lun), state=state.pair(lun).state.value, why=decision.why
             )
     return None
 
@@ -233,19 +221,17 @@ def _enabler_obstacle(plan: Plan, state: ClusterState, vm_id: str, node_id: str)
     """Return why the Cluster Enabler cannot swap the roles of the VM's LUNs towards the node, or None."""
     group, settings = state.group_of(vm_id), plan.design.group_of(vm_id)
     if vm_id in plan.on_shared_volumes:
-        return msg(
-            "its disks are on a Cluster Shared Volume, whose R1/R2 roles cannot be swapped by a single VM's group"
-        )
+        return msg("its disks are on a Cluster Shared Volume, whose replication a single VM's group cannot reverse")
     if group is None or settings is None or group.resource(ResourceKind.ENABLER) is None:
-        return msg("its group has no Cluster Enabler resource to swap the R1/R2 roles")
+        return msg("its group has no Cluster Enabler resource to reverse replication")
     if not plan.nodes[node_id].cluster_enabler_installed:
         return msg(
-            "the Cluster Enabler is not installed on {node}, so nothing there can swap the R1/R2 roles",
+            "the Cluster Enabler is not installed on {node}, so nothing there can reverse replication",
             node=plan.name(node_id),
         )
     if not settings.disk_depends_on_enabler:
         return msg(
-            "its disk does not depend on the Cluster Enabler resource and would come online before the R1/R2 swap"
+            "its disk does not depend on the Cluster Enabler resource and would come online before its copy is writable"
         )
     return None
 
@@ -289,17 +275,8 @@ def planned_decision(plan: Plan, state: ClusterState, down: Down, lun: str) -> R
     return decide(situation, Request.PLANNED, FailoverPolicy.AUTO)
 
 
-def _state_of(state: ClusterState, plan: Plan, lun: str) -> str:
-    return state.pairs[plan.pair_index[lun]].state.value
-
-
-def arrivals(state: ClusterState) -> dict[str, str]:
-    """Map each VM that is being migrated or started to its target node."""
-    return {procedure.subject: procedure.target for procedure in state.procedures if procedure.kind not in MOVING_NO_VM}
-
-
 def destination_of(plan: Plan, state: ClusterState, vm_id: str) -> str | None:
-    """Return the VM's entry in :func:`arrivals`, or None."""
+    """Return the node to which the VM is being migrated or on which it is being started, or None."""
     return plan.procedures.destination_of(state, vm_id)
 
 

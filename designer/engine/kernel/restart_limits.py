@@ -5,13 +5,11 @@ The limits come from the design's resource and group settings. See docs/model/fa
 
 from dataclasses import replace
 
-from designer.base.units import US_PER_MS, US_PER_S
+from designer.base.units import US_PER_H, US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import GroupState
 from designer.model.workload import ResourceSettings, RestartAction
 from designer.resilience.failover.options import failovers_of
-
-_US_PER_H = 3600 * US_PER_S
 
 
 def failovers_left(plan: Plan, group: GroupState, now_us: int) -> int:
@@ -70,7 +68,7 @@ def tried_nodes(plan: Plan, group: GroupState, now_us: int) -> frozenset[str]:
     rule = plan.group(group.vm)
     if rule is None:
         return frozenset()
-    since = now_us - rule.failover_period_h * _US_PER_H
+    since = now_us - rule.failover_period_h * US_PER_H
     return frozenset(node for node, instant in group.tried if instant > since)
 
 
@@ -81,4 +79,4 @@ def retry_us(plan: Plan, group: GroupState, key: str) -> int | None:
 
 
 def _within(instants: tuple[int, ...], now_us: int, period_h: int) -> tuple[int, ...]:
-    return tuple(instant for instant in instants if instant > now_us - period_h * _US_PER_H)
+    return tuple(instant for instant in instants if instant > now_us - period_h * US_PER_H)

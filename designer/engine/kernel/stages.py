@@ -3,7 +3,7 @@
 See docs/model/migration.md, docs/model/timings.md.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from designer.base.units import US_PER_MS, US_PER_S
@@ -26,42 +26,38 @@ Roles = tuple[tuple[str, tuple[PairTrigger, ...]], ...]
 def checks(plan: Plan) -> tuple[Stage, ...]:
     """Build the checks before a migration, which share the pre-check time."""
     acts = (Act.CHECK_STATE, Act.CHECK_HOSTS, Act.CHECK_MEMORY, Act.CHECK_STORAGE)
-    return _spread(plan.timings.pre_check_ms * US_PER_MS, (Stage(Phase.PRE_CHECK, act) for act in acts))
+    times = _shares(plan.timings.pre_check_ms * US_PER_MS, len(acts))
+    return tuple(Stage(Phase.PRE_CHECK, act, time) for act, time in zip(acts, times, strict=True))
 
 
 def live(plan: Plan, group: GroupState, copy: CopyPlan, roles: Roles, *, target: str) -> tuple[Stage, ...]:
     """Build a live migration after its checks. The role-change phase is omitted if no roles are swapped."""
-    timings = plan.timings
-    rounds = (
-        Stage(Phase.MEMORY, Act.SEND, copy_round.time_us, round=number, volume_kib=copy_round.volume_kib)
-        for number, copy_round in enumerate(copy.rounds, start=1)
-    )
-    pause = timings.final_state_ms * US_PER_MS + copy.rest.time_us
     return (
-        Stage(Phase.SETUP, Act.CONNECT, timings.setup_ms * US_PER_MS),
-        *rounds,
-        Stage(Phase.STOP_AND_COPY, Act.PAUSE, pause, volume_kib=copy.rest.volume_kib),
+        Stage(Phase.SETUP, Act.CONNECT, plan.timings.setup_ms * US_PER_MS),
+        *copy_stages(plan, copy, 1),
         *_handover(plan, group, roles, target),
-        Stage(Phase.RESUME, Act.RESUME, timings.resume_ms * US_PER_MS),
-        Stage(Phase.RESUME, Act.RUNNING),
-        *_online_after_vm(plan, group, target),
-        Stage(Phase.CLEAN_UP, Act.TIDY, timings.clean_up_ms * US_PER_MS),
-        Stage(Phase.CLEAN_UP, Act.FINISH),
+        Stage(Phase.RESUME, Act.RESUME, plan.timings.resume_ms * US_PER_MS),
+        *_completion(plan, group, target),
     )
+
+
+def copy_stages(plan: Plan, copy: CopyPlan, first: int) -> Iterator[Stage]:
+    """Build the pre-copy rounds, numbered from ``first``, and the final transfer."""
+    for number, copy_round in enumerate(copy.rounds, start=first):
+        yield Stage(Phase.MEMORY, Act.SEND, copy_round.time_us, round=number, volume_kib=copy_round.volume_kib)
+    pause_us = plan.timings.final_state_ms * US_PER_MS + copy.rest.time_us
+    yield Stage(Phase.STOP_AND_COPY, Act.PAUSE, pause_us, volume_kib=copy.rest.volume_kib)
 
 
 def quick(plan: Plan, group: GroupState, memory_mib: int, roles: Roles, *, target: str) -> tuple[Stage, ...]:
     """Quick migration after its checks: save, move, restore."""
-    transfer = -(-memory_mib * US_PER_S // plan.timings.save_rate_mib_s)
+    transfer = _restore_us(plan, memory_mib)
     return (
         *_offline_before_vm(plan, group),
         Stage(Phase.OFFLINE, Act.SAVE, saving_us(plan.design, plan.vms[group.vm], memory_mib)),
         *_handover(plan, group, roles, target, begin=Act.SAVED, end=Act.RESTORE, last_us=transfer),
         Stage(Phase.RESUME, Act.RESUME, plan.timings.resume_ms * US_PER_MS),
-        Stage(Phase.RESUME, Act.RUNNING),
-        *_online_after_vm(plan, group, target),
-        Stage(Phase.CLEAN_UP, Act.TIDY, plan.timings.clean_up_ms * US_PER_MS),
-        Stage(Phase.CLEAN_UP, Act.FINISH),
+        *_completion(plan, group, target),
     )
 
 
@@ -72,11 +68,21 @@ def planned_move(plan: Plan, group: GroupState, roles: Roles, target: str) -> tu
         *_offline_before_vm(plan, group),
         Stage(Phase.OFFLINE, Act.SHUT_DOWN, stop_us(plan.design, plan.vms[group.vm])),
         *_handover(plan, group, roles, target, begin=Act.SWITCHED_OFF, end=Act.BOOT, last_us=boot),
+        *_completion(plan, group, target),
+    )
+
+
+def _completion(plan: Plan, group: GroupState, target: str) -> tuple[Stage, ...]:
+    return (
         Stage(Phase.RESUME, Act.RUNNING),
         *_online_after_vm(plan, group, target),
         Stage(Phase.CLEAN_UP, Act.TIDY, plan.timings.clean_up_ms * US_PER_MS),
         Stage(Phase.CLEAN_UP, Act.FINISH),
     )
+
+
+def _restore_us(plan: Plan, memory_mib: int) -> int:
+    return -(-memory_mib * US_PER_S // plan.timings.save_rate_mib_s)
 
 
 def roll_back(plan: Plan, group: GroupState, kind: ProcedureKind, *, source: str, memory_mib: int) -> tuple[Stage, ...]:
@@ -88,7 +94,7 @@ def roll_back(plan: Plan, group: GroupState, kind: ProcedureKind, *, source: str
     if kind is ProcedureKind.LIVE:
         end = (Stage(Phase.RESUME, Act.RESUME, plan.timings.resume_ms * US_PER_MS),)
     else:
-        transfer = -(-memory_mib * US_PER_S // plan.timings.save_rate_mib_s)
+        transfer = _restore_us(plan, memory_mib)
         saved = kind is ProcedureKind.QUICK
         boot = plan.start_us(group.vm)
         end = (Stage(Phase.ONLINE, Act.RESTORE, transfer) if saved else Stage(Phase.ONLINE, Act.BOOT, boot),)
@@ -110,10 +116,9 @@ def restart(  # noqa: PLR0913 - everything a restart consists of
 
     ``saved_mib`` is set for a VM in the saved state, which is restored instead of booted.
     """
-    timings = plan.timings
     start = Stage(Phase.RESTART, Act.BOOT, plan.start_us(group.vm))
     if saved_mib is not None:
-        start = Stage(Phase.RESTART, Act.RESTORE, -(-saved_mib * US_PER_S // timings.save_rate_mib_s))
+        start = Stage(Phase.RESTART, Act.RESTORE, _restore_us(plan, saved_mib))
     stages: list[Stage] = [Stage(Phase.RESTART, Act.WAIT, wait_us)] if wait_us else []
     stages.append(Stage(Phase.ROLE_CHANGE if roles else Phase.RESTART, Act.OWNER, node=target))
     waiting = (Stage(Phase.RESTART, Act.WAIT, boot_wait_us),) if boot_wait_us else ()
@@ -123,10 +128,9 @@ def restart(  # noqa: PLR0913 - everything a restart consists of
 
 def in_place(plan: Plan, group: GroupState, roles: Roles, key: str, *, saved_mib: int | None) -> tuple[Stage, ...]:
     """Build a restart on the same node: RestartDelay, then the failed resource and its dependents."""
-    timings = plan.timings
     start = Stage(Phase.RESTART, Act.RESTART_GUEST, plan.start_us(group.vm))
     if saved_mib is not None:
-        start = Stage(Phase.RESTART, Act.RESTORE, -(-saved_mib * US_PER_S // timings.save_rate_mib_s))
+        start = Stage(Phase.RESTART, Act.RESTORE, _restore_us(plan, saved_mib))
     delay = plan.chain(group.vm).settings[key].restart_delay_ms * US_PER_MS
     return (
         Stage(Phase.RESTART, Act.WAIT, delay),
@@ -292,15 +296,10 @@ def resync(pair: str, triggers: Sequence[PairTrigger], copy_us: int) -> tuple[St
 
     If the first transition ends the copy instead, the copy is already running and the procedure waits for it.
     """
+    first, *rest = (Stage(Phase.RESYNC, Act.PAIR, pair=pair, trigger=trigger.value) for trigger in triggers)
     if triggers[0] is PairTrigger.SYNCHRONIZED:
-        wait = Stage(Phase.RESYNC, Act.WAIT, copy_us, pair=pair)
-        return (wait, *(Stage(Phase.RESYNC, Act.PAIR, pair=pair, trigger=trigger.value) for trigger in triggers))
-    times = (copy_us, *(0 for _ in triggers[1:]))
-    made = (
-        Stage(Phase.RESYNC, Act.PAIR, time, pair=pair, trigger=trigger.value)
-        for trigger, time in zip(triggers, times, strict=True)
-    )
-    return tuple(made)
+        return (Stage(Phase.RESYNC, Act.WAIT, copy_us, pair=pair), first, *rest)
+    return (replace(first, duration_us=copy_us), *rest)
 
 
 def _handover(  # noqa: PLR0913 - the parts of one chain
@@ -464,10 +463,3 @@ def _role_stages(roles: Roles, total_us: int) -> list[Stage]:
 
 def _resource(phase: Phase, key: str, trigger: ResourceTrigger, node: str | None, *, duration_us: int = 0) -> Stage:
     return Stage(phase, Act.RESOURCE, duration_us, resource=key, trigger=trigger.value, node=node)
-
-
-def _spread(total_us: int, stages: Iterable[Stage]) -> tuple[Stage, ...]:
-    """Split a duration evenly among stages; the last takes the remainder."""
-    listed = tuple(stages)
-    times = _shares(total_us, len(listed))
-    return tuple(replace(stage, duration_us=time) for stage, time in zip(listed, times, strict=True))

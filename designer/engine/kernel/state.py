@@ -4,7 +4,7 @@ Times are integer microseconds, memory whole MiB, data volumes whole KiB. There 
 on every platform. States change only through the tables of :mod:`designer.engine.kernel.machines`.
 """
 
-from dataclasses import field
+from dataclasses import field, replace
 from enum import IntEnum, StrEnum
 from typing import TypeVar
 
@@ -494,6 +494,10 @@ class Procedure:
     @property
     def phase(self) -> Phase | None:
         return self.stages[self.index].phase if self.index >= 0 else None
+
+    def with_stage(self, stage: Stage) -> "Procedure":
+        """Return the procedure with this stage instead of the one in progress."""
+        return replace(self, stages=(*self.stages[: self.index], stage, *self.stages[self.index + 1 :]))
 
 
 @record

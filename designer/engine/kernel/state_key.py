@@ -24,16 +24,13 @@ from hashlib import blake2b
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_MS, US_PER_S
+from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_DAY, US_PER_H, US_PER_MS, US_PER_S
 from designer.engine.kernel.compile import Plan, rate_kib_s
 from designer.engine.kernel.event_queue import Entry, EventQueue
 from designer.engine.kernel.events import Advance
-from designer.engine.kernel.state import ClusterState, PairWrites, Procedure, QuorumState, VmState
+from designer.engine.kernel.state import ClusterState, Procedure, QuorumState, VmState
 from designer.engine.kernel.write_accounting import changed_kib, updated_writes
 from designer.model.array import PairState, ReplicationMode
-
-_US_PER_H = 3600 * US_PER_S
-_US_PER_DAY = 24 * _US_PER_H
 
 AGES = frozenset(
     {
@@ -59,9 +56,6 @@ REPORT_ONLY_FIELDS = {
 
 NAMES_ONLY = frozenset({"serial", "cause", "next_serial"})
 """Fields that number procedures and steps."""
-
-COUNTED = frozenset(field.name for field in fields(PairWrites))
-"""Write counter fields, which :meth:`StateKeys.of` serializes separately."""
 
 _HANDLED_SEPARATELY = frozenset({"procedures", "writes"}) | NAMES_ONLY | REPORT_ONLY_FIELDS[ClusterState]
 _Timestamps = tuple[tuple[str, int], ...]
@@ -97,9 +91,9 @@ def _has_effect(entry: Entry, alive: dict[int, Procedure]) -> bool:
 
 def expiry_us(plan: Plan) -> int:
     """Return the time after which all threshold periods have expired and any unreplicated copy is fully stale."""
-    periods = [_US_PER_H]  # node failures count towards quarantine for an hour
+    periods = [US_PER_H]  # node failures count towards quarantine for an hour
     for group in plan.design.groups:
-        periods.append(group.failover_period_h * _US_PER_H)
+        periods.append(group.failover_period_h * US_PER_H)
         periods += [settings.restart_period_ms * US_PER_MS for settings in plan.chain(group.vm).settings.values()]
     for lun in plan.design.luns:
         rate = rate_kib_s(plan, lun, plan.vms_of_lun[lun.id])
@@ -144,7 +138,7 @@ class StateKeys:
             what = f"{places[event.serial]}/{event.index}" if isinstance(event, Advance) else event
             words.append(f"{entry.time_us - now}/{entry.priority}/{what}")
         if self._has_failback_window:
-            words.append(str(now % _US_PER_DAY))
+            words.append(str(now % US_PER_DAY))
         return blake2b("|".join(words).encode(), digest_size=_DIGEST_SIZE).digest()
 
     def _ages(self, instants: "_Timestamps", now: int) -> Iterator[str]:
@@ -183,8 +177,6 @@ class StateKeys:
         """Serialize a part without its timestamps, which are returned separately and in order."""
         if part is None:
             return _NOTHING
-        if isinstance(part, bool):
-            return _Serialized(part, str(part))
         if isinstance(part, str | bool):
             return _Serialized(part, str(part))
         if isinstance(part, tuple):

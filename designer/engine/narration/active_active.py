@@ -1,14 +1,10 @@
 """Step explanations for active-active volumes, in the product's own words."""
 
-from dataclasses import replace
-
 from designer.base.texts import Message, msg
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.narration.pair import explain_partition, explain_stop
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.products import mediator_of
 from designer.resilience.cluster.array_race import ruling_on
 from designer.storage.arbitration import Ground
 from designer.storage.io_pause import ruling_text
@@ -74,21 +70,21 @@ def explain_separation(design: Design, down: Down, lun: LunPair, preferred: str)
     ruling, name = ruling_on(design, down, lun, preferred), design.name_of
     winner = ruling.winner or preferred
     loser = lun.other_store(winner)
-    narration = explain_partition(lun.name, name(winner), name(loser))
+    names = {"pair": lun.name, "left": name(winner), "suspended": name(loser)}
+    text = msg("{pair}: the arrays have lost connectivity; {left} continues, and {suspended} suspends I/O", **names)
+    why = ruling_text(design, lun, preferred, ruling)
+    otherwise = msg("Both sides would accept writes and diverge (split brain).")
     if {winner, loser} <= down.arrays:
         text = msg("{pair}: both arrays have failed", pair=lun.name)
-        return replace(narration, text=text, why=msg("No copy is left."), otherwise=msg("One array would continue."))
-    text = narration.text
-    if ruling.ground is Ground.DEADLOCK:
-        text = (
-            msg("{pair}: the arrays have lost each other and the mediator; neither continues", pair=lun.name)
-            if mediator_of(design)
-            else msg("{pair}: the arrays have lost each other and have no mediator; neither continues", pair=lun.name)
-        )
+        why, otherwise = msg("No copy is left."), msg("One array would continue.")
+    elif ruling.ground is Ground.DEADLOCK:
+        text = msg("{pair}: the arrays have lost each other and the mediator; neither continues", pair=lun.name)
     elif ruling.ground is Ground.UNCONFIRMED:
-        text = explain_stop(lun.name, name(winner), name(loser)).text
-    elif loser in down.arrays:
         text = msg(
-            "{pair}: {lost} has failed, and {left} continues", pair=lun.name, lost=name(loser), left=name(winner)
+            "{pair}: {lost} has failed, and {suspended} suspends I/O because no mediator confirms the failure",
+            lost=name(winner),
+            **names,
         )
-    return replace(narration, text=text, why=ruling_text(design, lun, preferred, ruling))
+    elif loser in down.arrays:
+        text = msg("{pair}: {lost} has failed, and {left} continues", lost=name(loser), **names)
+    return Narration(text, why, otherwise, _SOURCE, StepKind.ARRAYS_SEPARATED)

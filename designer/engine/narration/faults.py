@@ -3,6 +3,7 @@
 from designer.base.texts import Message, msg
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.group import explain_stop
 
 
 def explain_fault(what: Message) -> Narration:
@@ -40,13 +41,17 @@ def explain_repair(what: Message) -> Narration:
 def explain_guest_crash(vm: str, *, is_vm: bool = True) -> Narration:
     return Narration(
         msg("The guest OS of {vm} crashes", vm=vm) if is_vm else msg("The service of {vm} crashes", vm=vm),
-        msg("The cluster detects this from the VM's state and first restarts the resource on the same node.")
-        if is_vm
-        else msg("The cluster detects this from the service's state and first restarts the resource on the same node."),
+        msg("The cluster detects this from the resource's state and first restarts it on the same node."),
         msg("{vm} would still be running.", vm=vm),
         "docs/model/failover.md; S5, S8",
         StepKind.GUEST_CRASHED,
     )
+
+
+def explain_stall(vm: str, node: str) -> Narration:
+    text = msg("The disk of {vm} does not respond on {node}", vm=vm, node=node)
+    why = msg("The node cannot access a writable copy; its I/O waits until the timeout.")
+    return explain_stop(vm, text, why, StepKind.VM_STALLED)
 
 
 def explain_disk_response(vm: str) -> Narration:

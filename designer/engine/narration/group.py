@@ -1,7 +1,6 @@
-"""Step explanations for cluster groups: resource states, ownership, restarts, and guests stopping and starting.
+"""Step explanations for cluster groups: resource states, ownership, restarts, and guests stopping and starting."""
 
-S-numbers in a source refer to the list of sources.
-"""
+from dataclasses import replace
 
 from designer.base.texts import Message, msg
 from designer.base.units import seconds_text
@@ -12,10 +11,16 @@ from designer.engine.kernel.step_kind import StepKind
 
 _MOVE_SOURCE = "docs/model/migration.md; S1, S12"
 _RESOURCE_STEPS = {
-    ResourceTrigger.TAKE_OFFLINE: StepKind.RESOURCE_GOING_OFFLINE,
-    ResourceTrigger.REPORT_OFFLINE: StepKind.RESOURCE_OFFLINE,
-    ResourceTrigger.BRING_ONLINE: StepKind.RESOURCE_GOING_ONLINE,
-    ResourceTrigger.REPORT_ONLINE: StepKind.RESOURCE_ONLINE,
+    ResourceTrigger.TAKE_OFFLINE: (
+        StepKind.RESOURCE_GOING_OFFLINE,
+        msg("{resource} of {vm} is taken offline on {node}"),
+    ),
+    ResourceTrigger.REPORT_OFFLINE: (StepKind.RESOURCE_OFFLINE, msg("{resource} of {vm} is offline on {node}")),
+    ResourceTrigger.BRING_ONLINE: (
+        StepKind.RESOURCE_GOING_ONLINE,
+        msg("{resource} of {vm} is brought online on {node}"),
+    ),
+    ResourceTrigger.REPORT_ONLINE: (StepKind.RESOURCE_ONLINE, msg("{resource} of {vm} is online on {node}")),
 }
 
 
@@ -28,23 +33,11 @@ def explain_resource_change(  # noqa: PLR0913 - the facts of one transition
     vm: str, node: str, kind: str, trigger: str, *, phase: Phase, name: str = "", is_vm: bool = True
 ) -> Narration:
     """Explain a resource's state transition on a node; ``name`` is its display name."""
-    label = name or str(kind)
-    texts = {
-        ResourceTrigger.TAKE_OFFLINE: msg(
-            "{resource} of {vm} is taken offline on {node}", resource=label, vm=vm, node=node
-        ),
-        ResourceTrigger.REPORT_OFFLINE: msg(
-            "{resource} of {vm} is offline on {node}", resource=label, vm=vm, node=node
-        ),
-        ResourceTrigger.BRING_ONLINE: msg(
-            "{resource} of {vm} is brought online on {node}", resource=label, vm=vm, node=node
-        ),
-        ResourceTrigger.REPORT_ONLINE: msg("{resource} of {vm} is online on {node}", resource=label, vm=vm, node=node),
-    }
+    step, sentence = _RESOURCE_STEPS[ResourceTrigger(trigger)]
+    text = replace(sentence, params=(("resource", name or str(kind)), ("vm", vm), ("node", node)))
     down = trigger in {ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE}
     source = "docs/model/failover.md; S8" if phase is Phase.RESTART else _MOVE_SOURCE
-    change = ResourceTrigger(trigger)
-    return Narration(texts[change], *_why_and_otherwise(kind, down=down, is_vm=is_vm), source, _RESOURCE_STEPS[change])
+    return Narration(text, *_why_and_otherwise(kind, down=down, is_vm=is_vm), source, step)
 
 
 def _why_and_otherwise(kind: str, *, down: bool, is_vm: bool) -> tuple[Message, Message]:
@@ -295,9 +288,7 @@ def explain_boot(vm: str, node: str, *, is_vm: bool = True) -> Narration:
         msg("Its memory state is lost; the disk is crash-consistent, or as the shutdown left it.")
         if is_vm
         else msg("All its dependencies are online. Its start time is an assumption."),
-        msg("The VM would stay down until started manually.")
-        if is_vm
-        else msg("The service would stay down until started manually."),
+        msg("{vm} would stay down until started manually.", vm=vm),
         "docs/model/migration.md, docs/model/timings.md",
         StepKind.VM_BOOTING,
     )
@@ -305,13 +296,14 @@ def explain_boot(vm: str, node: str, *, is_vm: bool = True) -> Narration:
 
 def explain_running(vm: str, node: str, outage_us: int, *, kept_us: int | None = None) -> Narration:
     """Explain that a VM is running again. ``kept_us`` is the TCP tolerance, or None if the guest booted."""
+    time = seconds_text(outage_us / 1_000_000)
     if kept_us is not None and outage_us > kept_us:
         return Narration(
             msg(
                 "{vm} is running on {node} after {time} of downtime: its TCP sessions are dropped",
                 vm=vm,
                 node=node,
-                time=seconds_text(outage_us / 1_000_000),
+                time=time,
             ),
             msg(
                 "Sessions survive {tolerance}; clients must reconnect, although the guest has kept its memory.",
@@ -322,12 +314,7 @@ def explain_running(vm: str, node: str, outage_us: int, *, kept_us: int | None =
             StepKind.VM_RUNNING,
         )
     return Narration(
-        msg(
-            "{vm} is running on {node} after {time} of downtime",
-            vm=vm,
-            node=node,
-            time=seconds_text(outage_us / 1_000_000),
-        ),
+        msg("{vm} is running on {node} after {time} of downtime", vm=vm, node=node, time=time),
         msg("All its dependencies are online on this node."),
         msg("The outage would continue."),
         "docs/model/timings.md",

@@ -1,7 +1,4 @@
-"""Step explanations for node isolation and quarantine (VM compute resiliency).
-
-S-numbers in a source refer to the list of sources.
-"""
+"""Step explanations for node isolation and quarantine (VM compute resiliency)."""
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_S, seconds_text
@@ -38,7 +35,7 @@ def explain_unmonitored(node: str, time_us: int) -> Narration:
     )
 
 
-def explain_pause(vm: str, node: str) -> Narration:
+def explain_isolated_pause(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} is paused on {node} (PausedCritical)", vm=vm, node=node),
         msg("An isolated node cannot access cluster disks. With its files on an SMB share, the VM would keep running."),
@@ -59,7 +56,7 @@ def explain_resumption(vm: str, node: str, outage_us: int) -> Narration:
     )
 
 
-def explain_given_up(node: str, vms: tuple[str, ...], *, lives: bool) -> Narration:
+def explain_node_given_up(node: str, vms: tuple[str, ...], *, lives: bool) -> Narration:
     """Explain that the resiliency period has expired; ``lives`` is whether the cluster is up to take the groups."""
     why = msg("It did not rejoin within the resiliency period.")
     otherwise = msg("Its VMs would stay down until it rejoins.")

@@ -1,7 +1,7 @@
 """Step explanations for degraded links."""
 
 from designer.base.texts import Decimal, Message, msg
-from designer.base.units import US_PER_MS, US_PER_S, milliseconds_text, seconds_text
+from designer.base.units import US_PER_DAY, US_PER_H, US_PER_MS, US_PER_S, milliseconds_text, seconds_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
@@ -14,7 +14,6 @@ from designer.resilience.network.link_quality import (
     write_us,
 )
 
-_US_PER_DAY = 86_400 * US_PER_S
 _UNKNOWN_DAYS = 36_500
 
 
@@ -168,9 +167,9 @@ def explain_host_path(path: str, quality: Quality) -> Narration:
 
 
 def _long_duration_text(time_us: int) -> Message:
-    days = time_us // _US_PER_DAY
+    days = time_us // US_PER_DAY
     if days >= _UNKNOWN_DAYS:
         return msg("more than a hundred years")
     if days:
-        return msg("{value}\u00a0days", value=Decimal(time_us / _US_PER_DAY, 0))
-    return msg("{value}\u00a0h", value=Decimal(time_us / (3600 * US_PER_S), 1))
+        return msg("{value}\u00a0days", value=Decimal(time_us / US_PER_DAY, 0))
+    return msg("{value}\u00a0h", value=Decimal(time_us / US_PER_H, 1))

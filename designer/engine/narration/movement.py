@@ -1,7 +1,6 @@
-"""Step explanations for migrations: prechecks, memory transfer, waits, cancellation and failure.
+"""Step explanations for migrations: prechecks, memory transfer, waits, cancellation and failure."""
 
-S-numbers in a source refer to the list of sources.
-"""
+from dataclasses import replace
 
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import memory_text, percent_text
@@ -10,6 +9,7 @@ from designer.engine.kernel.state import VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.help.choice_labels import name_of_choice
 from designer.model.policy import MigrationTransport
+from designer.model.workload import VirtualMachine
 from designer.resilience.network.migration_path import MigrationPath
 
 
@@ -103,7 +103,7 @@ def explain_round(  # noqa: PLR0913 - the facts of one round
     saving_percent: int = 0,
 ) -> Narration:
     """Explain one pre-copy round; the first also states the time its transport is assumed to save."""
-    volume = msg("{value}\u00a0MiB", value=Decimal(volume_kib / 1024, 1))
+    volume = _mib_text(volume_kib)
     if number == 1:
         text = msg(
             "Round {n}: all memory of {vm}, {volume}, is copied from {source} to {target}",
@@ -142,7 +142,7 @@ def explain_bandwidth_share(subject: str, left_kib: int, rate: Message, why: Mes
         msg(
             "{subject}: transfer of the remaining {left} continues at {rate}",
             subject=subject,
-            left=msg("{value}\u00a0MiB", value=Decimal(left_kib / 1024, 1)),
+            left=_mib_text(left_kib),
             rate=rate,
         ),
         why,
@@ -157,7 +157,7 @@ def explain_pause(vm: str, target: str, volume_kib: int) -> Narration:
         msg(
             "{vm} is paused; its last {volume} and its CPU state are sent to {target}",
             vm=vm,
-            volume=msg("{value}\u00a0MiB", value=Decimal(volume_kib / 1024, 1)),
+            volume=_mib_text(volume_kib),
             target=target,
         ),
         msg("Memory must not change during the final transfer. The blackout begins here."),
@@ -274,9 +274,7 @@ def explain_unreachable(vm: str, source: str, target: str, *, is_vm: bool = True
             "This step needs both nodes; regroup decides which stays in the cluster, and the group stays on its "
             "current node."
         ),
-        msg("Both nodes could claim the group, and the VM would run twice (split brain).")
-        if is_vm
-        else msg("Both nodes could claim the group, and the service would run twice (split brain)."),
+        msg("Both nodes could claim the group, and {vm} would run twice (split brain).", vm=vm),
         "docs/model/migration.md, docs/model/quorum.md; S12, S42",
         StepKind.MOVE_AWAITS_NODES,
     )
@@ -351,12 +349,8 @@ def explain_cancellation(vm: str, source: str, reason: Message, *, is_vm: bool =
         msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason)
         if is_vm
         else msg("The move of {vm} is cancelled: {reason}", vm=vm, reason=reason),
-        msg("The VM keeps running on {source}; nothing has been handed over yet.", source=source)
-        if is_vm
-        else msg("The service keeps running on {source}; nothing has been handed over yet.", source=source),
-        msg("The VM would be stopped for a migration that cannot succeed.")
-        if is_vm
-        else msg("The service would be stopped for a move that cannot succeed."),
+        msg("{vm} keeps running on {source}; nothing has been handed over yet.", vm=vm, source=source),
+        msg("{vm} would be stopped needlessly.", vm=vm),
         "docs/model/migration.md; S21, S23",
         StepKind.MOVE_CANCELLED,
     )
@@ -369,9 +363,7 @@ def explain_rollback(vm: str, source: str, reason: Message, *, is_vm: bool = Tru
         if is_vm
         else msg("The move of {vm} is rolled back: {reason}", vm=vm, reason=reason),
         msg("{source} still has the writable copy, so the group can come online there again.", source=source),
-        msg("The VM would stay down until an administrator intervenes.")
-        if is_vm
-        else msg("The service would stay down until an administrator intervenes."),
+        msg("{vm} would stay down until an administrator intervenes.", vm=vm),
         "docs/model/migration.md",
         StepKind.ROLLBACK_STARTED,
     )
@@ -379,18 +371,16 @@ def explain_rollback(vm: str, source: str, reason: Message, *, is_vm: bool = Tru
 
 def explain_service_stopped(vm: str, source: str, reason: Message, *, is_vm: bool = True) -> Narration:
     """Explain a cancellation because the Cluster Enabler service has stopped on the source."""
-    return Narration(
-        msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason)
-        if is_vm
-        else msg("The move of {vm} is cancelled: {reason}", vm=vm, reason=reason),
-        msg(
-            "The VM keeps running on {source}. It goes down only if the service does not recover within the restart "
+    return replace(
+        explain_cancellation(vm, source, reason, is_vm=is_vm),
+        why=msg(
+            "{vm} keeps running on {source}. It goes down only if the service does not recover within the restart "
             "attempts of its resource.",
+            vm=vm,
             source=source,
         ),
-        msg("The R1/R2 roles could not be swapped, and the VM would be paused needlessly."),
-        "docs/model/migration.md, docs/model/failures.md; S5",
-        StepKind.MOVE_CANCELLED,
+        otherwise=msg("Replication could not be reversed, and {vm} would be interrupted needlessly.", vm=vm),
+        source="docs/model/migration.md, docs/model/failures.md; S5",
     )
 
 
@@ -408,30 +398,18 @@ def explain_failed_move(
     vm: str, reason: Message, condition: VmCondition = VmCondition.FAILED, *, is_vm: bool = True
 ) -> Narration:
     """Explain a failed migration that took the VM down; ``condition`` is the state it left the VM in."""
-    why = (
-        msg("The memory state is lost at this point, so the guest must boot again.")
-        if is_vm
-        else msg("The service is down and must be started again.")
-    )
-    otherwise = (
-        msg("Before the memory handover, the VM would have kept running on the source.")
-        if is_vm
-        else msg("The service would have come online on the target.")
-    )
-    if condition is VmCondition.SAVED:
+    if not is_vm:
+        why = msg("The service is down; it starts on the node where the group comes online.")
+        otherwise = msg("The service would have come online on the target.")
+    elif condition is VmCondition.SAVED:
         why = msg("Its state is saved on its disk and is restored on the node where the group comes online.")
         otherwise = msg("The VM would resume on the target.")
     elif condition is VmCondition.OFF:
-        why = (
-            msg("The guest was shut down; it boots on the node where the group comes online.")
-            if is_vm
-            else msg("The service was stopped; it starts on the node where the group comes online.")
-        )
-        otherwise = (
-            msg("The VM would boot on the target.")
-            if is_vm
-            else msg("The service would have come online on the target.")
-        )
+        why = msg("The guest was shut down; it boots on the node where the group comes online.")
+        otherwise = msg("The VM would boot on the target.")
+    else:
+        why = msg("The memory state is lost at this point, so the guest must boot again.")
+        otherwise = msg("Before the memory handover, the VM would have kept running on the source.")
     return Narration(
         msg("The migration of {vm} has failed: {reason}", vm=vm, reason=reason)
         if is_vm
@@ -449,9 +427,7 @@ def explain_rollback_end(vm: str, node: str, *, is_vm: bool = True) -> Narration
         if is_vm
         else msg("{vm} is running on {node} again; the move has been rolled back", vm=vm, node=node),
         msg("The source still had the writable copy, so it could take the group back."),
-        msg("The VM would have stayed down until an administrator intervened.")
-        if is_vm
-        else msg("The service would stay down until an administrator intervenes."),
+        msg("{vm} would stay down until an administrator intervenes.", vm=vm),
         "docs/model/migration.md",
         StepKind.MOVE_ROLLED_BACK,
     )
@@ -465,3 +441,30 @@ def explain_drain(node: str, vms: tuple[str, ...]) -> Narration:
         "docs/model/migration.md; S11, S60",
         StepKind.NODE_DRAINED,
     )
+
+
+def explain_not_a_vm(role: VirtualMachine, *, is_live: bool) -> Narration:
+    """Explain why a live or quick migration of the role is refused, and what to do instead."""
+    if is_live:
+        text = msg(
+            "{role} cannot be live-migrated: it is not a VM, so it has no memory state to carry over. Use a planned "
+            "move instead",
+            role=role.name,
+        )
+    else:
+        text = msg(
+            "{role} cannot be quick-migrated: it is not a VM, so it has no memory state to save. Use a planned move "
+            "instead",
+            role=role.name,
+        )
+    return Narration(
+        text,
+        msg("A planned move stops the service and starts it on the other node; its clients reconnect."),
+        msg("The cluster would report an error and change nothing."),
+        "docs/model/roles.md; S9",
+        StepKind.MOVE_REFUSED,
+    )
+
+
+def _mib_text(volume_kib: int) -> Message:
+    return msg("{value}\u00a0MiB", value=Decimal(volume_kib / 1024, 1))

@@ -1,7 +1,4 @@
-"""Step explanations for replication pairs: links, resync and manual operations.
-
-S-numbers in a source refer to the list of sources.
-"""
+"""Step explanations for replication pairs: links, resync and manual operations."""
 
 from designer.base.texts import Message, msg
 from designer.base.units import KIB_PER_MIB, US_PER_S, memory_text, seconds_text
@@ -11,41 +8,6 @@ from designer.engine.kernel.step_kind import StepKind
 R1_R2_PROMOTION = msg(
     "This is a storage failover by hand. The R1/R2 roles are swapped only if the other array is reachable."
 )
-
-
-def explain_partition(pair: str, left: str, suspended: str) -> Narration:
-    """Explain a partition of an active-active pair; ``left`` is the array that continues."""
-    return Narration(
-        msg(
-            "{pair}: the arrays have lost connectivity; {left} continues, and {suspended} suspends I/O",
-            pair=pair,
-            left=left,
-            suspended=suspended,
-        ),
-        msg("Only one side may continue: the preferred side or, if a witness confirms its failure, the other."),
-        msg("Both sides would accept writes and diverge (split brain)."),
-        "docs/model/storage.md#decision-table rows D15, D16; S28, S41",
-        StepKind.ARRAYS_SEPARATED,
-    )
-
-
-def explain_stop(pair: str, lost: str, suspended: str) -> Narration:
-    """Explain the failure of an active-active pair's preferred array without a mediator."""
-    return Narration(
-        msg(
-            "{pair}: {lost} has failed, and {suspended} suspends I/O because no mediator confirms the failure",
-            pair=pair,
-            lost=lost,
-            suspended=suspended,
-        ),
-        msg(
-            "Without a witness, an array failure looks like a link failure, in which only the preferred side may "
-            "continue."
-        ),
-        msg("A link failure alone would leave both sides accepting writes."),
-        "docs/model/storage.md#decision-table row D16; S28, S41",
-        StepKind.ARRAYS_SEPARATED,
-    )
 
 
 def explain_automatic_resync(pair: str, product: Message | str = msg("The storage")) -> Narration:  # noqa: B008 - immutable
@@ -110,7 +72,7 @@ def explain_autolink(pair: str) -> Narration:
     )
 
 
-def explain_resumption(pair: str) -> Narration:
+def explain_replica_resume(pair: str) -> Narration:
     return Narration(
         msg("{pair}: the sites are reconnected, and Storage Replica resumes", pair=pair),
         msg("The source sends the changes in its log, and those that no longer fitted in it."),

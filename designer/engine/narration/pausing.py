@@ -8,7 +8,7 @@ from designer.engine.kernel.step_kind import StepKind
 _SOURCE = "S7"
 
 
-def explain_pause(vm: str, node: str, limit_us: int) -> Narration:
+def explain_storage_pause(vm: str, node: str, limit_us: int) -> Narration:
     return Narration(
         msg("{vm} is paused on {node} (PausedCritical)", vm=vm, node=node),
         msg(

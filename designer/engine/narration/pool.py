@@ -39,7 +39,7 @@ def explain_online(pool: str) -> Narration:
     )
 
 
-def explain_repair(node: str, *, of_drive: bool, volume_kib: int, time_us: int) -> Narration:
+def explain_repair_start(node: str, *, of_drive: bool, volume_kib: int, time_us: int) -> Narration:
     size, time = memory_text(-(-volume_kib // KIB_PER_MIB)), duration_text(time_us)
     if of_drive:
         text = msg("The pool rebuilds the failed drive of {node}: {size} in {time}", node=node, size=size, time=time)

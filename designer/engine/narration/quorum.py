@@ -52,15 +52,19 @@ def explain_missed_heartbeats(time_us: int) -> Narration:
     )
 
 
-def explain_regroup(partitions: int, groups: tuple[Message | str, ...], *, need: int, total: int) -> Narration:
+def explain_regroup(design: Design, count: Quorum) -> Narration:
+    groups = tuple(
+        msg_n("{nodes} ({n} vote)", "{nodes} ({n} votes)", standing.own, nodes=_names(design, standing.nodes))
+        for standing in count.standings
+    )
     return Narration(
         msg_n(
             "Regroup: {n} partition, {groups}; {need} of {total} votes are needed",
             "Regroup: {n} partitions, {groups}; {need} of {total} votes are needed",
-            partitions,
-            groups=groups,
-            need=need,
-            total=total,
+            len(groups),
+            groups=groups or ("–",),
+            need=count.need,
+            total=count.total,
         ),
         msg("Only a strict majority of the configured votes keeps quorum, so two halves can never both continue."),
         msg("Both sides would run the same VMs on diverging copies."),
@@ -69,7 +73,7 @@ def explain_regroup(partitions: int, groups: tuple[Message | str, ...], *, need:
     )
 
 
-def explain_wait_to_join(nodes: Message) -> Narration:
+def explain_wait_to_join(nodes: tuple[str, ...]) -> Narration:
     return Narration(
         msg("{nodes} wait for a cluster to join, although they have a majority", nodes=nodes),
         msg("All of them were started with prevent quorum."),
@@ -80,9 +84,15 @@ def explain_wait_to_join(nodes: Message) -> Narration:
 
 
 def explain_quorum_loss(design: Design, count: Quorum) -> Narration:
+    why = msg(
+        "{need} of {total} votes are needed; the strongest partition has {most}.",
+        need=count.need,
+        total=count.total,
+        most=count.gathered,
+    )
     return Narration(
         msg("No partition has quorum: the Cluster service stops on every node (event 1177)"),
-        sentences(_no_quorum_why(count), tie_break_text(design, count)),
+        sentences(why, tie_break_text(design, count)),
         msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
         "docs/model/quorum.md, docs/model/failures.md; S42",
         StepKind.QUORUM_LOST,
@@ -165,16 +175,9 @@ def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool) -
             own=own,
             total=count.total,
         )
-    elif count.needed_witness:
+    elif count.needed_witness or count.gathered > own:
         why = msg(
             "With the witness they have {have} of {total} votes; {need} are needed.",
-            have=count.gathered,
-            total=count.total,
-            need=count.need,
-        )
-    elif count.gathered > own:
-        why = msg(
-            "Including the witness they have {have} of {total} votes; {need} are needed.",
             have=count.gathered,
             total=count.total,
             need=count.need,
@@ -187,15 +190,6 @@ def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool) -
         msg("Without a majority every node would stop, and an administrator would have to force quorum."),
         "docs/model/quorum.md; S42, S43",
         StepKind.QUORUM_RETAINED,
-    )
-
-
-def _no_quorum_why(count: Quorum) -> Message:
-    return msg(
-        "{need} of {total} votes are needed; the strongest partition has {most}.",
-        need=count.need,
-        total=count.total,
-        most=count.gathered,
     )
 
 

@@ -13,7 +13,7 @@ from designer.engine.narration.pair import (
     explain_autolink,
     explain_automatic_resync,
     explain_r1_updated,
-    explain_resumption,
+    explain_replica_resume,
 )
 from designer.engine.narration.transitions import (
     R1_R2_TRANSITIONS,
@@ -104,7 +104,7 @@ class ReplicaWording(VolumeWording):
     disconnected = msg("The nodes cannot replicate between the sites.")
 
     def explain_resume(self, design: Design, lun: LunPair) -> Narration:
-        return explain_resumption(lun.name)
+        return explain_replica_resume(lun.name)
 
 
 class ActiveActiveWording(VolumeWording):

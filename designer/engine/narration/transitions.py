@@ -156,12 +156,9 @@ TRANSITIONS = {
 }
 
 R1_R2_TRANSITIONS = TRANSITIONS | {
-    PairTrigger.SWAP: Narration(
-        msg("{pair}: R1 and R2 are swapped, and replication runs from {target} to {source}"),
-        msg("The link and both arrays are up, so reverse replication protects the pair immediately."),
-        msg("The VM would run on an unprotected copy."),
-        "docs/model/storage.md#decision-table row D3; S31, S35",
-        StepKind.REPLICATION_REVERSED,
+    PairTrigger.SWAP: replace(
+        TRANSITIONS[PairTrigger.SWAP],
+        text=msg("{pair}: R1 and R2 are swapped, and replication runs from {target} to {source}"),
     ),
 }
 
@@ -203,7 +200,4 @@ REPLICA_TRANSITIONS = TRANSITIONS | {
 def explain_transition(
     pair: str, trigger: str, source: str, target: str, *, table: Mapping[PairTrigger, Narration] = R1_R2_TRANSITIONS
 ) -> Narration:
-    """Fill the names into the table's sentences."""
-    row, names = table[PairTrigger(trigger)], (("pair", pair), ("source", source), ("target", target))
-    text, why, otherwise = (replace(sentence, params=names) for sentence in (row.text, row.why, row.otherwise))
-    return replace(row, text=text, why=why, otherwise=otherwise)
+    return table[PairTrigger(trigger)].naming(pair=pair, source=source, target=target)

@@ -3,6 +3,7 @@
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_S, seconds_text
 from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.state import Waiting
 from designer.engine.kernel.step_kind import StepKind
 
 
@@ -80,19 +81,6 @@ def explain_resync_wait(vm: str, why: Message, source: str) -> Narration:
     )
 
 
-def explain_missing_enabler(vm: str) -> Narration:
-    return Narration(
-        msg(
-            "{vm} stays off: no surviving node with access to its storage runs the Cluster Enabler service",
-            vm=vm,
-        ),
-        msg("Its disk depends on the Cluster Enabler resource, which needs the service on the node."),
-        msg("With the service started the VM would come online."),
-        "docs/model/storage.md; S1",
-        StepKind.VM_STAYS_OFF,
-    )
-
-
 def explain_failover_threshold(vm: str, time_us: int) -> Narration:
     return Narration(
         msg("{vm} stays off: its group has reached its failover threshold", vm=vm),
@@ -107,31 +95,34 @@ def explain_failover_threshold(vm: str, time_us: int) -> Narration:
     )
 
 
-def explain_missing_owners(vm: str) -> Narration:
-    return Narration(
-        msg("{vm} stays off: none of its possible owners is currently a cluster member", vm=vm),
+STAYS_OFF = {
+    Waiting.ENABLER: Narration(
+        msg("{vm} stays off: no surviving node with access to its storage runs the Cluster Enabler service"),
+        msg("Its disk depends on the Cluster Enabler resource, which needs the service on the node."),
+        msg("With the service started the VM would come online."),
+        "docs/model/storage.md; S1",
+        StepKind.VM_STAYS_OFF,
+    ),
+    Waiting.OWNERS: Narration(
+        msg("{vm} stays off: none of its possible owners is currently a cluster member"),
         msg("A group comes online only on a node that is a possible owner of all its resources."),
         msg("It would start if one of them rejoined, or with more possible owners."),
         "docs/model/failover.md; S8, S60",
         StepKind.VM_STAYS_OFF,
-    )
-
-
-def explain_missing_copy(vm: str) -> Narration:
-    return Narration(
-        msg("{vm} stays off: no surviving node can access a usable copy of its disk", vm=vm),
+    ),
+    Waiting.STORAGE: Narration(
+        msg("{vm} stays off: no surviving node can access a usable copy of its disk"),
         msg("Each node either has no path to a copy or can access only an unusable one."),
         msg("If the surviving nodes had a usable copy, it would restart there."),
         "docs/model/failures.md",
         StepKind.VM_STAYS_OFF,
-    )
-
-
-def explain_start_priority(vm: str) -> Narration:
-    return Narration(
-        msg("{vm} stays off: it is set not to start automatically", vm=vm),
+    ),
+    Waiting.START: Narration(
+        msg("{vm} stays off: it is set not to start automatically"),
         msg("A surviving node now owns its group, but it must be brought online manually."),
         msg("With a start priority, it would start after the VMs of higher priority."),
         "docs/model/failover.md; S7, S67",
         StepKind.VM_STAYS_OFF,
-    )
+    ),
+}
+"""The reasons for waiting whose sentences name only the VM."""

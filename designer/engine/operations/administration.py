@@ -10,8 +10,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.engine.cluster.acts.pair import change_pair
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Promote
+from designer.engine.kernel.events import Promote
 from designer.engine.kernel.machines.volume import PAIR, PairTrigger
 from designer.engine.kernel.queries import replicates
 from designer.engine.kernel.state import PairCondition, Phase, Waiting
@@ -55,7 +54,7 @@ def stop_pair(turn: EventContext, loss: Loss) -> None:
         usable = pair.state is not PairState.SYNC_IN_PROGRESS or suspends
         if (pair.state, trigger) not in PAIR.moves or not usable:
             continue
-        _end_copying(turn, pair_id)
+        turn.drop_procedure_of(pair_id)
         name = turn.plan.name
         ends = (name(pair.source), name(pair.target or pair.source))
         narration = explain_manual_suspend(name(pair_id), *ends) if suspends else None
@@ -63,7 +62,7 @@ def stop_pair(turn: EventContext, loss: Loss) -> None:
         turn.put_pair(replace(turn.pair(pair_id), by_hand=True))
         changed = True
     if not changed:
-        _record_rejection(turn, loss, turn.pair(loss.id), msg("The pair is not replicating."))
+        _record_rejection(turn, loss, msg("The pair is not replicating."))
 
 
 def resume_pair(turn: EventContext, loss: Loss) -> None:
@@ -92,18 +91,17 @@ def _resume(turn: EventContext, loss: Loss) -> None:
         reason = msg("There is nothing to resume in the state {state}.", state=_state_name(turn, pair))
     elif not all(replicates(turn.plan, down, member) for member in ready):
         reason = wording_of(turn.plan.design, turn.plan.luns[loss.id]).disconnected
-    elif any(is_changing(turn, member) and not _is_copying(turn, member) for member in ready):
+    elif any(_is_reversing(turn, member) for member in ready):
         reason = msg("Replication is being reversed.")
     else:
-        narration = explain_manual_resume(turn.plan.name(loss.id))
-        turn.record(narration, phase=Phase.MANUAL, subject=loss.id, before=pair.state.value, after=pair.state.value)
+        turn.record(explain_manual_resume(turn.plan.name(loss.id)), phase=Phase.MANUAL, subject=loss.id)
         for state in dict.fromkeys(turn.pair(member).state for member in ready):
             alike = tuple(member for member in ready if turn.pair(member).state is state)
             for member in alike:
-                _end_copying(turn, member)
+                turn.drop_procedure_of(member)
             start_copying(turn, alike, _RESUME_TRANSITIONS[state])
         return
-    _record_rejection(turn, loss, pair, reason)
+    _record_rejection(turn, loss, reason)
 
 
 def _update(turn: EventContext, loss: Loss) -> None:
@@ -112,13 +110,9 @@ def _update(turn: EventContext, loss: Loss) -> None:
         member for member in turn.plan.together(loss.id) if turn.pair(member).state is PairState.FAILED_OVER
     )
     if not members:
-        _record_rejection(
-            turn, loss, turn.pair(loss.id), msg("Only a pair in the Failed Over state has changes to copy back.")
-        )
+        _record_rejection(turn, loss, msg("Only a pair in the Failed Over state has changes to copy back."))
     elif not all(replicates(turn.plan, down, member) for member in members):
-        _record_rejection(
-            turn, loss, turn.pair(loss.id), wording_of(turn.plan.design, turn.plan.luns[loss.id]).disconnected
-        )
+        _record_rejection(turn, loss, wording_of(turn.plan.design, turn.plan.luns[loss.id]).disconnected)
     else:
         start_copying(turn, members, (_T.UPDATE, _T.SYNCHRONIZED))
 
@@ -134,9 +128,8 @@ def _request_promotion(turn: EventContext, loss: Loss) -> None:
     time_us = (timings.takeover_link_up_ms if together else timings.takeover_link_down_ms) * US_PER_MS
     why = wording_of(turn.plan.design, turn.plan.luns[lun_id]).promotion_why
     narration = explain_manual_promote(turn.plan.name(lun_id), turn.plan.name(array_id), why)
-    state = turn.pair(lun_id).state.value
-    turn.record(narration, phase=Phase.MANUAL, subject=lun_id, before=state, after=state, duration_us=time_us)
-    turn.call(Promote(loss), Priority.STORAGE, time_us)
+    turn.record(narration, phase=Phase.MANUAL, subject=lun_id, duration_us=time_us)
+    turn.call(Promote(loss), delay_us=time_us)
 
 
 def promote(turn: EventContext, loss: Loss) -> None:
@@ -149,12 +142,11 @@ def promote(turn: EventContext, loss: Loss) -> None:
     for member, way in ways.items():
         if member in behind:
             continue
-        _end_copying(turn, member)
+        turn.drop_procedure_of(member)
         _note_decision(turn, member)
         for trigger in way:
             change_pair(turn, member, trigger, Phase.MANUAL)
-    turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
-    turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+    turn.reevaluate()
 
 
 def _promotions(turn: EventContext, loss: Loss) -> dict[str, tuple[PairTrigger, ...]]:
@@ -166,13 +158,13 @@ def _promotions(turn: EventContext, loss: Loss) -> dict[str, tuple[PairTrigger, 
         reason = msg("The array is down.")
     elif array_id in turn.down.pools:
         reason = msg("The pool is offline.")
-    elif any(is_changing(turn, member) and not _is_copying(turn, member) for member in members):
+    elif any(_is_reversing(turn, member) for member in members):
         reason = msg("Replication is being reversed.")
     elif not ways:
         reason = msg("The state {state} does not allow it.", state=_state_name(turn, pair))
     else:
         return ways
-    _record_rejection(turn, loss, pair, reason)
+    _record_rejection(turn, loss, reason)
     return {}
 
 
@@ -199,26 +191,16 @@ def _promotion_triggers(turn: EventContext, pair: PairCondition, array_id: str) 
         case PairState.SYNCHRONIZED | PairState.CONSISTENT if not here:
             return (_T.FAIL_OVER, _T.SWAP, _T.SYNCHRONIZED) if up else (_T.TAKE_OVER,)
         case PairState.FAILED_OVER | PairState.R1_UPDATED if not here:
-            return (_T.RETURN, _T.SYNCHRONIZED) if up else _promote_without_link(pair)
+            alone = () if pair.copy is CopyAge.PARTIAL else (_T.PROMOTE_SOURCE,)
+            return (_T.RETURN, _T.SYNCHRONIZED) if up else alone
         case _:
             return ()
 
 
-def _promote_without_link(pair: PairCondition) -> tuple[PairTrigger, ...]:
-    return () if pair.copy is CopyAge.PARTIAL else (_T.PROMOTE_SOURCE,)
+def _is_reversing(turn: EventContext, pair_id: str) -> bool:
+    return is_changing(turn, pair_id) and turn.procedure_of(pair_id) is None
 
 
-def _is_copying(turn: EventContext, pair_id: str) -> bool:
-    return turn.state.procedure_of(pair_id) is not None
-
-
-def _end_copying(turn: EventContext, pair_id: str) -> None:
-    running = turn.state.procedure_of(pair_id)
-    if running is not None:
-        turn.drop(running)
-
-
-def _record_rejection(turn: EventContext, loss: Loss, pair: PairCondition, reason: Message) -> None:
+def _record_rejection(turn: EventContext, loss: Loss, reason: Message) -> None:
     narration = explain_rejection(describe(turn.plan.design, ((loss,),)), reason)
-    state = pair.state.value
-    turn.record(narration, phase=Phase.MANUAL, subject=pair.id, before=state, after=state)
+    turn.record(narration, phase=Phase.MANUAL, subject=loss.id.partition("/")[0])

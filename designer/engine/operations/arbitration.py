@@ -4,18 +4,20 @@ from dataclasses import replace
 
 from designer.engine.kernel.active_sides import served_by
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import EndIoPause
+from designer.engine.kernel.events import EndIoPause, EvaluateGroups
 from designer.engine.kernel.state import ClusterState, Phase, VmCondition
 from designer.engine.narration.active_active import (
     explain_arbitration_pause,
+    explain_arbitration_pause_end,
     explain_deadlock_end,
     explain_mediator_loss,
 )
+from designer.engine.operations.guest_crashes import crash_guests
 from designer.model.array import PairState
 from designer.resilience.cluster.array_race import ruling_on
+from designer.resilience.evaluation.arbitration import outlasts
 from designer.storage.arbitration import remembered
-from designer.storage.io_pause import io_pause_text, ruling_text
+from designer.storage.io_pause import exceeds_disk_timeout, io_pause_text, ruling_text
 from designer.storage.lookup import kind_of
 from designer.topology.links import arrays_connected
 
@@ -32,8 +34,7 @@ def consult_mediator(turn: EventContext) -> None:
     if known != down:
         turn.set(mediator_missed=known.mediator_missed, witness_side=tuple(sorted(known.witness_side)))
     if known.mediator_missed and not down.mediator_missed:
-        narration = explain_mediator_loss()
-        turn.record(narration, phase=Phase.ARBITRATE, subject="mediator", before="–", after="–")
+        turn.record(explain_mediator_loss(), phase=Phase.ARBITRATE, subject="mediator", before="–")
     turn.cause = cause
 
 
@@ -55,6 +56,27 @@ def begin_io_pauses(turn: EventContext, before: ClusterState) -> None:
         _begin_pause(turn, tuple(lun_ids), time_us)
 
 
+def end_io_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> None:
+    """Let writes through again. A pause beyond the disk timeout is downtime, and guests that cannot wait restart."""
+    plan = turn.plan
+    for lun_id in lun_ids:
+        turn.put_writes(replace(turn.count_writes(lun_id), held=False))
+    turn.set(io_pauses=tuple(lun_id for lun_id in turn.state.io_pauses if lun_id not in lun_ids))
+    is_long = exceeds_disk_timeout(plan.design, time_us)
+    users = dict.fromkeys(vm_id for lun_id in lun_ids for vm_id in plan.vms_of_lun[lun_id]) if is_long else ()
+    waited = [vm for vm in map(turn.vm, users) if vm.condition is VmCondition.RUNNING and not vm.restarted]
+    for vm in waited:
+        turn.put_vm(replace(vm, outage_us=max(vm.outage_us, time_us)))
+    narration = explain_arbitration_pause_end(tuple(map(plan.name, lun_ids)), is_long=is_long)
+    turn.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0])
+    failed = tuple(vm.id for vm in waited if not outlasts(plan.design, plan.vms[vm.id], time_us))
+    if failed:
+        crash_guests(turn, failed)
+        for vm_id in failed:
+            turn.put_vm(replace(turn.vm(vm_id), down_since_us=turn.now_us - time_us))
+        turn.call(EvaluateGroups())
+
+
 def _end_deadlock(turn: EventContext, pair_id: str) -> None:
     """Let one of two stopped arrays continue as soon as the mediator answers it."""
     design, pair, lun = turn.plan.design, turn.pair(pair_id), turn.plan.luns[pair_id]
@@ -64,7 +86,7 @@ def _end_deadlock(turn: EventContext, pair_id: str) -> None:
     turn.count_writes(pair_id)
     turn.put_pair(served_by(lun, pair, ruling.winner))
     narration = explain_deadlock_end(lun.name, ruling_text(design, lun, pair.source, ruling))
-    turn.record(narration, phase=Phase.ARBITRATE, subject=pair_id, before=pair.state.value, after=pair.state.value)
+    turn.record(narration, phase=Phase.ARBITRATE, subject=pair_id, before=pair.state.value)
 
 
 def _begin_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> None:
@@ -75,6 +97,5 @@ def _begin_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> 
         turn.put_writes(replace(turn.count_writes(lun_id), held=True))
     turn.set(io_pauses=tuple(sorted({*turn.state.io_pauses, *lun_ids})))
     narration = explain_arbitration_pause(tuple(map(turn.plan.name, lun_ids)), why)
-    state = turn.pair(lun_ids[0]).state.value
-    turn.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0], before=state, after=state, duration_us=time_us)
-    turn.call(EndIoPause(lun_ids, time_us), Priority.STORAGE, time_us)
+    turn.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0], duration_us=time_us)
+    turn.call(EndIoPause(lun_ids, time_us), delay_us=time_us)

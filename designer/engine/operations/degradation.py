@@ -8,8 +8,6 @@ immediately for mirrors and the witness, and for heartbeats after the expected t
 from designer.base.units import US_PER_MS, milliseconds_text
 from designer.engine.cluster.membership import contact, regroup_if_needed
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.link_quality import arbitration_us, qualities, with_carrier
 from designer.engine.kernel.state import Act, Degraded, Phase, Procedure, ProcedureKind, Stage
 from designer.engine.narration.links import (
@@ -60,11 +58,8 @@ def restore(turn: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:
 
 def evaluate_links(turn: EventContext, link_ids: tuple[str, ...]) -> None:
     """Apply the new quality of links to heartbeats, mirrors, witness paths and host paths."""
-    cause = turn.cause
-    for link_id in link_ids:
-        turn.cause = cause
+    for link_id in turn.with_same_cause(link_ids):
         _evaluate_link(turn, link_id)
-    turn.cause = cause
 
 
 def await_silence(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -89,8 +84,7 @@ def fall_silent(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     narration = explain_silence(turn.plan.name(link))
     turn.record(narration, phase=stage.phase, subject=link, before="degraded", after="silent")
     regroup_if_needed(turn, contact_changed=contact(turn) != before)
-    turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
-    turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+    turn.reevaluate()
 
 
 def _store_qualities(turn: EventContext, now: dict[str, Quality], changed: tuple[str, ...]) -> tuple[str, ...]:
@@ -104,9 +98,7 @@ def _store_qualities(turn: EventContext, now: dict[str, Quality], changed: tuple
     )
     turn.set(degraded=degraded)
     for link_id in changed:
-        waiting = turn.state.procedure_of(link_id)
-        if waiting is not None:
-            turn.drop(waiting)
+        turn.drop_procedure_of(link_id)
         if isinstance(turn.plan.design.find(link_id), NetworkLink):
             _set_silent(turn, link_id, on=False)
     return changed
@@ -125,8 +117,9 @@ def _evaluate_link(turn: EventContext, link_id: str) -> None:
             _evaluate_mirrors(turn, link)
         case WitnessPath():
             _evaluate_witness_path(turn, link, quality)
-        case _:
-            _record_host_path(turn, link_id)
+        case _ if quality != NO_DEGRADATION:
+            narration = explain_host_path(turn.plan.name(link_id), quality)
+            turn.record(narration, phase=Phase.DETECT, subject=link_id, before="degraded")
 
 
 def _set_silent(turn: EventContext, link_id: str, *, on: bool) -> None:
@@ -145,7 +138,8 @@ def _evaluate_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality
     delay_ms, threshold = heartbeat_between_sites(turn.plan.design)
     wait_us = silent_after_us(quality, link.rtt_us, delay_ms, threshold)
     if wait_us is None:
-        _record_heartbeats(turn, link, quality)
+        narration = explain_heartbeats(link, quality, delay_ms=delay_ms, threshold=threshold)
+        turn.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded")
     elif wait_us == 0:
         _set_silent(turn, link.id, on=True)
         narration = explain_late_heartbeats(
@@ -160,13 +154,7 @@ def _evaluate_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality
         turn.start(Procedure(0, ProcedureKind.HEARTBEAT_LOSS, link.id, "", "", stages))
 
 
-def _record_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality) -> None:
-    delay_ms, threshold = heartbeat_between_sites(turn.plan.design)
-    narration = explain_heartbeats(link, quality, delay_ms=delay_ms, threshold=threshold)
-    turn.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded", after="degraded")
-
-
-# --- mirrors, the witness, host paths ---
+# --- mirrors and the witness ---
 
 
 def _evaluate_mirrors(turn: EventContext, link: ReplicationLink) -> None:
@@ -203,12 +191,3 @@ def _evaluate_witness_path(turn: EventContext, path: WitnessPath, quality: Quali
     turn.record(
         narration, phase=Phase.DETECT, subject=path.id, before="silent" if was_silent else "degraded", after=after
     )
-
-
-def _record_host_path(turn: EventContext, link_id: str) -> None:
-    quality = qualities(turn.state).get(link_id, NO_DEGRADATION)
-    if quality == NO_DEGRADATION:
-        return
-    path = turn.plan.name(link_id)
-    narration = explain_host_path(path, quality)
-    turn.record(narration, phase=Phase.DETECT, subject=link_id, before="degraded", after="degraded")

@@ -2,9 +2,9 @@
 
 from dataclasses import replace
 
-from designer.base.units import US_PER_S
+from designer.base.units import US_PER_DAY, US_PER_H, US_PER_S
 from designer.engine.cluster.membership import CLUSTER
-from designer.engine.kernel.event_context import EventContext, Narration
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.queries import is_up, planned_obstacle, vms_on
 from designer.engine.kernel.state import (
     Act,
@@ -25,9 +25,6 @@ from designer.engine.operations.movement import fail_back
 from designer.model.workload import ResourceGroup
 from designer.resilience.cluster.admission import can_receive
 
-_HOUR_US = 3600 * US_PER_S
-_DAY_US = 24 * _HOUR_US
-
 
 def evaluate_failback(turn: EventContext) -> None:
     """Start the failback of every failed-over group that allows it and whose preferred owner is back."""
@@ -44,10 +41,10 @@ def opens_in_us(rule: ResourceGroup, begins_at_min: int, now_us: int) -> int:
     start, end = rule.failback_start_h, rule.failback_end_h
     if start is None or end is None or start == end:
         return 0
-    clock = (begins_at_min * 60 * US_PER_S + now_us) % _DAY_US
-    since = (clock - start * _HOUR_US) % _DAY_US
-    lasts = (end - start) * _HOUR_US % _DAY_US
-    return 0 if since < lasts else _DAY_US - since
+    clock = (begins_at_min * 60 * US_PER_S + now_us) % US_PER_DAY
+    since = (clock - start * US_PER_H) % US_PER_DAY
+    lasts = (end - start) * US_PER_H % US_PER_DAY
+    return 0 if since < lasts else US_PER_DAY - since
 
 
 def _try_failback(turn: EventContext, rule: ResourceGroup, group: GroupState) -> None:
@@ -60,21 +57,18 @@ def _try_failback(turn: EventContext, rule: ResourceGroup, group: GroupState) ->
         return
     if plan.design.cluster.enabler.delay_failback and group.resource(ResourceKind.ENABLER) is not None:
         turn.put_group(replace(group, is_away=False))
-        _record(turn, group, explain_delayed_failback(plan.name(group.vm), plan.name(home)))
+        turn.record(explain_delayed_failback(plan.name(vm.id), plan.name(home)), phase=Phase.RESTART, subject=vm.id)
         return
     wait = opens_in_us(rule, plan.begins_at_min, turn.now_us)
     if wait:
-        _record(
-            turn,
-            group,
-            explain_closed_window(plan.name(group.vm), rule.failback_start_h or 0, rule.failback_end_h or 0),
-        )
+        narration = explain_closed_window(plan.name(vm.id), rule.failback_start_h or 0, rule.failback_end_h or 0)
+        turn.record(narration, phase=Phase.RESTART, subject=vm.id)
         stages = (Stage(Phase.RESTART, Act.WAIT, wait), Stage(Phase.RESTART, Act.FINISH))
         turn.start(Procedure(0, ProcedureKind.FAILBACK, group.id, group.owner, home, stages))
         return
     room = can_receive(plan.nodes[home], vms_on(plan, state, home), plan.vms[rule.vm], vm.assigned_mib)
     if room and planned_obstacle(plan, state, rule.vm, home) is None:
-        _record(turn, group, explain_automatic_failback(plan.name(home), plan.name(group.vm)))
+        turn.record(explain_automatic_failback(plan.name(home), plan.name(vm.id)), phase=Phase.RESTART, subject=vm.id)
         fail_back(turn, rule.vm, home)
 
 
@@ -88,8 +82,3 @@ def _better_owner(turn: EventContext, group: GroupState) -> str | None:
     return next(
         (owner for owner in before if owner in allowed and is_up(state, owner) and not state.node(owner).paused), None
     )
-
-
-def _record(turn: EventContext, group: GroupState, narration: Narration) -> None:
-    state = turn.vm(group.vm).condition.value
-    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state, after=state)

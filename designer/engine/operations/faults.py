@@ -9,13 +9,10 @@ from designer.engine.cluster.isolation import end_quarantine, quarantined_nodes
 from designer.engine.cluster.membership import contact, force, regroup_if_needed, start_to_join
 from designer.engine.cluster.restart_policy import fault_resources, repair_resources
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.machines.link import FABRIC, PART, FabricTrigger, PartTrigger
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.machines.witness import WITNESS
-from designer.engine.kernel.safety import ON_A_NODE
-from designer.engine.kernel.state import FabricState, NodeCondition, NodeState, PartState, Phase
+from designer.engine.kernel.state import ON_A_NODE, FabricState, NodeCondition, NodeState, PartState, Phase
 from designer.engine.narration.faults import explain_fault, explain_node_crash, explain_repair
 from designer.engine.narration.quorum import explain_race
 from designer.engine.operations.administration import MANUAL_OPERATIONS, resume_pair, stop_pair
@@ -39,7 +36,7 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
     _switch_services(turn, down.enablers, running=False)
     _change_swaps(turn, down, fail=True)
     _change_race(turn, down, begins=True)
-    _fail_fabrics(turn, down)
+    _change_fabrics(turn, down, whole=FabricTrigger.LOSE_ALL, path=FabricTrigger.LOSE_PATH)
     lost = [vm for vm in turn.state.vms if vm.node in down.nodes and vm.condition in ON_A_NODE]
     for vm in lost:
         turn.crash(vm.id)
@@ -54,21 +51,16 @@ def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
         after = "down" if loss.quality is None else "degraded"
         turn.record(narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
     cause = turn.cause
-    for loss in manual:
-        turn.cause = cause
+    for loss in turn.with_same_cause(manual):
         stop_pair(turn, loss)
-    turn.cause = cause
     record_without_room(turn, down)
     evaluate_links(turn, worse)
     fault_resources(turn, losses)
     crash_guests(turn, tuple(vm_id for vm_id in sorted(down.vms) if turn.vm(vm_id) not in lost))
     turn.cause = cause
-    for vm in lost:
-        node = turn.plan.name(vm.node)
-        narration = explain_node_crash(turn.plan.name(vm.id), node, is_vm=turn.plan.is_vm(vm.id))
-        turn.cause = cause
+    for vm in turn.with_same_cause(lost):
+        narration = explain_node_crash(turn.plan.name(vm.id), turn.plan.name(vm.node), is_vm=turn.plan.is_vm(vm.id))
         turn.record(narration, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
-    turn.cause = cause
     _follow_up(turn, contact_changed=contact(turn) != before)
 
 
@@ -93,7 +85,7 @@ def repair(turn: EventContext, losses: tuple[Loss, ...]) -> None:
     _switch_services(turn, down.enablers | down.nodes, running=True)
     _change_swaps(turn, down, fail=False)
     _change_race(turn, down, begins=False)
-    _repair_fabrics(turn, down)
+    _change_fabrics(turn, down, whole=FabricTrigger.REPAIR_ALL, path=FabricTrigger.REPAIR_PATH)
     repair_resources(turn, losses)
     forced = tuple(loss for loss in losses if loss.kind is LossKind.QUORUM)
     manual = tuple(loss for loss in losses if loss.kind in MANUAL_OPERATIONS)
@@ -121,17 +113,14 @@ def _clear_quarantine(turn: EventContext, node_ids: frozenset[str]) -> bool:
     """End the quarantine of these running nodes manually; return whether any was quarantined."""
     found = sorted(node_ids & quarantined_nodes(turn.state))
     for node_id in found:
-        procedure = turn.state.procedure_of(node_id)
-        if procedure is not None:
-            turn.drop(procedure)
-            end_quarantine(turn, node_id, by_hand=True)
+        turn.drop_procedure_of(node_id)
+        end_quarantine(turn, node_id, by_hand=True)
     return bool(found)
 
 
 def _follow_up(turn: EventContext, *, contact_changed: bool) -> None:
     regroup_if_needed(turn, contact_changed=contact_changed)
-    turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
-    turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+    turn.reevaluate()
 
 
 def _change_components(turn: EventContext, down: Down, trigger: PartTrigger) -> None:
@@ -181,9 +170,7 @@ def _change_race(turn: EventContext, down: Down, *, begins: bool) -> None:
 
 
 def _record_race(turn: EventContext, site_id: str, *, begins: bool) -> None:
-    site = turn.plan.name(site_id)
-    narration = explain_race(site, begins=begins)
-    turn.record(narration, phase=Phase.DETECT, subject=site_id, before="–", after="–")
+    turn.record(explain_race(turn.plan.name(site_id), begins=begins), phase=Phase.DETECT, subject=site_id, before="–")
 
 
 def _changed(parts: tuple[PartState, ...], named: frozenset[str], trigger: PartTrigger) -> tuple[PartState, ...]:
@@ -192,24 +179,12 @@ def _changed(parts: tuple[PartState, ...], named: frozenset[str], trigger: PartT
     return tuple(replace(part, health=PART.after(part.health, trigger)) if part.id in named else part for part in parts)
 
 
-def _fail_fabrics(turn: EventContext, down: Down) -> None:
+def _change_fabrics(turn: EventContext, down: Down, *, whole: FabricTrigger, path: FabricTrigger) -> None:
     def after(fabric: FabricState) -> FabricState:
         if fabric.site in down.fabrics:
-            return replace(fabric, condition=FABRIC.after(fabric.condition, FabricTrigger.LOSE_ALL))
+            return replace(fabric, condition=FABRIC.after(fabric.condition, whole))
         if fabric.site in down.paths:
-            return replace(fabric, condition=FABRIC.after(fabric.condition, FabricTrigger.LOSE_PATH))
-        return fabric
-
-    if down.fabrics or down.paths:
-        turn.set(fabrics=tuple(after(fabric) for fabric in turn.state.fabrics))
-
-
-def _repair_fabrics(turn: EventContext, down: Down) -> None:
-    def after(fabric: FabricState) -> FabricState:
-        if fabric.site in down.fabrics:
-            return replace(fabric, condition=FABRIC.after(fabric.condition, FabricTrigger.REPAIR_ALL))
-        if fabric.site in down.paths:
-            return replace(fabric, condition=FABRIC.after(fabric.condition, FabricTrigger.REPAIR_PATH))
+            return replace(fabric, condition=FABRIC.after(fabric.condition, path))
         return fabric
 
     if down.fabrics or down.paths:

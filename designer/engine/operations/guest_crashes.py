@@ -5,14 +5,13 @@ from dataclasses import replace
 from designer.base.texts import msg
 from designer.engine.cluster.restart_policy import apply_restart_policy, take_down_with
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import MoveNext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.queries import has_storage
-from designer.engine.kernel.safety import ON_A_NODE
 from designer.engine.kernel.state import (
     MOVEMENTS,
+    ON_A_NODE,
     Act,
     NodeCondition,
     Phase,
@@ -21,7 +20,6 @@ from designer.engine.kernel.state import (
     ResourceKind,
     ResourceStatus,
     Stage,
-    VmState,
 )
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.narration.faults import explain_guest_crash
@@ -41,13 +39,14 @@ def crash_guests(turn: EventContext, vm_ids: tuple[str, ...]) -> None:
             continue
         turn.vm_does(vm_id, VmTrigger.CRASH)
         turn.cause = cause
-        _record_crash(turn, before)
+        narration = explain_guest_crash(turn.plan.name(vm_id), is_vm=turn.plan.is_vm(vm_id))
+        turn.record(narration, phase=Phase.DETECT, subject=vm_id, before=before.condition.value, after="failed")
         if group is None:
             continue
         if turn.state.node(before.node).condition is NodeCondition.ISOLATED:
             turn.crash(vm_id)  # it is unmonitored there, so nothing restarts it
             continue
-        busy = turn.state.procedure_of(vm_id)
+        busy = turn.procedure_of(vm_id)
         if busy is not None and busy.kind in MOVEMENTS:
             _end_movement(turn, busy)
         elif busy is not None:
@@ -56,7 +55,7 @@ def crash_guests(turn: EventContext, vm_ids: tuple[str, ...]) -> None:
         is_up = resource is None or resource.status is not ResourceStatus.OFFLINE
         if is_up:
             take_down_with(turn, vm_id, ResourceKind.VM)
-        if not has_storage(turn.plan, turn.state, vm_id, before.node) and turn.state.procedure_of(vm_id) is None:
+        if not has_storage(turn.plan, turn.state, vm_id, before.node) and turn.procedure_of(vm_id) is None:
             _try_disk(turn, vm_id)
         elif is_up:
             apply_restart_policy(turn, vm_id, ResourceKind.VM)
@@ -68,12 +67,6 @@ def _try_disk(turn: EventContext, vm_id: str) -> None:
     wait, *rest = disk_restart_stages(turn, vm_id, node)
     stages = (replace(wait, trigger=None), *rest)
     turn.start(Procedure(0, ProcedureKind.RESTART, vm_id, node, node, stages))
-
-
-def _record_crash(turn: EventContext, before: VmState) -> None:
-    name = turn.plan.name(before.id)
-    narration = explain_guest_crash(name, is_vm=turn.plan.is_vm(before.id))
-    turn.record(narration, phase=Phase.DETECT, subject=before.id, before=before.condition.value, after="failed")
 
 
 def _end_movement(turn: EventContext, movement: Procedure) -> None:
@@ -96,7 +89,7 @@ def _end_movement(turn: EventContext, movement: Procedure) -> None:
     narration = explain_failed_move(turn.plan.name(vm_id), reason, is_vm=turn.plan.is_vm(vm_id))
     phase = movement.phase or Phase.PRE_CHECK
     turn.record(narration, phase=phase, subject=vm_id, before="moving", after=turn.vm(vm_id).condition.value)
-    turn.call(MoveNext(), Priority.WORKLOAD)
+    turn.call(MoveNext())
 
 
 def _as_restart(turn: EventContext, movement: Procedure) -> Procedure:
@@ -115,12 +108,10 @@ def _carries_vm(stage: Stage) -> bool:
 def _settle_pending(turn: EventContext, vm_id: str) -> None:
     """Take pending resources offline; online resources stay online."""
     for key in turn.plan.chain(vm_id).downwards:
-        group = turn.group(vm_id)
-        resource = None if group is None else group.resource(key)
+        resource = turn.require_group(vm_id).resource(key)
         if resource is None or key == ResourceKind.VM:
             continue
         if resource.status is ResourceStatus.ONLINE_PENDING:
             turn.resource_does(vm_id, key, ResourceTrigger.TAKE_OFFLINE)
-            turn.resource_does(vm_id, key, ResourceTrigger.REPORT_OFFLINE)
-        elif resource.status is ResourceStatus.OFFLINE_PENDING:
+        if resource.status in {ResourceStatus.ONLINE_PENDING, ResourceStatus.OFFLINE_PENDING}:
             turn.resource_does(vm_id, key, ResourceTrigger.REPORT_OFFLINE)

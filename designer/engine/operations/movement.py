@@ -7,7 +7,6 @@ from designer.engine.cluster.movement_endings import abort_movement, cancel, fai
 from designer.engine.cluster.waits import continue_if_connected, waits_for_update
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext, Narration
-from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import MoveNext
 from designer.engine.kernel.link_quality import qualities
 from designer.engine.kernel.machines.vm import VmTrigger
@@ -29,7 +28,6 @@ from designer.engine.kernel.state import (
     Act,
     ClusterState,
     GroupState,
-    NodeCondition,
     Phase,
     Procedure,
     ProcedureKind,
@@ -46,13 +44,13 @@ from designer.engine.narration.movement import (
     explain_all_home,
     explain_cancellation,
     explain_drain,
+    explain_not_a_vm,
     explain_not_cancelled,
     explain_not_drained,
     explain_not_moved_along,
     explain_nothing_to_drain,
     explain_refusal,
 )
-from designer.engine.narration.roles import explain_not_a_vm
 from designer.engine.narration.storage import wording_for_move
 from designer.engine.operations.volume_move import abort_volume_move, fail_volumes_back, move_volume, volume_moves
 from designer.engine.transfer.resync import drain_us, saved_kib
@@ -128,7 +126,7 @@ def cancel_on_request(turn: EventContext, vm_id: str | None) -> None:
         what = turn.plan.design.cluster.name if vm_id is None else turn.plan.name(vm_id)
         state = "–" if vm_id is None else turn.vm(vm_id).condition.value
         narration = explain_not_cancelled(what, msg("no migration is in progress"))
-        turn.record(narration, phase=Phase.MANUAL, subject=vm_id or "cluster", before=state, after=state)
+        turn.record(narration, phase=Phase.MANUAL, subject=vm_id or "cluster", before=state)
 
 
 def _cancel_one(turn: EventContext, procedure: Procedure) -> None:
@@ -148,21 +146,15 @@ def _cancel_one(turn: EventContext, procedure: Procedure) -> None:
         reason = msg("it is already running on the target")
     else:
         reason = msg("the VM is paused and is being handed over")
-    state = turn.vm(vm_id).condition.value
-    narration = explain_not_cancelled(turn.plan.name(vm_id), reason)
-    turn.record(narration, phase=phase, subject=vm_id, before=state, after=state)
+    turn.record(explain_not_cancelled(turn.plan.name(vm_id), reason), phase=phase, subject=vm_id)
 
 
 def _cancel_waiting(turn: EventContext, vm_id: str) -> None:
     turn.conclude(vm_id, Outcome.CANCELLED)
-    state, name = turn.vm(vm_id).condition.value, turn.plan.name
-    narration = explain_cancellation(
-        name(vm_id),
-        name(turn.vm(vm_id).node),
-        msg("an administrator requested it before it started"),
-        is_vm=turn.plan.is_vm(vm_id),
-    )
-    turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state)
+    vm, node = map(turn.plan.name, (vm_id, turn.vm(vm_id).node))
+    reason = msg("an administrator requested it before it started")
+    narration = explain_cancellation(vm, node, reason, is_vm=turn.plan.is_vm(vm_id))
+    turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id)
 
 
 def reevaluate_procedures(turn: EventContext) -> None:
@@ -221,10 +213,10 @@ def _reevaluate_migration(turn: EventContext, procedure: Procedure) -> None:
     if vm.condition is VmCondition.PAUSED_CRITICAL:
         abort_movement(turn, procedure)
         return
-    if vm.condition is VmCondition.FAILED or not _is_node_up(state, vm.node):
+    if vm.condition is VmCondition.FAILED or not is_up(state, vm.node):
         if phase is Phase.CLEAN_UP and vm.condition is VmCondition.RUNNING:
             return
-        lives = _is_node_up(state, vm.node)
+        lives = is_up(state, vm.node)
         crashed = msg("{vm} is not in the Running state", vm=plan.name(vm.id))
         fail_movement(turn, procedure, crashed if lives else msg("{node} is unavailable", node=plan.name(vm.node)))
         return
@@ -308,41 +300,21 @@ def _enabler_is_online(state: ClusterState, vm_id: str) -> bool:
     return enabler is not None and enabler.status is ResourceStatus.ONLINE
 
 
-def _is_node_up(state: ClusterState, node_id: str) -> bool:
-    return state.node(node_id).condition is NodeCondition.UP
-
-
 def _drain(turn: EventContext, node_id: str) -> None:
     turn.plan.design.node(node_id)
     if not is_up(turn.state, node_id):
-        _refuse_drain(turn, node_id)
+        _refuse_with(turn, node_id, explain_not_drained(turn.plan.name(node_id)))
         return
     queue = tuple(vm for vm in _running_groups(turn.state) if turn.vm(vm).node == node_id)
-    turn.set(
-        nodes=tuple(replace(node, paused=True) if node.id == node_id else node for node in turn.state.nodes),
-        queue=queue,
-    )
+    turn.put_node(replace(turn.state.node(node_id), paused=True))
+    turn.set(queue=queue)
     name = turn.plan.name(node_id)
-    if not queue:
-        narration = explain_nothing_to_drain(name)
-    else:
-        narration = explain_drain(name, tuple(turn.plan.name(vm) for vm in queue))
+    narration = explain_drain(name, tuple(map(turn.plan.name, queue))) if queue else explain_nothing_to_drain(name)
     turn.record(narration, phase=Phase.PRE_CHECK, subject=node_id, before="up", after="paused")
-    cause = turn.cause
-    for vm in turn.state.vms:
+    for vm in turn.with_same_cause(turn.state.vms):
         if vm.node == node_id and vm.condition is VmCondition.RUNNING and vm.id not in turn.plan.group_index:
-            turn.cause = cause
-            narration, state = explain_not_moved_along(turn.plan.name(vm.id), name), vm.condition.value
-            turn.record(narration, phase=Phase.PRE_CHECK, subject=vm.id, before=state, after=state)
-    turn.cause = cause
-    turn.call(MoveNext(), Priority.WORKLOAD)
-
-
-def _refuse_drain(turn: EventContext, node_id: str) -> None:
-    """Refuse to drain a node that is not a cluster member."""
-    turn.conclude(node_id, Outcome.REFUSED)
-    name, state = turn.plan.name(node_id), turn.state.node(node_id).condition.value
-    turn.record(explain_not_drained(name), phase=Phase.PRE_CHECK, subject=node_id, before=state, after=state)
+            turn.record(explain_not_moved_along(turn.plan.name(vm.id), name), phase=Phase.PRE_CHECK, subject=vm.id)
+    turn.call(MoveNext())
 
 
 def _running_groups(state: ClusterState) -> tuple[str, ...]:
@@ -361,9 +333,9 @@ def _failback(turn: EventContext) -> None:
         narration = explain_manual_failback(tuple(map(turn.plan.name, away)), skips_window=bool(waiting))
     else:
         narration = explain_all_home()
-    turn.record(narration, phase=Phase.PRE_CHECK, subject="cluster", before="–", after="–")
+    turn.record(narration, phase=Phase.PRE_CHECK, subject="cluster", before="–")
     fail_volumes_back(turn)
-    turn.call(MoveNext(), Priority.WORKLOAD)
+    turn.call(MoveNext())
 
 
 def fail_back(turn: EventContext, vm_id: str, target: str) -> None:
@@ -416,7 +388,7 @@ def _refusal_reason(turn: EventContext, vm_id: str, target: str) -> Message | No
         return msg("it is already running on {node}", node=plan.name(target))
     if target not in plan.possible_owners(vm_id):
         return msg("{node} is not among its possible owners", node=plan.name(target))
-    if turn.state.procedure_of(vm_id) is not None:
+    if turn.procedure_of(vm_id) is not None:
         return msg("another operation on it is in progress")
     group = turn.group(vm_id)
     if group is not None and group.faults:
@@ -428,17 +400,15 @@ def _refuse(turn: EventContext, vm_id: str, reason: Message) -> None:
     _refuse_with(turn, vm_id, explain_refusal(turn.plan.name(vm_id), reason, is_vm=turn.plan.is_vm(vm_id)))
 
 
-def _refuse_with(turn: EventContext, vm_id: str, narration: Narration) -> None:
-    turn.conclude(vm_id, Outcome.REFUSED)
-    state = turn.vm(vm_id).condition.value
-    turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, before=state, after=state)
+def _refuse_with(turn: EventContext, subject: str, narration: Narration) -> None:
+    turn.conclude(subject, Outcome.REFUSED)
+    turn.record(narration, phase=Phase.PRE_CHECK, subject=subject)
 
 
 def _stages(turn: EventContext, vm_id: str, target: str, kind: ProcedureKind, *, rate_bps: int) -> tuple[Stage, ...]:
     """Return the stages after the prechecks; none if the network or the storage would fail them."""
     plan, state = turn.plan, turn.state
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     held = turn.vm(vm_id).assigned_mib
     roles = planned_roles(plan, state, vm_id, target)
     if planned_obstacle(plan, state, vm_id, target, in_time=True) is not None:

@@ -16,8 +16,8 @@ from designer.engine.narration.pool import (
     explain_no_room,
     explain_offline,
     explain_online,
-    explain_repair,
     explain_repair_end,
+    explain_repair_start,
 )
 from designer.model.design import Design
 from designer.model.pool import StoragePool
@@ -59,20 +59,18 @@ def record_without_room(turn: EventContext, down: Down) -> None:
 
 def evaluate_pool(turn: EventContext) -> None:
     """Follow the cluster's membership: take the volumes offline or online, mark absent copies, and repair."""
-    cause = turn.cause
-    for pool in turn.plan.design.pools:
+    for pool in turn.with_same_cause(turn.plan.design.pools):
         _interrupt_repair(turn, pool)
         if turn.state.quorum.settled:
             _switch_volumes(turn, pool)
             _mark_absent(turn, pool)
             _start_repair(turn, pool)
-        turn.cause = cause
 
 
 def begin_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of a repair."""
     node, of_drive = turn.plan.name(procedure.target), stage.trigger == _DRIVE
-    narration = explain_repair(node, of_drive=of_drive, volume_kib=stage.volume_kib, time_us=stage.duration_us)
+    narration = explain_repair_start(node, of_drive=of_drive, volume_kib=stage.volume_kib, time_us=stage.duration_us)
     turn.record_stage(narration, stage, subject=procedure.subject, before="Degraded", after="In Service")
 
 
@@ -112,7 +110,7 @@ def _mark_absent(turn: EventContext, pool: StoragePool) -> None:
 
 def _interrupt_repair(turn: EventContext, pool: StoragePool) -> None:
     """End a repair that has lost its source or target, or whose rate has changed."""
-    running = turn.state.procedure_of(pool.id)
+    running = turn.procedure_of(pool.id)
     if running is None:
         return
     node = turn.state.node(running.target)
@@ -122,7 +120,7 @@ def _interrupt_repair(turn: EventContext, pool: StoragePool) -> None:
 
 
 def _start_repair(turn: EventContext, pool: StoragePool) -> None:
-    if turn.state.procedure_of(pool.id) is not None:
+    if turn.procedure_of(pool.id) is not None:
         return
     for node in _nodes_of(turn, pool):
         job = _job_of(turn, node)

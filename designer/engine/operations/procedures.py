@@ -26,8 +26,7 @@ from designer.engine.cluster.pausing import await_storage, end_volume_failover, 
 from designer.engine.cluster.restart_policy import retry_resource
 from designer.engine.cluster.waits import hold_for_regroup, hold_for_update
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
-from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import Advance, EvaluateGroups, EvaluateStorage, MoveNext
+from designer.engine.kernel.events import Advance, MoveNext
 from designer.engine.kernel.queries import are_connected
 from designer.engine.kernel.state import MOVEMENTS, Act, Procedure, ProcedureKind, Stage
 from designer.engine.kernel.timeline import Outcome
@@ -59,8 +58,7 @@ def advance(turn: EventContext, serial: int, index: int | None = None) -> None:
         _ACTS[stage.act](turn, moved, stage)
         # Failures during the cleanup were deferred because the VM was migrating; apply them now.
         missed = moved.kind in MOVEMENTS and turn.down != Down()
-        turn.call(EvaluateStorage(parts=missed), Priority.STORAGE)
-        turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+        turn.reevaluate(parts=missed)
         return
     turn.put_procedure(moved)
     _ACTS[stage.act](turn, moved, stage)
@@ -84,62 +82,34 @@ def _wait(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
 def _clean_up(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     turn.put_procedure(replace(procedure, reserved_mib=0))
     heard = are_connected(turn.plan, turn.state, procedure.source, procedure.target)
-    narration = explain_cleanup(
-        turn.plan.name(procedure.subject),
-        turn.plan.name(procedure.source),
-        heard=heard,
-        is_vm=turn.plan.is_vm(procedure.subject),
-    )
+    vm, source = map(turn.plan.name, (procedure.subject, procedure.source))
+    narration = explain_cleanup(vm, source, heard=heard, is_vm=turn.plan.is_vm(procedure.subject))
     turn.record_stage(narration, stage, subject=procedure.subject, before="running")
 
 
 def _finish(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """End a migration, the restart attempts of a failed disk, or the wait for a retry or failback window."""
-    if procedure.kind is ProcedureKind.RETRY:
+    if procedure.kind in {ProcedureKind.RETRY, ProcedureKind.FAILBACK}:
         group = next(group for group in turn.state.groups if group.id == procedure.subject)
-        before = turn.vm(group.vm).condition.value
-        turn.record(
-            explain_retry(turn.plan.name(group.vm)), phase=stage.phase, subject=group.vm, before=before, after=before
-        )
+        explain = explain_retry if procedure.kind is ProcedureKind.RETRY else explain_failback_window
+        turn.record(explain(turn.plan.name(group.vm)), phase=stage.phase, subject=group.vm)
         if stage.resource is not None:
             retry_resource(turn, group, stage.resource)
-        return
-    if procedure.kind is ProcedureKind.FAILBACK:
-        group = next(group for group in turn.state.groups if group.id == procedure.subject)
-        before = turn.vm(group.vm).condition.value
-        turn.record(
-            explain_failback_window(turn.plan.name(group.vm)),
-            phase=stage.phase,
-            subject=group.vm,
-            before=before,
-            after=before,
-        )
         return
     if procedure.kind is ProcedureKind.RESTART:
         end_tries(turn, procedure, stage)
         return
     vm_id, plan = procedure.subject, turn.plan
+    vm, source, target = map(plan.name, (vm_id, procedure.source, procedure.target))
     if procedure.source == procedure.target:
         turn.conclude(vm_id, Outcome.FAILED)
-        node = plan.name(procedure.source)
-        turn.record(
-            explain_rollback_end(plan.name(vm_id), node, is_vm=plan.is_vm(vm_id)),
-            phase=stage.phase,
-            subject=vm_id,
-            before="running",
-            after="running",
-        )
+        narration = explain_rollback_end(vm, source, is_vm=plan.is_vm(vm_id))
+        turn.record(narration, phase=stage.phase, subject=vm_id, before="running")
     else:
         turn.conclude(vm_id, Outcome.COMPLETED)
-        before, after = plan.name(procedure.source), plan.name(procedure.target)
-        turn.record(
-            explain_completion(plan.name(vm_id), after, is_vm=plan.is_vm(vm_id)),
-            phase=stage.phase,
-            subject=vm_id,
-            before=before,
-            after=after,
-        )
-    turn.call(MoveNext(), Priority.WORKLOAD)
+        narration = explain_completion(vm, target, is_vm=plan.is_vm(vm_id))
+        turn.record(narration, phase=stage.phase, subject=vm_id, before=source, after=target)
+    turn.call(MoveNext())
 
 
 def _rejoin(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts

@@ -42,7 +42,7 @@ from designer.engine.narration.pair import (
     explain_limbo,
     explain_limbo_end,
     explain_rejection,
-    explain_resumption,
+    explain_replica_resume,
     explain_resync_interrupted,
 )
 from designer.engine.narration.storage import wording_of
@@ -100,8 +100,7 @@ def _partition_pairs(turn: EventContext, down: Down) -> None:
                 _end_limbo(turn, running)
         elif not waits:
             missing_kib = _not_copied_kib(turn, pair)
-            if running is not None:
-                turn.drop(running)
+            turn.drop_procedure_of(pair.id)
             _partition(turn, pair)
             if missing_kib:
                 _abort_resync(turn, pair, missing_kib)
@@ -130,21 +129,21 @@ def _abort_resync(turn: EventContext, pair: PairCondition, missing_kib: int) -> 
     if since_us is None or newer not in lost_stores(turn.plan.design, turn.down):
         return
     older = next(array for array in (pair.source, pair.target or "") if array != newer)
-    name, state = turn.plan.name, turn.pair(pair.id).state.value
+    name = turn.plan.name
     only_there = (missing_kib, turn.now_us - since_us)
     narration = explain_resync_interrupted(name(pair.id), name(newer), name(older), only_there)
-    turn.record(narration, phase=Phase.DETECT, subject=pair.id, before=state, after=state)
+    turn.record(narration, phase=Phase.DETECT, subject=pair.id)
 
 
 def _drop_unstarted_resync(turn: EventContext, running: Procedure) -> None:
     """Drop a requested resync whose link failed before it began."""
     turn.drop(running)
-    name, state = turn.plan.name(running.subject), turn.pair(running.subject).state.value
+    name = turn.plan.name(running.subject)
     narration = explain_rejection(
         msg("replication of {name}", name=name),
         wording_of(turn.plan.design, turn.plan.luns[running.subject]).disconnected,
     )
-    turn.record(narration, phase=Phase.DETECT, subject=running.subject, before=state, after=state)
+    turn.record(narration, phase=Phase.DETECT, subject=running.subject)
 
 
 def _partition(turn: EventContext, pair: PairCondition) -> None:
@@ -166,16 +165,13 @@ def _partition(turn: EventContext, pair: PairCondition) -> None:
     )
     turn.start(Procedure(0, ProcedureKind.RESYNC, pair.id, pair.source, pair.target or pair.source, stages))
     narration = explain_limbo(turn.plan.name(pair.id), limbo_us)
-    state = pair.state.value
-    turn.record(narration, phase=Phase.DETECT, subject=pair.id, before=state, after=state, duration_us=limbo_us)
+    turn.record(narration, phase=Phase.DETECT, subject=pair.id, duration_us=limbo_us)
 
 
 def _end_limbo(turn: EventContext, running: Procedure) -> None:
     turn.drop(running)
     turn.put_writes(replace(turn.count_writes(running.subject), held=False))
-    state = turn.pair(running.subject).state.value
-    narration = explain_limbo_end(turn.plan.name(running.subject))
-    turn.record(narration, phase=Phase.DETECT, subject=running.subject, before=state, after=state)
+    turn.record(explain_limbo_end(turn.plan.name(running.subject)), phase=Phase.DETECT, subject=running.subject)
 
 
 def _is_limbo(procedure: Procedure) -> bool:
@@ -207,9 +203,7 @@ def _suspend_consistency_groups(turn: EventContext) -> None:
         for pair in pairs:
             joined = pair.state in REPLICATING_STATES and apart
             if joined or (pair.state is PairState.PARTITIONED and suspended):
-                running = turn.procedure_of(pair.id)
-                if running is not None:
-                    turn.drop(running)
+                turn.drop_procedure_of(pair.id)
                 change_pair(turn, pair.id, PairTrigger.SUSPEND, Phase.DETECT)
 
 
@@ -234,10 +228,9 @@ def _handle_restored_links(turn: EventContext, down: Down) -> None:
             if not _is_failing_over(turn, pair.id):
                 change_pair(turn, pair.id, PairTrigger.LINE_BACK, Phase.DETECT)
         elif resumes and turn.procedure_of(pair.id) is None and not is_changing(turn, pair.id):
-            state = pair.state.value
             design, lun = turn.plan.design, turn.plan.luns[pair.id]
             narration = wording_of(design, lun).explain_resume(design, lun)
-            turn.record(narration, phase=Phase.RESYNC, subject=pair.id, before=state, after=state)
+            turn.record(narration, phase=Phase.RESYNC, subject=pair.id)
             start_copying(turn, (pair.id,), (PairTrigger.RESUME, PairTrigger.SYNCHRONIZED))
 
 
@@ -251,10 +244,7 @@ def _is_failing_over(turn: EventContext, pair_id: str) -> bool:
 def _reverse_replica(turn: EventContext, pair: PairCondition) -> None:
     """Reverse Storage Replica's direction as soon as the other side is back; it has no fixed R1 to return to."""
     if turn.procedure_of(pair.id) is None and not is_changing(turn, pair.id) and pair.id not in turn.state.no_swap:
-        state = pair.state.value
-        turn.record(
-            explain_resumption(turn.plan.name(pair.id)), phase=Phase.RESYNC, subject=pair.id, before=state, after=state
-        )
+        turn.record(explain_replica_resume(turn.plan.name(pair.id)), phase=Phase.RESYNC, subject=pair.id)
         start_copying(turn, (pair.id,), (PairTrigger.SWAP, PairTrigger.SYNCHRONIZED))
 
 
@@ -331,15 +321,14 @@ def _lose_enabler(turn: EventContext, down: Down) -> None:
             turn.drop(procedure)
             name = turn.plan.name
             narration = explain_service_back(name(procedure.subject), name(procedure.source))
-            turn.record(narration, phase=Phase.DETECT, subject=procedure.subject, before="running", after="running")
+            turn.record(narration, phase=Phase.DETECT, subject=procedure.subject, before="running")
     if not down.enablers:
         return
     for vm in turn.state.vms:
         if vm.condition is not VmCondition.RUNNING or not lacks_enabler(turn.state, vm.id, vm.node):
             continue
         if turn.procedure_of(vm.id) is None:
-            group = turn.group(vm.id)
-            assert group is not None
+            group = turn.require_group(vm.id)
             left = restarts_left(turn.plan, group, ResourceKind.ENABLER, turn.now_us)
             stages = enabler_lost(turn.plan, vm.id, vm.node, restarts=left)
             turn.start(Procedure(0, ProcedureKind.RESTART, vm.id, vm.node, vm.node, stages))

@@ -11,9 +11,8 @@ from designer.base.units import US_PER_MS
 from designer.engine.cluster.acts.pair import change_pair
 from designer.engine.cluster.redirection import redirect
 from designer.engine.kernel.compile import Plan
-from designer.engine.kernel.event_context import EventContext, Narration
-from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, MoveNext
+from designer.engine.kernel.event_context import EventContext
+from designer.engine.kernel.events import EvaluateStorage, MoveNext
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.queries import case_of, is_up, planned_decision
@@ -56,9 +55,9 @@ def move_volume(turn: EventContext, lun_id: str, node_id: str) -> None:
 
 def fail_volumes_back(turn: EventContext) -> None:
     """Move each Storage Replica CSV back to its source in the design, before the queued VMs migrate."""
-    plan, cause = turn.plan, turn.cause
+    plan = turn.plan
     done: set[str] = set()
-    for lun in plan.design.luns:
+    for lun in turn.with_same_cause(plan.design.luns):
         is_away = turn.pair(lun.id).writable != lun.writable_array
         if lun.id in done or not (is_away and plan.kinds[lun.id].stays_behind(lun)):
             continue
@@ -66,10 +65,8 @@ def fail_volumes_back(turn: EventContext) -> None:
         there = plan.design.nodes_in(plan.design.site_of(lun.writable_array))
         able = [n.id for n in there if is_up(turn.state, n.id) and lun.writable_array in case.arrays_reached(n.id)]
         if able:
-            turn.cause = cause
             done.update(_reversed(plan, turn.state, lun.id, able[0]))
             _begin(turn, lun.id, able[0])
-    turn.cause = cause
 
 
 def volume_moves(state: ClusterState) -> tuple[Procedure, ...]:
@@ -93,19 +90,18 @@ def abort_volume_move(turn: EventContext, procedure: Procedure, reason: Message)
     _give_up(turn, procedure.source, luns, reason, outcome=Outcome.FAILED if is_paused else Outcome.CANCELLED)
     if is_paused:
         _resume_io(turn, procedure)
-    turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
-    turn.call(EvaluateGroups(), Priority.AVAILABILITY)
-    turn.call(MoveNext(), Priority.WORKLOAD)
+    turn.reevaluate()
+    turn.call(MoveNext())
 
 
 def hold_volume(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Pause the I/O of the VMs on the volumes."""
     luns = _luns_of(procedure)
     for vm_id in _users(turn.plan, luns):
-        if turn.vm(vm_id).condition is VmCondition.RUNNING and turn.state.procedure_of(vm_id) is None:
+        if turn.vm(vm_id).condition is VmCondition.RUNNING and turn.procedure_of(vm_id) is None:
             turn.vm_does(vm_id, VmTrigger.STALL)
     narration = explain_io_pause(tuple(map(turn.plan.name, luns)), stage.duration_us)
-    _record(turn, procedure.source, narration, stage.phase, duration_us=stage.duration_us)
+    turn.record_stage(narration, stage, subject=procedure.source)
 
 
 def hand_volume_over(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -123,11 +119,13 @@ def hand_volume_over(turn: EventContext, procedure: Procedure, stage: Stage) -> 
         for trigger in (PairTrigger.FAIL_OVER, PairTrigger.SWAP, in_sync):
             change_pair(turn, lun_id, trigger, Phase.ROLE_CHANGE)
     for lun_id in luns or (procedure.source,):
-        _record(turn, lun_id, explain_new_owner(plan.name(lun_id), plan.name(procedure.target)), stage.phase)
+        turn.record(
+            explain_new_owner(plan.name(lun_id), plan.name(procedure.target)), phase=stage.phase, subject=lun_id
+        )
     _resume_io(turn, procedure)
     redirect(turn)
-    turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
-    turn.call(MoveNext(), Priority.WORKLOAD)
+    turn.call(EvaluateStorage(parts=True))
+    turn.call(MoveNext())
 
 
 def _begin(turn: EventContext, lun_id: str, node_id: str) -> bool:
@@ -148,7 +146,7 @@ def _begin(turn: EventContext, lun_id: str, node_id: str) -> bool:
         stages.append(Stage(Phase.ROLE_CHANGE, Act.HOLD_VOLUME, pause_us))
     stages.append(Stage(Phase.ONLINE, Act.OWN_VOLUME, node=node_id))
     narration = explain_request(tuple(map(plan.name, luns or (lun_id,))), plan.name(node_id), reverses=bool(luns))
-    _record(turn, lun_id, narration, Phase.PRE_CHECK, duration_us=check_us)
+    turn.record(narration, phase=Phase.PRE_CHECK, subject=lun_id, duration_us=check_us)
     turn.start(Procedure(0, ProcedureKind.VOLUME, _SUBJECT.format(lun_id), lun_id, node_id, tuple(stages)))
     return True
 
@@ -234,21 +232,18 @@ def _resume_io(turn: EventContext, procedure: Procedure) -> None:
     held = [
         vm_id
         for vm_id in _users(turn.plan, luns)
-        if turn.vm(vm_id).condition is VmCondition.STALLED and turn.state.procedure_of(vm_id) is None
+        if turn.vm(vm_id).condition is VmCondition.STALLED and turn.procedure_of(vm_id) is None
     ]
     for vm_id in held:
         turn.vm_does(vm_id, VmTrigger.UNSTALL)
     if held:
-        _record(turn, procedure.source, explain_io_resumption(tuple(map(turn.plan.name, luns))), Phase.RESUME)
+        turn.record(
+            explain_io_resumption(tuple(map(turn.plan.name, luns))), phase=Phase.RESUME, subject=procedure.source
+        )
 
 
 def _give_up(turn: EventContext, lun_id: str, luns: tuple[str, ...], reason: Message, *, outcome: Outcome) -> None:
     staying = _users(turn.plan, luns)
     turn.set(queue=tuple(vm_id for vm_id in turn.state.queue if vm_id not in staying))
     turn.conclude(lun_id, outcome)
-    _record(turn, lun_id, explain_not_moved((turn.plan.name(lun_id),), reason), Phase.PRE_CHECK)
-
-
-def _record(turn: EventContext, lun_id: str, narration: Narration, phase: Phase, *, duration_us: int = 0) -> None:
-    state = turn.pair(lun_id).state.value
-    turn.record(narration, phase=phase, subject=lun_id, before=state, after=state, duration_us=duration_us)
+    turn.record(explain_not_moved((turn.plan.name(lun_id),), reason), phase=Phase.PRE_CHECK, subject=lun_id)

@@ -9,7 +9,7 @@ its new share and the later rounds are replanned, because each round sends the p
 Shares are derived from the state alone.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n
@@ -27,12 +27,12 @@ from designer.engine.kernel.memory_copy import (
     rest_us,
     stream_share_bps,
 )
+from designer.engine.kernel.stages import copy_stages
 from designer.engine.kernel.state import (
     MOVEMENTS,
     Act,
     ClusterState,
     PairCondition,
-    Phase,
     Procedure,
     ProcedureKind,
     Stage,
@@ -240,15 +240,8 @@ def _replanned(turn: EventContext, procedure: Procedure, rate_bps: int) -> Proce
         number = previous.round + 1
     else:
         copy, number = plan_copy(plan, procedure.subject, held, mbit), 1
-    stages = (*procedure.stages[:index], *_copy_stages(plan, copy, number), *_after_copy(procedure))
+    stages = (*procedure.stages[:index], *copy_stages(plan, copy, number), *_after_copy(procedure))
     return replace(procedure, stages=stages, rate_bps=rate_bps)
-
-
-def _copy_stages(plan: Plan, copy: CopyPlan, first: int) -> Iterator[Stage]:
-    for number, copy_round in enumerate(copy.rounds, start=first):
-        yield Stage(Phase.MEMORY, Act.SEND, copy_round.time_us, round=number, volume_kib=copy_round.volume_kib)
-    pause_us = plan.timings.final_state_ms * US_PER_MS + copy.rest.time_us
-    yield Stage(Phase.STOP_AND_COPY, Act.PAUSE, pause_us, volume_kib=copy.rest.volume_kib)
 
 
 def _after_copy(procedure: Procedure) -> tuple[Stage, ...]:
@@ -273,13 +266,10 @@ def _reschedule(turn: EventContext, procedure: Procedure, rate_bps: int, *, shar
     now = changed.stages[changed.index]
     turn.call(Advance(changed.serial, changed.index), PRIORITY_OF[changed.kind], now.duration_us)
     left = changed.left_kib if changed.kind is ProcedureKind.RESYNC else now.volume_kib
-    state = _state_of(turn, changed)
     narration = explain_bandwidth_share(
         turn.plan.name(changed.subject), left, rate_text_of(rate_bps), _share_reason(turn, sharing)
     )
-    turn.record(
-        narration, phase=now.phase, subject=changed.subject, before=state, after=state, duration_us=now.duration_us
-    )
+    turn.record(narration, phase=now.phase, subject=changed.subject, duration_us=now.duration_us)
 
 
 def _reschedule_round(turn: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
@@ -293,7 +283,7 @@ def _reschedule_round(turn: EventContext, procedure: Procedure, stage: Stage, ra
     copy = plan_rest(turn.plan, procedure.subject, held, rate_bps / BPS_PER_MBIT, progress=progress)
     stages = (
         *procedure.stages[: procedure.index],
-        *_copy_stages(turn.plan, copy, stage.round),
+        *copy_stages(turn.plan, copy, stage.round),
         *_after_copy(procedure),
     )
     return replace(procedure, stages=stages, since_us=turn.now_us, rate_bps=rate_bps)
@@ -308,8 +298,7 @@ def _reschedule_blackout(turn: EventContext, procedure: Procedure, stage: Stage,
     left_kib = stage.volume_kib - sent_part(stage, elapsed_us, turn.plan)
     pause_us = rest_us(turn.plan, left_kib, rate_bps / BPS_PER_MBIT) + final_us
     now = replace(stage, duration_us=pause_us, volume_kib=left_kib)
-    stages = (*procedure.stages[: procedure.index], now, *procedure.stages[procedure.index + 1 :])
-    return replace(procedure, stages=stages, since_us=turn.now_us, rate_bps=rate_bps)
+    return replace(procedure.with_stage(now), since_us=turn.now_us, rate_bps=rate_bps)
 
 
 def sent_part(stage: Stage, elapsed_us: int, plan: Plan) -> int:
@@ -336,17 +325,17 @@ def _begin_drain(turn: EventContext, procedure: Procedure, stage: Stage) -> Proc
     """Size the drain stage by the pair's unreplicated data and time it at its bandwidth share."""
     assert stage.pair is not None
     if procedure.kind not in MOVEMENTS and turn.pair(stage.pair).state not in R2_WRITABLE:
-        return _with_stage(procedure, replace(stage, duration_us=0))  # another group has failed this volume back
+        return procedure.with_stage(replace(stage, duration_us=0))  # another group has failed this volume back
     volume = drain_kib(turn.plan, turn.state, stage.pair, turn.now_us)
     volume += saved_kib(turn.plan, turn.state, procedure.subject, procedure.stages[: procedure.index + 1])
     begun = replace(stage, volume_kib=volume, duration_us=1)  # any duration makes it an active transfer
-    procedure = _with_stage(procedure, begun)
+    procedure = procedure.with_stage(begun)
     turn.put_procedure(procedure)
     rate = current_shares(turn.plan, turn.state, turn.now_us).get(procedure.serial, 0)
     time_us = copy_us(volume, rate // BITS_PER_KIB)
     if _will_time_out(procedure):
         time_us = min(time_us, stage.duration_us)
-    return replace(_with_stage(procedure, replace(begun, duration_us=time_us)), rate_bps=rate)
+    return replace(procedure.with_stage(replace(begun, duration_us=time_us)), rate_bps=rate)
 
 
 def _reschedule_drain(turn: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
@@ -355,24 +344,18 @@ def _reschedule_drain(turn: EventContext, procedure: Procedure, stage: Stage, ra
         return None
     left_kib = stage.volume_kib - stage.volume_kib * (turn.now_us - procedure.since_us) // stage.duration_us
     timed = replace(stage, volume_kib=left_kib, duration_us=copy_us(left_kib, rate_bps // BITS_PER_KIB))
-    return replace(_with_stage(procedure, timed), since_us=turn.now_us, rate_bps=rate_bps)
+    return replace(procedure.with_stage(timed), since_us=turn.now_us, rate_bps=rate_bps)
 
 
 def _will_time_out(procedure: Procedure) -> bool:
     return procedure.stages[procedure.index + 1].act is Act.TERMINATE
 
 
-def _with_stage(procedure: Procedure, stage: Stage) -> Procedure:
-    index = procedure.index
-    return replace(procedure, stages=(*procedure.stages[:index], stage, *procedure.stages[index + 1 :]))
-
-
 def _reschedule_resync(turn: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
     elapsed_us = turn.now_us - procedure.since_us
     left_kib = procedure.left_kib - procedure.left_kib * elapsed_us // stage.duration_us
     timed = replace(stage, duration_us=copy_us(left_kib, rate_bps // BITS_PER_KIB))
-    stages = (*procedure.stages[: procedure.index], timed, *procedure.stages[procedure.index + 1 :])
-    return replace(procedure, stages=stages, since_us=turn.now_us, rate_bps=rate_bps, left_kib=left_kib)
+    return replace(procedure.with_stage(timed), since_us=turn.now_us, rate_bps=rate_bps, left_kib=left_kib)
 
 
 def rate_text_of(rate_bps: int) -> Message:
@@ -392,9 +375,3 @@ def _share_reason(turn: EventContext, sharing: int) -> Message:
             "No other transfer is in progress; it gets all the bandwidth the link provides in its current state."
         )
     return msg("No other transfer is in progress, so it gets the full bandwidth.")
-
-
-def _state_of(turn: EventContext, procedure: Procedure) -> str:
-    if procedure.kind is ProcedureKind.RESYNC:
-        return turn.pair(procedure.subject).state.value
-    return turn.vm(procedure.subject).condition.value

@@ -21,9 +21,8 @@ def start_copying(turn: EventContext, pair_ids: Sequence[str], triggers: Sequenc
     """
     counts = {pair_id: changed_kib(turn.count_writes(pair_id), turn.plan.luns[pair_id]) for pair_id in pair_ids}
     for pair_id, volume in counts.items():
-        running, pair = turn.procedure_of(pair_id), turn.pair(pair_id)
-        if running is not None:
-            turn.drop(running)
+        pair = turn.pair(pair_id)
+        turn.drop_procedure_of(pair_id)
         time_us = copy_us(volume, line_kib_s(turn.plan, turn.state, pair, copying=pair_ids))
         stages = resync(pair_id, triggers, time_us)
         ends = (pair.source, pair.target or pair.source)

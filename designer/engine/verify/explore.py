@@ -24,8 +24,8 @@ from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan, compile_design
 from designer.engine.kernel.event_queue import Entry, EventQueue, Priority
 from designer.engine.kernel.events import Event, Fail, Repair, RequestMovement
-from designer.engine.kernel.safety import ON_A_NODE, violations
-from designer.engine.kernel.state import ClusterState, VmCondition, VmState
+from designer.engine.kernel.safety import violations
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, VmCondition, VmState
 from designer.engine.kernel.state_key import StateKeys, expiry_us, pending_events
 from designer.engine.kernel.write_accounting import wholly_stale
 from designer.engine.run import due_at_start, outcome_history, outcome_of

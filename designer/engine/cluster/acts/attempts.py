@@ -3,10 +3,9 @@
 from dataclasses import replace
 
 from designer.base.texts import msg
-from designer.engine.cluster.pausing import pause_instead, time_out
+from designer.engine.cluster.pausing import pause_instead, turn_off
 from designer.engine.cluster.restart_policy import fail_resource, hold, take_down_with
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
@@ -24,6 +23,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.active_active import explain_no_side_serves
+from designer.engine.narration.faults import explain_stall
 from designer.engine.narration.group import (
     explain_disk_back,
     explain_given_up,
@@ -35,6 +35,7 @@ from designer.engine.narration.group import (
     explain_stop,
     status_text,
 )
+from designer.engine.narration.pausing import TIMED_OUT
 from designer.engine.narration.restarts import explain_resource_fault, explain_resource_retry
 from designer.model.workload import RestartAction
 from designer.storage.access import reachable_arrays
@@ -44,16 +45,7 @@ def stall(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Stall a VM on its disk until the I/O timeout."""
     vm_id = procedure.subject
     turn.vm_does(vm_id, VmTrigger.STALL)
-    narration = explain_stop(
-        turn.plan.name(vm_id),
-        msg(
-            "The disk of {vm} does not respond on {node}",
-            vm=turn.plan.name(vm_id),
-            node=turn.plan.name(procedure.source),
-        ),
-        msg("The node cannot access a writable copy; its I/O waits until the timeout."),
-        StepKind.VM_STALLED,
-    )
+    narration = explain_stall(turn.plan.name(vm_id), turn.plan.name(procedure.source))
     turn.record_stage(narration, stage, subject=vm_id, before="running", after="stalled")
 
 
@@ -68,8 +60,8 @@ def recover_disk(turn: EventContext, procedure: Procedure) -> None:
     _fail_pending_attempt(turn, vm_id, ResourceKind.DISK)
     _take_down(turn, vm_id, failed=None)
     narration = explain_disk_back(name(vm_id), name(turn.vm(vm_id).node))
-    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed", after="failed")
-    turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed")
+    turn.call(EvaluateGroups())
 
 
 def fail_or_pause(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -80,10 +72,10 @@ def fail_or_pause(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
         if group is not None and stage.resource is not None and stage.resource in group.faults:
             narration = explain_resource_fault(turn, vm_id, stage.resource)
             fail_resource(turn, vm_id, stage.resource, narration, phase=Phase.DETECT)
-        turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
+        turn.call(EvaluateStorage(parts=True))
         return
     if turn.vm(vm_id).condition is VmCondition.PAUSED_CRITICAL:
-        time_out(turn, vm_id)
+        turn_off(turn, vm_id, TIMED_OUT)
         return
     if pause_instead(turn, procedure):
         return
@@ -135,11 +127,11 @@ def try_again(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if stage.node != group.owner:
         _take_down(turn, vm_id, failed=None)
         turn.own(vm_id, stage.node)
-        turn.put_group(with_failover(plan, turn.state.groups[plan.group_index[vm_id]], turn.now_us))
+        turn.put_group(with_failover(plan, turn.require_group(vm_id), turn.now_us))
         _bring_providers(turn, vm_id, kind)
     else:
-        turn.put_group(with_restart(turn.state.groups[plan.group_index[vm_id]], kind, turn.now_us))
-    if not plan.chain(vm_id).admits(kind, turn.state.groups[plan.group_index[vm_id]].online):
+        turn.put_group(with_restart(turn.require_group(vm_id), kind, turn.now_us))
+    if not plan.chain(vm_id).admits(kind, turn.require_group(vm_id).online):
         return  # one of its dependencies has failed too
     turn.resource_does(vm_id, kind, ResourceTrigger.BRING_ONLINE)
     narration = explain_resource_retry(kind.value, plan.name(vm_id), plan.name(stage.node))
@@ -151,20 +143,17 @@ def restart_service(turn: EventContext, procedure: Procedure, stage: Stage) -> N
     """Restart a resource's service while the resource and its dependents stay online."""
     assert stage.resource is not None
     vm_id, name = procedure.subject, turn.plan.name
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     turn.put_group(with_restart(group, stage.resource, turn.now_us))
     label = status_text(stage.resource, ResourceStatus.ONLINE)
-    narration = explain_service_restart(name(vm_id), name(procedure.source))
-    turn.record_stage(narration, stage, subject=vm_id, before=label)
+    turn.record_stage(explain_service_restart(name(vm_id), name(procedure.source)), stage, subject=vm_id, before=label)
 
 
 def _bring_providers(turn: EventContext, vm_id: str, key: str) -> None:
     """Bring the dependencies of a resource online, providers first."""
     chain = turn.plan.chain(vm_id)
     for provider in chain.upwards:
-        group = turn.group(vm_id)
-        assert group is not None
+        group = turn.require_group(vm_id)
         needed = provider in chain.providers_of(key) and provider not in group.faults
         if needed and provider not in group.online and chain.admits(provider, group.online):
             turn.resource_does(vm_id, provider, ResourceTrigger.BRING_ONLINE)
@@ -197,7 +186,7 @@ def end_tries(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         narration = explain_no_side_serves(name(vm_id), name(procedure.source))
     elif only_here and _has_unreachable_disk(turn, vm_id):
         narration = explain_no_copy_reached(name(vm_id), name(procedure.source))
-    turn.record(narration, phase=stage.phase, subject=vm_id, before="failed", after="failed")
+    turn.record(narration, phase=stage.phase, subject=vm_id, before="failed")
 
 
 def _is_served_to_no_node(turn: EventContext, vm_id: str) -> bool:
@@ -227,5 +216,5 @@ def _is_left_failed(turn: EventContext, vm_id: str, kind: ResourceKind) -> bool:
     narration = explain_left_failed(
         turn.plan.name(vm_id), turn.plan.resource_name(vm_id, kind), turn.plan.name(group.owner)
     )
-    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed", after="failed")
+    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed")
     return True

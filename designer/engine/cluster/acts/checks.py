@@ -6,8 +6,6 @@ from designer.base.texts import Message, msg
 from designer.base.units import memory_text
 from designer.engine.cluster.movement_endings import cancel
 from designer.engine.kernel.event_context import EventContext, Narration
-from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.memory_copy import boot_node, migration_way
 from designer.engine.kernel.queries import is_up, movement_obstacle, vms_on
 from designer.engine.kernel.state import Procedure, ProcedureKind, Stage, VmCondition
@@ -29,13 +27,8 @@ def check_state(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         problem = msg("{node} is not currently a cluster member", node=name(procedure.source))
     elif turn.vm(vm).condition is not VmCondition.RUNNING:
         problem = msg("{vm} is not in the Running state", vm=name(vm))
-    _record_or_cancel(
-        turn,
-        procedure,
-        stage,
-        explain_state_check(name(vm), name(procedure.source), name(target)),
-        problem=problem,
-    )
+    narration = explain_state_check(name(vm), name(procedure.source), name(target))
+    _record_or_cancel(turn, procedure, stage, narration, problem=problem)
 
 
 def check_hosts(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -85,8 +78,6 @@ def _record_or_cancel(
     if problem is not None:
         cancel(turn, procedure, problem, phase=stage.phase)
         # Failures during the checks were deferred because the VM was migrating; apply them now.
-        turn.call(EvaluateStorage(parts=turn.down != Down()), Priority.STORAGE)
-        turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+        turn.reevaluate(parts=turn.down != Down())
         return
-    state = turn.vm(procedure.subject).condition.value
-    turn.record_stage(narration, stage, subject=procedure.subject, before=state)
+    turn.record_stage(narration, stage, subject=procedure.subject)

@@ -6,16 +6,15 @@ from designer.base.texts import msg
 from designer.engine.cluster.movement_endings import roll_back_or_fail, start_roll_back
 from designer.engine.cluster.restart_policy import fail_resource
 from designer.engine.kernel.event_context import EventContext, Narration
-from designer.engine.kernel.event_queue import Priority
-from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, MoveNext
+from designer.engine.kernel.events import MoveNext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.pending_timeout import is_deadlock, limit_us
 from designer.engine.kernel.queries import has_storage, is_up, planned_obstacle
 from designer.engine.kernel.restart_limits import with_failover
-from designer.engine.kernel.safety import ON_A_NODE
 from designer.engine.kernel.state import (
     MOVEMENTS,
+    ON_A_NODE,
     Act,
     GroupState,
     Phase,
@@ -42,8 +41,7 @@ def move_resource(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     assert stage.resource is not None
     assert stage.trigger is not None
     plan, vm_id = turn.plan, procedure.subject
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     before = next(resource.status for resource in group.resources if resource.kind == stage.resource)
     trigger = ResourceTrigger(stage.trigger)
     if _is_skipped(turn, group, stage.resource, trigger):
@@ -53,23 +51,16 @@ def move_resource(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
         return
     status = turn.resource_does(vm_id, stage.resource, trigger)
     name = plan.resource_name(vm_id, stage.resource)
-    narration = explain_resource_change(
-        plan.name(vm_id),
-        plan.name(group.owner),
-        stage.resource,
-        stage.trigger,
-        phase=stage.phase,
-        name=name,
-        is_vm=plan.is_vm(vm_id),
-    )
-    turn.record(
-        narration,
-        phase=stage.phase,
-        subject=vm_id,
-        before=status_text(name, before),
-        after=status_text(name, status),
-        duration_us=stage.duration_us,
-    )
+    narration = explain_change(turn, vm_id, stage.resource, trigger, phase=stage.phase)
+    old, new = status_text(name, before), status_text(name, status)
+    turn.record_stage(narration, stage, subject=vm_id, before=old, after=new)
+
+
+def explain_change(turn: EventContext, vm_id: str, key: str, trigger: ResourceTrigger, *, phase: Phase) -> Narration:
+    """Explain a transition of a resource on the node that owns its group."""
+    plan = turn.plan
+    vm, node, name = plan.name(vm_id), plan.name(turn.require_group(vm_id).owner), plan.resource_name(vm_id, key)
+    return explain_resource_change(vm, node, key, trigger, phase=phase, name=name, is_vm=plan.is_vm(vm_id))
 
 
 def _is_skipped(turn: EventContext, group: GroupState, key: str, trigger: ResourceTrigger) -> bool:
@@ -87,19 +78,22 @@ def _fail_while_pending(
 ) -> None:
     """Fail a resource that is coming online; the procedure continues if the VM does not depend on it."""
     vm_id = procedure.subject
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     to_come = {stage.resource for stage in procedure.stages[procedure.index + 1 :] if stage.resource is not None}
     if any(stage.act is Act.RUNNING for stage in procedure.stages[procedure.index + 1 :]):
         to_come.add(ResourceKind.VM)
     wanted = (to_come | group.online) - {key}
     if key != ResourceKind.VM and ResourceKind.VM in turn.plan.chain(vm_id).left_standing(wanted):
-        turn.resource_does(vm_id, key, ResourceTrigger.FAIL)
-        name = turn.plan.resource_name(vm_id, key)
-        before, after = status_text(name, ResourceStatus.ONLINE_PENDING), status_text(name, ResourceStatus.FAILED)
-        turn.record(narration, phase=procedure.phase or Phase.RESTART, subject=vm_id, before=before, after=after)
+        _fail_attempt(turn, vm_id, key, narration, phase=procedure.phase or Phase.RESTART)
         return
     end_in_failure(turn, procedure, key, narration, is_late=is_late)
+
+
+def _fail_attempt(turn: EventContext, vm_id: str, key: str, narration: Narration, *, phase: Phase) -> None:
+    turn.resource_does(vm_id, key, ResourceTrigger.FAIL)
+    name = turn.plan.resource_name(vm_id, key)
+    before, after = status_text(name, ResourceStatus.ONLINE_PENDING), status_text(name, ResourceStatus.FAILED)
+    turn.record(narration, phase=phase, subject=vm_id, before=before, after=after)
 
 
 def end_in_failure(
@@ -114,21 +108,18 @@ def end_in_failure(
         back = is_up(state, procedure.source) and has_storage(plan, state, vm_id, procedure.source)
         starting = turn.vm(vm_id).condition is VmCondition.STARTING
         if procedure.source != procedure.target and back and not starting:
-            phase, name = procedure.phase or Phase.ONLINE, plan.resource_name(vm_id, key)
-            turn.resource_does(vm_id, key, ResourceTrigger.FAIL)
-            before, after = status_text(name, ResourceStatus.ONLINE_PENDING), status_text(name, ResourceStatus.FAILED)
-            turn.record(saying, phase=phase, subject=vm_id, before=before, after=after)
+            _fail_attempt(turn, vm_id, key, saying, phase=procedure.phase or Phase.ONLINE)
+            name = plan.resource_name(vm_id, key)
             reason = msg("{resource} did not come online on {node}", resource=name, node=plan.name(procedure.target))
             start_roll_back(turn, procedure, reason)
             return
         if turn.vm(vm_id).condition in ON_A_NODE:
             turn.vm_does(vm_id, VmTrigger.CRASH)
         turn.conclude(vm_id, Outcome.FAILED)
-        turn.call(MoveNext(), Priority.WORKLOAD)
+        turn.call(MoveNext())
     turn.drop(procedure)
     fail_resource(turn, vm_id, key, saying, phase=procedure.phase or Phase.RESTART, is_late=is_late)
-    turn.call(EvaluateStorage(parts=True), Priority.STORAGE)
-    turn.call(EvaluateGroups(), Priority.AVAILABILITY)
+    turn.reevaluate()
 
 
 def terminate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -138,8 +129,7 @@ def terminate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """
     assert stage.resource is not None
     vm_id, key, plan = procedure.subject, stage.resource, turn.plan
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     resource = group.resource(key)
     if resource is None or resource.status not in {ResourceStatus.ONLINE_PENDING, ResourceStatus.OFFLINE_PENDING}:
         return  # it was skipped because its dependencies are not online
@@ -171,17 +161,14 @@ def take_down_rest(turn: EventContext, procedure: Procedure, stage: Stage) -> No
     """Take the remaining and failed resources offline, so that the group can change owner."""
     vm_id, plan = procedure.subject, turn.plan
     turn.resources_do(vm_id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
-    before = turn.vm(vm_id).condition.value
-    narration = explain_group_offline(plan.name(vm_id), plan.name(procedure.source))
-    turn.record(narration, phase=stage.phase, subject=vm_id, before=before, after=before)
+    turn.record(explain_group_offline(plan.name(vm_id), plan.name(procedure.source)), phase=stage.phase, subject=vm_id)
 
 
 def hand_over(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Move the group to the stage's node, or roll back if that node cannot take it."""
     assert stage.node is not None
     plan, vm_id, state = turn.plan, procedure.subject, turn.state
-    group = turn.group(vm_id)
-    assert group is not None
+    group = turn.require_group(vm_id)
     if procedure.kind in MOVEMENTS:
         problem = planned_obstacle(plan, state, vm_id, stage.node)
         if not is_up(state, stage.node):
@@ -192,7 +179,7 @@ def hand_over(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     if group.owner == stage.node:
         return
     turn.own(vm_id, stage.node)
-    moved = replace(turn.state.groups[plan.group_index[vm_id]], left_by="", held_by="", held_since_us=0)
+    moved = replace(turn.require_group(vm_id), left_by="", held_by="", held_since_us=0)
     if procedure.kind is ProcedureKind.RESTART:
         turn.put_group(with_failover(plan, moved, turn.now_us))
     else:

@@ -4,14 +4,14 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.base.units import US_PER_MS
-from designer.engine.cluster.acts.group import end_in_failure
+from designer.engine.cluster.acts.group import end_in_failure, explain_change
 from designer.engine.cluster.movement_endings import cancel
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.memory_copy import migration_way
 from designer.engine.kernel.state import MOVEMENTS, Procedure, ResourceKind, Stage, VmCondition
-from designer.engine.narration.group import explain_boot, explain_resource_change, explain_running
+from designer.engine.narration.group import explain_boot, explain_running
 from designer.engine.narration.movement import (
     explain_pause,
     explain_restore,
@@ -80,13 +80,8 @@ def shut_down(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     vm_id = procedure.subject
     turn.vm_does(vm_id, VmTrigger.SHUT_DOWN)
     turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.TAKE_OFFLINE)
-    turn.record_stage(
-        explain_shutdown(turn.plan.name(vm_id), is_vm=turn.plan.is_vm(vm_id)),
-        stage,
-        subject=vm_id,
-        before="running",
-        after="stopping",
-    )
+    narration = explain_shutdown(turn.plan.name(vm_id), is_vm=turn.plan.is_vm(vm_id))
+    turn.record_stage(narration, stage, subject=vm_id, before="running", after="stopping")
 
 
 def switch_off(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -95,31 +90,14 @@ def switch_off(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     before = turn.vm(vm_id).condition.value
     turn.vm_does(vm_id, VmTrigger.SAVED if turn.vm(vm_id).condition is VmCondition.SAVING else VmTrigger.SWITCHED_OFF)
     turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.REPORT_OFFLINE)
-    narration = explain_resource_change(
-        turn.plan.name(vm_id),
-        turn.plan.name(procedure.source),
-        ResourceKind.VM,
-        ResourceTrigger.REPORT_OFFLINE,
-        phase=stage.phase,
-        name=turn.plan.resource_name(vm_id, ResourceKind.VM),
-        is_vm=turn.plan.is_vm(vm_id),
-    )
-    turn.record(
-        narration,
-        phase=stage.phase,
-        subject=vm_id,
-        before=before,
-        after=turn.vm(vm_id).condition.value,
-        duration_us=stage.duration_us,
-    )
+    narration = explain_change(turn, vm_id, ResourceKind.VM, ResourceTrigger.REPORT_OFFLINE, phase=stage.phase)
+    turn.record_stage(narration, stage, subject=vm_id, before=before, after=turn.vm(vm_id).condition.value)
 
 
 def resume(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record that a paused VM is about to resume on the target."""
     vm_id = procedure.subject
-    narration = explain_resume(turn.plan.name(vm_id), turn.plan.name(procedure.target))
-    state = turn.vm(vm_id).condition.value
-    turn.record_stage(narration, stage, subject=vm_id, before=state)
+    turn.record_stage(explain_resume(turn.plan.name(vm_id), turn.plan.name(procedure.target)), stage, subject=vm_id)
 
 
 def restore(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -161,7 +139,7 @@ def run_on(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
     for node in dict.fromkeys((vm.node, procedure.source)):
         _balance(turn, node)
     since = turn.now_us if vm.down_since_us is None else vm.down_since_us
-    kept_us = None if vm.restarted else _tolerance_us(turn)
+    kept_us = None if vm.restarted else turn.plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS
     narration = explain_running(turn.plan.name(vm_id), turn.plan.name(vm.node), turn.now_us - since, kept_us=kept_us)
     turn.record_stage(narration, stage, subject=vm_id, before=vm.condition.value, after="running")
 
@@ -183,11 +161,6 @@ def _power_on(turn: EventContext, vm_id: str) -> None:
     vm, nodes = turn.vm(vm_id), turn.plan.nodes
     as_designed = shows_same_cpu(nodes[vm.node], nodes[turn.plan.vms[vm_id].node])
     turn.put_vm(replace(vm, booted_on="" if as_designed else vm.node))
-
-
-def _tolerance_us(turn: EventContext) -> int:
-    """Return the downtime that guest TCP sessions survive."""
-    return turn.plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS
 
 
 def _balance(turn: EventContext, node_id: str) -> None:

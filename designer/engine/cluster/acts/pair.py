@@ -43,9 +43,9 @@ def change_if_possible(turn: EventContext, procedure: Procedure, stage: Stage) -
     if trigger is PairTrigger.SWAP and pair.id in turn.state.no_swap:
         if procedure.kind is ProcedureKind.RESYNC:
             turn.drop(procedure)  # nothing left to do: R1 is up to date and keeps its role
-        name, state = turn.plan.name, pair.state.value
+        name = turn.plan.name
         narration = explain_swap_failed(name(pair.id), name(pair.target or pair.source), name(pair.source))
-        turn.record_stage(narration, stage, subject=pair.id, before=state)
+        turn.record_stage(narration, stage, subject=pair.id)
         return
     change_pair(turn, stage.pair, trigger, stage.phase, duration_us=stage.duration_us)
 
@@ -91,7 +91,7 @@ def send_rest(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         narration = explain_copy_back(name(pair.id), name(pair.source), name(pair.target or pair.source))
     else:
         narration = explain_pending_writes(name(pair.id), name(pair.target or pair.source))
-    turn.record_stage(narration, stage, subject=pair.id, before=pair.state.value)
+    turn.record_stage(narration, stage, subject=pair.id)
 
 
 def record_copying(turn: EventContext, stage: Stage) -> None:
@@ -100,9 +100,7 @@ def record_copying(turn: EventContext, stage: Stage) -> None:
     pair, name = turn.pair(stage.pair), turn.plan.name
     ends = (pair.source, pair.target or pair.source)
     first, second = reversed(ends) if pair.state in R2_WRITABLE else ends
-    state = pair.state.value
-    narration = explain_running_resync(name(pair.id), name(first), name(second))
-    turn.record_stage(narration, stage, subject=pair.id, before=state)
+    turn.record_stage(explain_running_resync(name(pair.id), name(first), name(second)), stage, subject=pair.id)
 
 
 def change_pair(

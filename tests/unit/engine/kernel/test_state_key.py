@@ -13,7 +13,6 @@ from designer.engine.kernel.events import Advance, EvaluateGroups
 from designer.engine.kernel.state import Moved, NodeCondition, Waiting
 from designer.engine.kernel.state_key import (
     AGES,
-    COUNTED,
     NAMES_ONLY,
     REPORT_ONLY_FIELDS,
     StateKeys,
@@ -38,7 +37,9 @@ def test_every_time_of_the_state_is_known_for_what_it_is():
         field.name for part in parts for field in dataclasses.fields(part) if field.name.endswith(("_us", "_ms", "_s"))
     }
 
-    assert times - LENGTHS <= AGES | frozenset().union(*REPORT_ONLY_FIELDS.values()) | COUNTED
+    assert times - LENGTHS <= AGES | frozenset().union(*REPORT_ONLY_FIELDS.values()) | {
+        field.name for field in dataclasses.fields(states.PairWrites)
+    }
     assert all(
         {field.name for field in dataclasses.fields(part)} >= names for part, names in REPORT_ONLY_FIELDS.items()
     )

@@ -6,6 +6,7 @@ from random import Random
 
 import pytest
 
+from designer.compat import engine_queries
 from designer.engine.kernel import queries
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.fingerprint import state_digest, state_digests
@@ -36,10 +37,10 @@ def history(request) -> tuple[Plan, list[ClusterState]]:
 def test_lookups_agree_with_a_scan_forwards_and_at_random(history):
     plan, states = history
     for state in (*states, *Random(1).choices(states, k=15)):
-        condition = queries.condition_of(state)
+        condition = engine_queries.condition_of(state)
         case = Case(plan.design, condition, condition.down)
         running = [vm for vm in state.vms if vm.condition is VmCondition.RUNNING]
-        index, arriving = plan.procedures, queries.arrivals(state)
+        index, arriving = plan.procedures, engine_queries.arrivals(state)
 
         assert queries.case_of(plan, state) == case
         assert index.of_kind(state, *ProcedureKind) == list(state.procedures)
