@@ -193,13 +193,15 @@ def _parse_fault(part: str, design: Design) -> Loss:
     known, text = _known_ids(design, kind)
     if element_id in known:
         return Loss(kind, element_id)
-    text = text if known else msg("“{target}”: the design {design} has no elements of this type.")
-    params = ("target", part), ("design", design.label), *([("known", known)] if known else [])
-    raise UnknownElement("target-unknown", replace(text, params=params), subjects=(element_id,))
+    if known:
+        text = replace(text, params=(("target", part), ("design", design.label), ("known", known)))
+    else:
+        text = msg("“{target}”: the design {design} has no elements of this type.", target=part, design=design.label)
+    raise UnknownElement("target-unknown", text, subjects=(element_id,))
 
 
 def _known_ids(design: Design, kind: LossKind) -> tuple[tuple[str, ...], Message]:
-    """Return the ids that this kind of fault can name, and the text that rejects any other."""
+    """Return the ids that this kind of fault can name, and the text that rejects any other, yet to be filled in."""
     if kind is LossKind.NIC:
         ids = (f"{node.id}/{nic.network}" for node in design.nodes for nic in node.nics)
         return tuple(ids), msg("“{target}”: the design {design} has no such adapter; it has {known}.")
