@@ -176,7 +176,7 @@ _LABELS: dict[str, Message] = {
     "memory": msg("Memory"),
     "memory_mib": msg("Memory"),
     "max_rtt_us": msg("Latency limit (RTT)"),
-    "product_name": msg("Product name"),
+    "product_name": msg("Replication product"),
     "without_mediator": msg("Without mediator"),
     "metro_witness": msg("Metro witness"),
     "migration": msg("Live Migration"),

@@ -118,6 +118,16 @@ _USUAL: dict[type, str] = {
 }
 """The paths of the fields that are shown first. The other types have only a few fields, and show them all."""
 
+_GENERIC_ARRAYS = frozenset(
+    {
+        "generic_arrays.product_name",
+        "generic_arrays.max_rtt_us",
+        "generic_arrays.without_mediator",
+        "timings.io_pause_ms",
+    }
+)
+"""The description of another maker's arrays, which is also shown first if the design has them."""
+
 Options = Callable[[Design], tuple[tuple[str, str], ...]]
 """Returns the (id, name) pairs that a reference field offers."""
 
@@ -189,6 +199,8 @@ def split_usual(kind: type, sections: tuple[SectionSpec, ...]) -> tuple[tuple[Fi
     if kind not in _USUAL:
         return fields, ()
     usual = frozenset(_USUAL[kind].split())
+    if {spec.path for spec in fields} >= _GENERIC_ARRAYS:
+        usual |= _GENERIC_ARRAYS
     return tuple(spec for spec in fields if spec.path in usual), _reduced(sections, usual)
 
 
