@@ -12,7 +12,7 @@ from designer.base.errors import IntegrityBroken, UnknownElement
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.texts import Message, msg
-from designer.model.array import Array, ConsistencyGroup, LunPair, ReplicationTechnology
+from designer.model.array import Array, ConsistencyGroup, LunPair
 from designer.model.classes import Classes
 from designer.model.design_platform import Platform
 from designer.model.era import Era
@@ -24,6 +24,7 @@ from designer.model.note import Note, Waiver
 from designer.model.policy import ClusterSettings
 from designer.model.pool import StoragePool
 from designer.model.site import Site, SiteRole
+from designer.model.storage.catalogue import BETWEEN_POOLS
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine
 
@@ -399,7 +400,7 @@ def _storage_references(design: Design) -> Iterator[_Reference]:
     arrays = {array.id for array in design.arrays}
     pools = {pool.id for pool in design.pools}
     for lun in design.luns:
-        fits_pools = lun.r2 is None or lun.technology is ReplicationTechnology.S2D_STRETCH
+        fits_pools = lun.r2 is None or lun.technology in BETWEEN_POOLS
         if not lun.arrays <= arrays and not (fits_pools and lun.arrays <= pools):
             yield from ((lun.id, _ITS_ARRAY, copy.array, (Array,)) for copy in lun.copies)
         if lun.consistency_group is not None:

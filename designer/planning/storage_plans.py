@@ -64,8 +64,8 @@ class StoragePlan:
 
     # Size of the cluster
 
-    def most_site_nodes(self, era: Era) -> int:
-        return facts(era).max_nodes // 2
+    def site_nodes(self, era: Era) -> range:
+        return range(1, facts(era).max_nodes // 2 + 1)
 
     def allows(self, primary: int, secondary: int) -> bool:
         return True
@@ -159,8 +159,8 @@ class _Campus(_OnDrives):
         """Return two copies in each rack where it has two nodes to hold them, otherwise one."""
         return 4 if site_nodes > 1 else 2
 
-    def most_site_nodes(self, era: Era) -> int:
-        return MOST_RACK_NODES
+    def site_nodes(self, era: Era) -> range:
+        return range(1, MOST_RACK_NODES + 1)
 
     def allows(self, primary: int, secondary: int) -> bool:
         return primary == secondary <= MOST_RACK_NODES
@@ -200,8 +200,8 @@ class _Stretch(_ReplicatedByNodes, _OnDrives):
         """Return a three-way mirror where a site has three nodes to hold it, otherwise a two-way mirror."""
         return 3 if site_nodes > 2 else 2
 
-    def most_site_nodes(self, era: Era) -> int:
-        return STRETCH_SITE_NODES[-1]
+    def site_nodes(self, era: Era) -> range:
+        return STRETCH_SITE_NODES
 
     def allows(self, primary: int, secondary: int) -> bool:
         return primary == secondary and primary in STRETCH_SITE_NODES

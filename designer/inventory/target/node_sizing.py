@@ -20,10 +20,11 @@ _THREADS_PER_CORE = 2
 
 
 class NodeSizing:
-    """Sizes nodes so that the smaller site alone runs all VMs. A site has at most ``most_nodes`` nodes."""
+    """Sizes nodes so that the smaller site alone runs all VMs. ``counts`` are the nodes that a site can have."""
 
-    def __init__(self, vms: Sequence[VirtualMachine], target: Target, era: Era, most_nodes: int) -> None:
-        self._vms, self._target, self._era, self._most_nodes = vms, target, era, most_nodes
+    def __init__(self, vms: Sequence[VirtualMachine], target: Target, era: Era, counts: range) -> None:
+        self._vms, self._target, self._era = vms, target, era
+        self._counts, self._most_nodes = counts, counts[-1]
         self._limits = facts(era)
         self._needs = [memory_need_mib(vm) for vm in vms]
         self._vcpus, self._widest = sum(vm.vcpus for vm in vms), max(vm.vcpus for vm in vms)
@@ -78,7 +79,7 @@ class NodeSizing:
         )
 
     def _fewest(self, suffices: Callable[[int], bool]) -> int | None:
-        return next(filter(suffices, range(1, self._most_nodes + 1)), None)
+        return next(filter(suffices, self._counts), None)
 
     def _fewest_of(self, size: NodeSize | None) -> int | None:
         return self._fewest(lambda count: self._sized(count, count, size).fits)

@@ -59,8 +59,8 @@ def plan_for(estate: Inventory, wishes: ImportOptions) -> Plan:
     product = target.storage or products_for(target.era or list(Era)[-1])[0]
     era = target.era or product.usual_era
     demand = demand_of(estate, wishes, era)
-    most_nodes = storage_plans.plan_for(product).most_site_nodes(era)
-    plan = Plan(target, product, era, demand, NodeSizing(demand.vms, target, era, most_nodes).variants())
+    counts = storage_plans.plan_for(product).site_nodes(era)
+    plan = Plan(target, product, era, demand, NodeSizing(demand.vms, target, era, counts).variants())
     if mostly_unknown(estate, wishes):
         plan = replace(plan, sizes=tuple(replace(sized, rests_on_defaults=True) for sized in plan.sizes))
     for sized in plan.sizes:

@@ -300,3 +300,6 @@ OFFERED: tuple[StorageProduct, ...] = (
 """The products that a new design can have, in the order of the choice lists."""
 
 PRODUCTS: tuple[StorageProduct, ...] = (*OFFERED, RECOVERPOINT, OTHER_ARRAYS)
+
+BETWEEN_POOLS = frozenset(product.technology for product in PRODUCTS if product.switching is Switching.CLUSTER_POOLS)
+"""The technologies that can replicate a volume of a pool."""

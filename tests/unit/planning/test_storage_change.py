@@ -22,6 +22,7 @@ from designer.planning.sizing.packing import apportion, drives_for, node_memory_
 from designer.planning.sizing.vm_mix import GENERAL, LARGE, MEDIUM, SMALL
 from designer.planning.storage_change import with_storage
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, storage_choice_of
+from designer.planning.storage_plans import plan_for
 
 each_product = pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 
@@ -40,6 +41,7 @@ def errors(design):
 @each_product
 @pytest.mark.parametrize("nodes", [1, 3])
 def test_new_design_has_no_error_and_tells_its_choice(product, nodes):
+    nodes = plan_for(product).wanted_nodes([nodes])
     design = made(product, nodes, vms=20, mix=GENERAL, spread=True)
 
     assert errors(design) == []

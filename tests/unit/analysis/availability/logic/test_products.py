@@ -17,7 +17,7 @@ from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_change import MediatorPlace
 from tests.support.designs import changed, changed_all, with_settings
-from tests.support.pool_designs import campus
+from tests.support.pool_designs import campus, stretch
 from tests.support.storage_findings import on
 from tests.unit.analysis.availability.logic.test_structure import (
     assert_agrees,
@@ -62,6 +62,8 @@ DESIGNS = {
     "active-active, short of memory": lambda: tight(on("activecluster", (1, 1))),
     "two copies on 2+2": lambda: across(on("s2d-campus", copies=2)),
     "four copies on 2+2": lambda: across(on("s2d-campus", copies=4)),
+    "a pool at each site, 2+2": lambda: across(stretch()),
+    "a pool at each site, 3+3": lambda: stretch(3),
     "four copies on 1+1": lambda: campus(1, 4),
     "pool, short of memory": lambda: tight(on("s2d-campus", copies=4)),
     "pool, unequal drives": lambda: changed(on("s2d-campus", copies=4), "nodes", "node-p1", drives=9),
