@@ -130,6 +130,11 @@ PAUSED = msg_n(
     "{who} are paused on {where} until their CSVs have failed over to the other array; they resume without a reboot.",
     0,
 )
+PAUSED_BY_POOL = msg_n(
+    "{who} is paused on {where} until its CSV has failed over to the other pool; it resumes without a reboot.",
+    "{who} are paused on {where} until their CSVs have failed over to the other pool; they resume without a reboot.",
+    0,
+)
 PAUSED_BY_ARRAYS = msg_n(
     "{who} is paused on {where} because the arbitration exceeds the disk timeout; it resumes without a reboot.",
     "{who} are paused on {where} because the arbitration exceeds the disk timeout; they resume without a reboot.",

@@ -14,6 +14,7 @@ from designer.resilience.evaluation.name_lists import hosts_text, named
 from designer.resilience.evaluation.vote_texts import quorum_text
 from designer.resilience.failover.options import is_configured, is_started_by_hand, policy_of
 from designer.storage.lookup import kind_of, kinds_of
+from designer.storage.volumes import needs_cluster
 
 _BY_OUTCOME = {
     Outcome.L: say.LOCAL,
@@ -158,6 +159,7 @@ def _sentence_for(design: Design, vm: VmVerdict) -> Message:
     for applies, text in (
         (vm.broken, say.KEPT_DOWN),
         (vm.paused and vm.io_pause_us, say.PAUSED_BY_ARRAYS),
+        (vm.paused and needs_cluster(design, design.vm(vm.vm).luns), say.PAUSED_BY_POOL),
         (vm.paused, say.PAUSED),
         (by_hand, say.NO_AUTO_START),
         (vm.over_limit, say.NO_FAILOVER_LEFT),

@@ -1,5 +1,7 @@
 """How a VM's volumes would come online on a node: the worst of the decisions that their kinds take."""
 
+from dataclasses import replace
+
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
@@ -93,4 +95,6 @@ def _is_split_brain(case: Case, decision: RoleDecision, pair: PairCondition, out
     acts = decision.would_be if decision.action is RoleAction.MANUAL else decision.action
     if acts is not RoleAction.TAKE_OVER or not case.sides(case.design.lun(pair.lun)):
         return False
+    if pair.writable in case.down.pools:  # it may have served those hosts until they lost quorum
+        case = Case(case.design, case.before, replace(case.down, pools=frozenset()))
     return any(pair.writable in case.arrays_reached(node_id) for node_id in outside)

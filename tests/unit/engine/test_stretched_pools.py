@@ -77,6 +77,13 @@ def test_replication_resumes_by_itself(event, source):
     assert (pair.state, pair.writable, end.pools_offline) == (PairState.SYNCHRONIZED, source, ())
 
 
+def test_a_source_that_is_cut_off_writes_alone_until_it_loses_quorum():
+    design, event = stretch(spread=True), f"race:site-p+{LINE}"
+
+    assert row(design, event).verdict.data_loss.value == "seconds"
+    assert differences(design, event) == []
+
+
 def test_a_pool_repairs_only_its_own_nodes():
     timeline = ran(stretch(), None, fails("node:p1"), repairs("node:p1", 900))
 

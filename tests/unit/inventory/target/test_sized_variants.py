@@ -23,6 +23,7 @@ from designer.model.storage.catalogue import OFFERED
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.sizing.hardware import NodeSize
+from designer.planning.storage_plans import plan_for
 from designer.resilience.evaluation.matrix import row
 from designer.storage.capacity.usage import volume_usage
 
@@ -133,8 +134,13 @@ def assert_sound(design, count):
 
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_every_product_survives_the_loss_of_either_site(product):
-    for design in drafted(mixed(30), nodes=((1, 1), (3, 3)), storage=product, growth_percent=0).designs:
+    fewest = plan_for(product).wanted_nodes(())
+    for design in drafted(mixed(30), nodes=((fewest, fewest), (3, 3)), storage=product, growth_percent=0).designs:
         assert_sound(design, 30)
+
+
+def test_proposals_start_at_the_products_smallest_cluster():
+    assert len(drafted(equal(2), storage=product_named("s2d-stretch")).design.nodes) == 4
 
 
 @pytest.mark.slow
