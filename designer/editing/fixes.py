@@ -25,7 +25,7 @@ from designer.editing.quick_fixes.half_drawn import (
     add_missing_nodes,
     add_uniform_paths,
     complete_storage,
-    equalise_racks,
+    equalise_nodes,
     mirror_volumes,
 )
 from designer.editing.quick_fixes.storage import STORAGE_FIXES, replicating_arrays
@@ -444,7 +444,8 @@ _FIXES: dict[str, MakeFix] = {
     "ST05": first_of(complete_storage, mirror_volumes),
     "ST35": first_of(_make_storage_writable, add_local_paths, complete_storage),
     "ST45": add_uniform_paths,
-    "SD03": equalise_racks,
+    "SD03": equalise_nodes,
+    "SD13": equalise_nodes,
     "SD08": _third_site_share,
     "CL07": _install_enabler,
     "CL08": _add_enabler_dependency,

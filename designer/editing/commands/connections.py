@@ -19,9 +19,10 @@ from designer.editing.support.removal import without
 from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.design import Design, Link
 from designer.model.layout import Route
-from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
+from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.note import Note
+from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
@@ -250,7 +251,8 @@ def _san(design: Design, node_id: str, array_id: str) -> SanLink:
 
 def _replication(design: Design, a: str, b: str) -> ReplicationLink:
     name = free_name("Replication", names_in(design))
-    return ReplicationLink(id=free_id("link-replication", design.by_id), name=name, a=a, b=b)
+    link = ReplicationLink(id=free_id("link-replication", design.by_id), name=name, a=a, b=b)
+    return link.evolve(protocol=LinkProtocol.SMB) if isinstance(design.store(a), StoragePool) else link
 
 
 def _lan(design: Design, a: str, b: str) -> NetworkLink:

@@ -16,8 +16,8 @@ from designer.model.node import Node
 from designer.model.pool import PoolPlatform
 from designer.model.workload import VirtualMachine
 from designer.planning.platforms import platform_of
-from designer.planning.storage_plans import MOST_RACK_NODES
-from designer.storage.lookup import spans_racks
+from designer.planning.storage_change import node_counts, oldest_era
+from designer.planning.storage_plans import plan_of
 
 
 def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
@@ -43,11 +43,13 @@ def add_missing_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message: 
     return msg("Add the missing nodes")
 
 
-def equalise_racks(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
-    """Fill up the smaller rack, unless the larger one may be too large. Azure Local has a lower limit of its own."""
+def equalise_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
+    """Fill up the racks or sites of the pools, unless one may be too large. Azure Local has a lower limit."""
     design = steps.design
-    is_campus = spans_racks(design) and design.pools[0].platform is PoolPlatform.WINDOWS_SERVER
-    if not is_campus or any(len(design.nodes_in(site.id)) > MOST_RACK_NODES for site in design.sites):
+    most = plan_of(design).most_site_nodes(oldest_era(design))
+    if {pool.platform for pool in design.pools} != {PoolPlatform.WINDOWS_SERVER} or max(
+        node_counts(design), default=0
+    ) > most:
         return None
     return add_missing_nodes(steps, subjects)
 

@@ -35,7 +35,7 @@ def link_kind(first: Element | None, second: Element | None) -> LinkKind | None:
                 return LinkKind.CALLOUT
             case Node(), Array():
                 return LinkKind.SAN
-            case Array(), Array():
+            case (Array(), Array()) | (StoragePool(), StoragePool()):
                 return LinkKind.REPLICATION
             case Site(), Site():
                 return LinkKind.LAN
@@ -47,7 +47,8 @@ def link_kind(first: Element | None, second: Element | None) -> LinkKind | None:
 
 
 def can_start_link(element: Element | None) -> bool:
-    return isinstance(element, Site | Node | Array | Witness | Mediator | Note)
+    is_site_pool = isinstance(element, StoragePool) and element.site is not None
+    return is_site_pool or isinstance(element, Site | Node | Array | Witness | Mediator | Note)
 
 
 def refusal(design: Design, a: str, b: str) -> Message | None:

@@ -10,7 +10,14 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.engine.run import run
 from designer.film.film import Film
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, PEER_PERSISTENCE, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.storage.catalogue import (
+    ACTIVECLUSTER,
+    OFFERED,
+    PEER_PERSISTENCE,
+    S2D_CAMPUS,
+    S2D_STRETCH,
+    STORAGE_REPLICA,
+)
 from tests.support.product_designs import design_on
 
 WITHOUT_R1 = [product for product in OFFERED if product.words.source != "R1"]
@@ -97,3 +104,18 @@ def test_a_pool_shows_its_failed_drive_and_the_progress_of_the_repair():
     assert "repair 90 %" in _shown(film, repair, "pool")
     assert f"{drives - 1} of {drives}" in _shown(film, repair, "p1")
     assert "repair" not in _shown(film, film.beats[-1], "pool")
+
+
+def test_a_lost_node_degrades_only_the_pool_of_its_site():
+    film = _film(design_on(S2D_STRETCH), "node:p1")
+
+    assert "degraded" in _shown(film, film.beats[-1], "pool-p")
+    assert "2 copies" in _shown(film, film.beats[-1], "pool-s")
+
+
+def test_the_close_up_of_a_stretch_cluster_shows_both_pools():
+    film = _migration(design_on(S2D_STRETCH))
+    beat = _beat(film, "is redirected")
+
+    assert "Source · read/write" in _shown(film, beat, "lun-01:site-p")
+    assert "Pool S" in _shown(film, beat, "pool-s")

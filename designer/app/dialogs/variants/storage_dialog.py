@@ -86,7 +86,7 @@ def _storage_facts(design: Design) -> dict[Message, _Values]:
         msg("Storage product"): tuple(product.label for product in products_of(design)),
         msg("Sites"): tuple(site.name for site in design.sites),
         msg("Arrays"): tuple(dict.fromkeys(array.model for array in design.arrays)),
-        msg("Data copies"): tuple(str(pool.copies) for pool in design.pools),
+        msg("Data copies"): tuple(dict.fromkeys(str(pool.copies) for pool in design.pools)),
         msg("Pool drives"): _counted(sum(node.drives for node in design.nodes)),
         msg("Number of CSVs"): _counted(sum(lun.csv for lun in design.luns)),
         msg("Other LUNs"): _counted(sum(not lun.csv for lun in design.luns)),

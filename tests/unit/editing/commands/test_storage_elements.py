@@ -3,6 +3,7 @@
 import pytest
 
 from designer.base.errors import EditRefused
+from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import AddElement, RemoveElements, RenameElement
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.copying.clipboard import Paste, copy
@@ -138,3 +139,11 @@ def test_all_of_a_stretch_cluster_can_be_pasted(target):
 
     assert len(pasted.vms) == len(design.vms) + 4
     assert [pool.site for pool in pasted.pools] == ([None] if target is S2D_CAMPUS else ["site-p", "site-s"])
+
+
+def test_the_pools_can_be_linked_again():
+    design = design_on(S2D_STRETCH)
+
+    linked = after(design, RemoveElements(design.id, ("link-replication",)), Connect(design.id, "pool-p", "pool-s"))
+
+    assert [(link.a, link.b, link.protocol.value) for link in linked.replication_links] == [("pool-p", "pool-s", "smb")]
