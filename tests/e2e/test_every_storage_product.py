@@ -24,7 +24,7 @@ OWN_WORDS = {
     r"Cluster Enabler|changes sides|\bswap": {"srdf-ce", "mirrorview-ce"},
     r"Storage Replica\b|SRPartnership": {"storage-replica", "s2d-stretch"},
     r"Storage Spaces Direct|\bS2D\b": {"s2d-campus", "s2d-stretch"},
-    r"\b[Rr]acks?\b": {"s2d-campus"},
+    r"\b[Rr]acks?\b(?!, cabling)": {"s2d-campus"},
     r"ActiveCluster|purepod": {"activecluster"},
     r"Peer Persistence|rcopy": {"peer-persistence"},
     r"[Ss]nap[Mm]irror": {"snapmirror-active-sync"},

@@ -16,6 +16,7 @@ from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.project_data.prices import NO_PRICES, PriceList
+from designer.model.site import Site
 from designer.model.workload import WorkloadKind
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
@@ -151,9 +152,9 @@ def _link_text(link: ReplicationLink | NetworkLink) -> Message:
 
 
 def _place_of(design: Design, end: str) -> str:
-    """Return the location, or else the name, of the site at a link's end (a site or an array)."""
+    """Return the location, or else the name, of the site at a link's end (a site, an array or a pool)."""
     element = design.find(end)
-    site = design.site(element.site if isinstance(element, Array) else end)
+    site = design.site(end if isinstance(element, Site) else design.site_of(end))
     return site.place or site.name
 
 
