@@ -1,5 +1,7 @@
 """What a design asks of its replication links and its storage, against what they provide."""
 
+from collections import Counter
+
 from designer.analysis.bom.materials import needed_gib
 from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_loads
 from designer.base.record import record
@@ -51,15 +53,9 @@ def _mirrored_writes(design: Design) -> WriteRate:
 
 
 def _storage(design: Design) -> tuple[StorageDemand, ...]:
-    logs = [design.lun(lun_id).r1 for lun_id in log_volumes(design)]
-    arrays = tuple(
-        StorageDemand(
-            array.id,
-            needed_gib(design, array),
-            sum(log.size_gib for log in logs if log.array == array.id),
-            array.usable_gib,
-        )
-        for array in design.arrays
-    )
-    pools = ((pool.id, capacity_of(design, pool)) for pool in design.pools)
-    return (*arrays, *(StorageDemand(pool_id, size.volumes_gib, 0, size.usable_gib) for pool_id, size in pools))
+    logs = Counter[str]()
+    for copy in (design.lun(lun_id).r1 for lun_id in log_volumes(design)):
+        logs[copy.array] += copy.size_gib
+    arrays = ((array.id, needed_gib(design, array), array.usable_gib) for array in design.arrays)
+    pools = ((pool.id, (size := capacity_of(design, pool)).volumes_gib, size.usable_gib) for pool in design.pools)
+    return tuple(StorageDemand(store, needed, logs[store], usable) for store, needed, usable in (*arrays, *pools))
