@@ -46,7 +46,7 @@ def add_missing_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message: 
 def equalise_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
     """Fill up the racks or sites of the pools, unless one may be too large. Azure Local has a lower limit."""
     design = steps.design
-    most = plan_of(design).most_site_nodes(oldest_era(design))
+    most = plan_of(design).site_nodes(oldest_era(design))[-1]
     if {pool.platform for pool in design.pools} != {PoolPlatform.WINDOWS_SERVER} or max(
         node_counts(design), default=0
     ) > most:
