@@ -54,6 +54,10 @@ def pool() -> Design:
     return _built(product="s2d-campus")
 
 
+def site_pools() -> Design:
+    return _built(product="s2d-stretch")
+
+
 def roles() -> Design:
     return project_with_roles().designs[0]
 
@@ -110,6 +114,7 @@ COMMANDS: dict[str, Change] = {
     **_on(plain, "LunPair", name=renamed, csv=other),
     **_on(disk, "LunPair", technology="peer-persistence"),
     **_on(pool, "StoragePool", name=renamed, copies=lambda copies: 6 - copies),
+    **_on(site_pools, "StoragePool", site=other_site),
     **_on(pool, "LunCopy", size_gib=more),
     **_on(plain, "VirtualMachine", name=renamed, node="s2", luns=("lun-01",), disk_gib=more, vcpus=more),
     **_on(plain, "VirtualMachine", priority="high", kind="file-server", memory=VmMemory()),
