@@ -1,8 +1,10 @@
 """The import hook that resolves the names in :mod:`designer.compat.old_names`."""
 
+import inspect
 import sys
 import warnings
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from types import ModuleType
@@ -46,7 +48,7 @@ class _AliasLoader:
 
     def exec_module(self, module: ModuleType) -> None:
         _warn(module.__name__, self._new_name)
-        sys.modules[module.__name__] = import_module(self._new_name)  # the import system returns this entry
+        sys.modules[module.__name__] = _import_with_old_arguments(self._new_name)  # the import system returns this
 
 
 class _OldNamesLoader:
@@ -66,10 +68,30 @@ class _OldNamesLoader:
                 raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}")
             new_module, _, new_name = self._moved[name].partition(":")
             _warn(f"{module.__name__}.{name}", f"{_PREFIX}{new_module}.{new_name}")
-            return getattr(import_module(_PREFIX + new_module), new_name)
+            return getattr(_import_with_old_arguments(_PREFIX + new_module), new_name)
 
         self._loader.exec_module(module)
         vars(module)["__getattr__"] = look_up
+
+
+def _import_with_old_arguments(name: str) -> ModuleType:
+    """Import a module, and let the engine's functions take ``turn``, which is now called ``context``."""
+    module = import_module(name)
+    for own, function in tuple(vars(module).items()) if name.startswith(f"{_PREFIX}engine.") else ():
+        if inspect.isfunction(function) and next(iter(inspect.signature(function).parameters), "") == "context":
+            setattr(module, own, _taking_turn(function))
+    return module
+
+
+def _taking_turn(function: Callable[..., object]) -> Callable[..., object]:
+    @wraps(function)
+    def call(*arguments: object, **named: object) -> object:
+        return function(*arguments, **{"context" if key == "turn" else key: value for key, value in named.items()})
+
+    signature = inspect.signature(function)
+    first, *others = signature.parameters.values()
+    vars(call)["__signature__"] = signature.replace(parameters=(first.replace(name="turn"), *others))
+    return call
 
 
 def _warn(old: str, new: str) -> None:

@@ -42,32 +42,32 @@ class Effect:
 
 def react(plan: Plan, state: ClusterState, entry: Entry, next_n: int) -> Effect:  # noqa: C901 - one case per event
     """Apply one event to a state; steps are numbered from ``next_n``."""
-    turn = EventContext(plan, state, now_us=entry.time_us, next_n=next_n, cause=entry.cause)
+    context = EventContext(plan, state, now_us=entry.time_us, next_n=next_n, cause=entry.cause)
     match entry.event:
         case Fail(losses):
-            fail(turn, losses)
+            fail(context, losses)
         case Repair(losses):
-            repair(turn, losses)
+            repair(context, losses)
         case Promote(loss):
-            promote(turn, loss)
+            promote(context, loss)
         case RequestMovement(movement):
-            request(turn, movement)
+            request(context, movement)
         case CancelMovement(vm):
-            cancel_on_request(turn, vm)
+            cancel_on_request(context, vm)
         case MoveNext():
-            move_next(turn)
+            move_next(context)
         case Advance(serial, index):
-            advance(turn, serial, index)
+            advance(context, serial, index)
         case EvaluateStorage(parts):
-            consult_mediator(turn)
-            evaluate_pool(turn)
-            evaluate_storage(turn, parts=parts)
+            consult_mediator(context)
+            evaluate_pool(context)
+            evaluate_storage(context, parts=parts)
         case EndIoPause(luns, time_us):
-            end_io_pause(turn, luns, time_us)
+            end_io_pause(context, luns, time_us)
         case EvaluateGroups():
-            recover_groups(turn)
-            watch_resources(turn)
-            evaluate_failback(turn)
-    begin_io_pauses(turn, state)
-    share_bandwidth(turn, state)
-    return Effect(turn.state, tuple(turn.steps), tuple(turn.calls))
+            recover_groups(context)
+            watch_resources(context)
+            evaluate_failback(context)
+    begin_io_pauses(context, state)
+    share_bandwidth(context, state)
+    return Effect(context.state, tuple(context.steps), tuple(context.calls))

@@ -8,6 +8,10 @@ from pathlib import Path
 import pytest
 
 from designer.compat.old_names import MOVED_MODULES, MOVED_NAMES
+from designer.engine.kernel.compile import compile_design
+from designer.engine.kernel.event_context import EventContext
+from designer.resilience.cluster.fault_syntax import Loss, LossKind
+from tests.support.scripts import design
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -70,3 +74,13 @@ def test_unknown_names_still_fail():
     with pytest.raises(ModuleNotFoundError):
         importlib.import_module("designer.engine.nothing")
     assert not hasattr(importlib.import_module("designer.engine.migration"), "nothing")
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_the_engine_still_takes_its_context_as_turn():
+
+    context = EventContext(*compile_design(design()), now_us=0, next_n=1, cause=None)
+
+    importlib.import_module("designer.engine.faults").fail(turn=context, losses=(Loss(LossKind.NODE, "p1"),))
+
+    assert context.down.nodes == {"p1"}

@@ -45,54 +45,54 @@ def quarantined_nodes(state: ClusterState) -> frozenset[str]:
     return frozenset(procedure.subject for procedure in state.procedures if procedure.kind is ProcedureKind.QUARANTINE)
 
 
-def lose(turn: EventContext, node: NodeState) -> None:
+def lose(context: EventContext, node: NodeState) -> None:
     """Remove a running node from membership: isolated if it keeps its VMs, otherwise stopped."""
-    keeps = isolation_us(turn.plan.design) and node.id in _vm_owners(turn)
-    quarantined = node.id in quarantined_nodes(turn.state)
-    turn.node_does(node.id, NodeTrigger.ISOLATE if keeps and not quarantined else NodeTrigger.LEAVE)
+    keeps = isolation_us(context.plan.design) and node.id in _vm_owners(context)
+    quarantined = node.id in quarantined_nodes(context.state)
+    context.node_does(node.id, NodeTrigger.ISOLATE if keeps and not quarantined else NodeTrigger.LEAVE)
 
 
-def _vm_owners(turn: EventContext) -> set[str]:
+def _vm_owners(context: EventContext) -> set[str]:
     """Return the nodes that own a VM's group; the cluster does not wait for the other roles."""
-    return {group.owner for group in turn.state.groups if group.vm not in turn.plan.roles}
+    return {group.owner for group in context.state.groups if group.vm not in context.plan.roles}
 
 
-def keep_on_isolated_node(turn: EventContext, vm_id: str) -> bool:
+def keep_on_isolated_node(context: EventContext, vm_id: str) -> bool:
     """Keep a VM on its isolated node; return False if it goes down instead.
 
     A VM on cluster disks is paused; one without a disk keeps running, unmonitored. Other roles go down.
     """
-    vm, busy = turn.vm(vm_id), turn.procedure_of(vm_id)
-    if turn.state.node(vm.node).condition is not NodeCondition.ISOLATED or vm_id in turn.plan.roles:
+    vm, busy = context.vm(vm_id), context.procedure_of(vm_id)
+    if context.state.node(vm.node).condition is not NodeCondition.ISOLATED or vm_id in context.plan.roles:
         return False
-    if vm.condition is VmCondition.STALLED and _has_storage_resiliency(turn, vm_id):
-        turn.vm_does(vm_id, VmTrigger.PAUSE_CRITICAL)
-    if turn.vm(vm_id).condition is VmCondition.PAUSED_CRITICAL:
+    if vm.condition is VmCondition.STALLED and _has_storage_resiliency(context, vm_id):
+        context.vm_does(vm_id, VmTrigger.PAUSE_CRITICAL)
+    if context.vm(vm_id).condition is VmCondition.PAUSED_CRITICAL:
         if busy is not None and busy.kind is ProcedureKind.RESTART:
-            turn.drop(busy)  # it was waiting for its storage; now the resiliency period applies
+            context.drop(busy)  # it was waiting for its storage; now the resiliency period applies
         return True
     whole = busy is None or (busy.kind in MOVEMENTS and busy.phase in _SINGLE_NODE_PHASES)
     if not whole or vm.condition not in {VmCondition.RUNNING, VmCondition.PAUSED}:
         return False
-    if turn.plan.vms[vm_id].luns:
-        turn.vm_does(vm_id, VmTrigger.ISOLATE)
+    if context.plan.vms[vm_id].luns:
+        context.vm_does(vm_id, VmTrigger.ISOLATE)
     return True
 
 
-def _has_storage_resiliency(turn: EventContext, vm_id: str) -> bool:
-    return pause_us(turn.plan.design, turn.plan.vms[vm_id]) > 0
+def _has_storage_resiliency(context: EventContext, vm_id: str) -> bool:
+    return pause_us(context.plan.design, context.plan.vms[vm_id]) > 0
 
 
-def take_back(turn: EventContext, node_id: str) -> None:
+def take_back(context: EventContext, node_id: str) -> None:
     """Resume the paused VMs of a rejoined node; those with storage resiliency wait until their volume responds."""
-    turn.drop_procedure_of(node_id)
-    for vm in turn.state.vms:
+    context.drop_procedure_of(node_id)
+    for vm in context.state.vms:
         if (
             vm.node == node_id
             and vm.condition is VmCondition.PAUSED_CRITICAL
-            and not _has_storage_resiliency(turn, vm.id)
+            and not _has_storage_resiliency(context, vm.id)
         ):
-            turn.vm_does(vm.id, VmTrigger.RESUME)
+            context.vm_does(vm.id, VmTrigger.RESUME)
 
 
 def paused(state: ClusterState) -> tuple[VmState, ...]:
@@ -100,103 +100,103 @@ def paused(state: ClusterState) -> tuple[VmState, ...]:
     return tuple(vm for vm in state.vms if vm.condition is VmCondition.PAUSED_CRITICAL)
 
 
-def record_resumed(turn: EventContext, waited: tuple[VmState, ...], phase: Phase) -> None:
+def record_resumed(context: EventContext, waited: tuple[VmState, ...], phase: Phase) -> None:
     """Record a step for each paused VM that has resumed."""
     for vm in waited:
-        if turn.vm(vm.id).condition is not VmCondition.RUNNING:
+        if context.vm(vm.id).condition is not VmCondition.RUNNING:
             continue
-        since = turn.now_us if vm.down_since_us is None else vm.down_since_us
-        narration = explain_resumption(turn.plan.name(vm.id), turn.plan.name(vm.node), turn.now_us - since)
-        turn.record(narration, phase=phase, subject=vm.id, before=vm.condition.value, after="running")
+        since = context.now_us if vm.down_since_us is None else vm.down_since_us
+        narration = explain_resumption(context.plan.name(vm.id), context.plan.name(vm.node), context.now_us - since)
+        context.record(narration, phase=phase, subject=vm.id, before=vm.condition.value, after="running")
 
 
-def begin_resiliency_periods(turn: EventContext, members: tuple[str, ...] = ()) -> None:
+def begin_resiliency_periods(context: EventContext, members: tuple[str, ...] = ()) -> None:
     """Start the resiliency period of each node that has just dropped out; ``members`` had quorum until now.
 
     An isolated node times the period itself. For a failed node only the survivors do, so the wait ends if they lose
     quorum, and a cluster that starts afterwards, forced or not, does not wait for it.
     """
-    time_us, living = isolation_us(turn.plan.design), turn.state.quorum.living
+    time_us, living = isolation_us(context.plan.design), context.state.quorum.living
     if not time_us:
         return
-    owners = _vm_owners(turn)
-    for node in turn.state.nodes:
-        running = turn.procedure_of(node.id)
+    owners = _vm_owners(context)
+    for node in context.state.nodes:
+        running = context.procedure_of(node.id)
         is_isolated = node.condition is NodeCondition.ISOLATED
         is_missed = bool(living) and node.id in members and node.id not in living and node.id in owners
         if running is None and (is_isolated or is_missed):
             stages = (Stage(Phase.REGROUP, Act.ISOLATE, time_us), Stage(Phase.REGROUP, Act.GIVE_UP_NODE))
-            turn.start(Procedure(0, ProcedureKind.ISOLATION, node.id, node.id, "", stages))
+            context.start(Procedure(0, ProcedureKind.ISOLATION, node.id, node.id, "", stages))
         elif running is not None and running.kind is ProcedureKind.ISOLATION and not (living or is_isolated):
-            turn.drop(running)
+            context.drop(running)
 
 
-def isolate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def isolate(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Begin the resiliency period of a node and record the pause of its VMs."""
     node = procedure.subject
-    condition = turn.state.node(node).condition
+    condition = context.state.node(node).condition
     if condition is not NodeCondition.ISOLATED:
-        turn.record_stage(explain_unmonitored(turn.plan.name(node), stage.duration_us), stage, subject=node)
+        context.record_stage(explain_unmonitored(context.plan.name(node), stage.duration_us), stage, subject=node)
         return
-    narration = explain_isolation(turn.plan.name(node), stage.duration_us)
-    turn.record_stage(narration, stage, subject=node, before="up", after="isolated")
-    for vm in turn.with_same_cause(paused(turn.state)):
+    narration = explain_isolation(context.plan.name(node), stage.duration_us)
+    context.record_stage(narration, stage, subject=node, before="up", after="isolated")
+    for vm in context.with_same_cause(paused(context.state)):
         if vm.node == node:
-            narration = explain_isolated_pause(turn.plan.name(vm.id), turn.plan.name(node))
-            turn.record(narration, phase=stage.phase, subject=vm.id, before="running", after=vm.condition.value)
+            narration = explain_isolated_pause(context.plan.name(vm.id), context.plan.name(node))
+            context.record(narration, phase=stage.phase, subject=vm.id, before="running", after=vm.condition.value)
 
 
-def end_resiliency_period(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def end_resiliency_period(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """End the resiliency period: the node's VMs go down and its groups can fail over."""
-    node_id, state = procedure.subject, turn.state
-    clustered = turn.plan.group_index
+    node_id, state = procedure.subject, context.state
+    clustered = context.plan.group_index
     there = tuple(vm.id for vm in state.vms if vm.node == node_id and vm.condition in ON_A_NODE and vm.id in clustered)
     before = state.node(node_id).condition.value
-    turn.node_does(node_id, NodeTrigger.LEAVE)
+    context.node_does(node_id, NodeTrigger.LEAVE)
     for vm_id in there:
-        turn.crash(vm_id)
-    names = tuple(turn.plan.name(vm_id) for vm_id in there)
-    narration = explain_node_given_up(turn.plan.name(node_id), names, lives=bool(state.quorum.living))
-    after = turn.state.node(node_id).condition.value
-    turn.record(narration, phase=stage.phase, subject=node_id, before=before, after=after)
-    turn.call(EvaluateStorage(parts=True))
+        context.crash(vm_id)
+    names = tuple(context.plan.name(vm_id) for vm_id in there)
+    narration = explain_node_given_up(context.plan.name(node_id), names, lives=bool(state.quorum.living))
+    after = context.state.node(node_id).condition.value
+    context.record(narration, phase=stage.phase, subject=node_id, before=before, after=after)
+    context.call(EvaluateStorage(parts=True))
 
 
 # --- quarantine ---
 
 
-def note_losses(turn: EventContext, living: tuple[str, ...]) -> None:
+def note_losses(context: EventContext, living: tuple[str, ...]) -> None:
     """Record which members drop out now, and quarantine those that reach QuarantineThreshold.
 
     A cluster that loses quorum quarantines no node.
     """
-    design, resiliency = turn.plan.design, turn.plan.design.cluster.resiliency
+    design, resiliency = context.plan.design, context.plan.design.cluster.resiliency
     if not supports_resiliency(design):
         return
-    for node in turn.state.nodes:
-        if node.id not in turn.state.quorum.living or node.id in living:
+    for node in context.state.nodes:
+        if node.id not in context.state.quorum.living or node.id in living:
             continue
-        recent = (*(lost_us for lost_us in node.lost_us if turn.now_us - lost_us < US_PER_H), turn.now_us)
-        turn.put_node(replace(node, lost_us=recent))
-        room = len(quarantined_nodes(turn.state)) < most_quarantined(design)
+        recent = (*(lost_us for lost_us in node.lost_us if context.now_us - lost_us < US_PER_H), context.now_us)
+        context.put_node(replace(node, lost_us=recent))
+        room = len(quarantined_nodes(context.state)) < most_quarantined(design)
         if living and room and resiliency.quarantine_s and len(recent) >= resiliency.quarantine_threshold:
-            turn.drop_procedure_of(node.id)
+            context.drop_procedure_of(node.id)
             time_us = resiliency.quarantine_s * US_PER_S
             stages = (Stage(Phase.REGROUP, Act.KEEP_OUT, time_us), Stage(Phase.REGROUP, Act.LET_IN))
-            turn.start(Procedure(0, ProcedureKind.QUARANTINE, node.id, node.id, "", stages))
+            context.start(Procedure(0, ProcedureKind.QUARANTINE, node.id, node.id, "", stages))
 
 
-def quarantine(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def quarantine(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of a node's quarantine."""
-    node = turn.state.node(procedure.subject)
-    narration = explain_quarantine(turn.plan.name(node.id), len(node.lost_us), stage.duration_us)
-    turn.record_stage(narration, stage, subject=node.id)
+    node = context.state.node(procedure.subject)
+    narration = explain_quarantine(context.plan.name(node.id), len(node.lost_us), stage.duration_us)
+    context.record_stage(narration, stage, subject=node.id)
 
 
-def end_quarantine(turn: EventContext, node_id: str, *, by_hand: bool) -> None:
+def end_quarantine(context: EventContext, node_id: str, *, by_hand: bool) -> None:
     """Let a node rejoin and reset its failure count."""
-    node = turn.state.node(node_id)
-    turn.put_node(replace(node, lost_us=()))
-    narration = explain_quarantine_end(turn.plan.name(node_id), by_hand=by_hand)
+    node = context.state.node(node_id)
+    context.put_node(replace(node, lost_us=()))
+    narration = explain_quarantine_end(context.plan.name(node_id), by_hand=by_hand)
     phase = Phase.MANUAL if by_hand else Phase.REGROUP
-    turn.record(narration, phase=phase, subject=node_id)
+    context.record(narration, phase=phase, subject=node_id)

@@ -66,156 +66,160 @@ class Contact:
     witness_reached: bool
 
 
-def regroup_if_needed(turn: EventContext, *, contact_changed: bool) -> None:
+def regroup_if_needed(context: EventContext, *, contact_changed: bool) -> None:
     """Start a regroup when node connectivity or the witness has changed.
 
     A regroup in progress restarts; other failures do not delay it. Heartbeats that return before the threshold cause no
     regroup.
     """
-    plan, state = turn.plan, turn.state
-    count = _count(turn)
+    plan, state = context.plan, context.state
+    count = _count(context)
     partitions = tuple(standing.nodes for standing in count.standings)
     running = state.procedure_of(CLUSTER)
     if not contact_changed and (running is not None or partitions == state.quorum.partitions):
         return
-    is_back = running is not None and _is_back_in_time(turn, running, partitions)
+    is_back = running is not None and _is_back_in_time(context, running, partitions)
     if running is not None:
-        turn.drop(running)
+        context.drop(running)
     if is_back:
-        turn.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", (Stage(Phase.REGROUP, Act.SETTLE),)))
+        context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", (Stage(Phase.REGROUP, Act.SETTLE),)))
         return
     lost = [node for node in state.quorum.living if node not in count.living]
     noticed = detection_us(plan.design, lost, count.living)
-    turn.set(quorum=replace(turn.state.quorum, settled=False))
+    context.set(quorum=replace(context.state.quorum, settled=False))
     stages = membership(plan, noticed)
-    turn.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", stages))
+    context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", stages))
 
 
-def _is_back_in_time(turn: EventContext, running: Procedure, partitions: tuple[tuple[str, ...], ...]) -> bool:
+def _is_back_in_time(context: EventContext, running: Procedure, partitions: tuple[tuple[str, ...], ...]) -> bool:
     """Whether heartbeats returned before the threshold, with no node down and the witness up."""
-    state = turn.state
+    state = context.state
     is_missing = running.stages[running.index].act is Act.DETECT
     living = all(state.node(node_id).condition is NodeCondition.UP for group in partitions for node_id in group)
     return is_missing and living and partitions == state.quorum.partitions and not down_of(state).witness
 
 
-def contact(turn: EventContext) -> Contact:
+def contact(context: EventContext) -> Contact:
     """Return the connectivity as the members see it; a disk witness is unreachable without its storage paths."""
-    witness, down = turn.state.witness, turn.down
-    members = (turn.plan.nodes[node_id] for node_id in turn.state.quorum.living)
+    witness, down = context.state.witness, context.down
+    members = (context.plan.nodes[node_id] for node_id in context.state.quorum.living)
     works = witness is not None and not down.witness
-    reached = any(reaches_witness(turn.plan.design, down, node) for node in members)
-    return Contact(tuple(standing.nodes for standing in _count(turn).standings), works, reached)
+    reached = any(reaches_witness(context.plan.design, down, node) for node in members)
+    return Contact(tuple(standing.nodes for standing in _count(context).standings), works, reached)
 
 
-def force(turn: EventContext, node_id: str) -> None:
+def force(context: EventContext, node_id: str) -> None:
     """Force quorum on a node; the other nodes are started with prevent quorum.
 
     Refused on a failed node, and while another partition has quorum, which would cause split brain.
     """
-    plan, quorum, text = turn.plan, turn.state.quorum, _membership_text(turn)
+    plan, quorum, text = context.plan, context.state.quorum, _membership_text(context)
     node = plan.name(node_id)
     problem = None
-    if turn.state.node(node_id).condition is NodeCondition.DOWN:
+    if context.state.node(node_id).condition is NodeCondition.DOWN:
         problem = msg("{node} is not running.", node=node)
     elif quorum.living:
         problem = msg(
             "{nodes} have quorum; both sides would run the same VMs.", nodes=tuple(map(plan.name, quorum.living))
         )
     if problem is not None:
-        turn.record(explain_forced_quorum_refusal(node, problem), phase=Phase.MANUAL, subject=node_id, before=text)
+        context.record(explain_forced_quorum_refusal(node, problem), phase=Phase.MANUAL, subject=node_id, before=text)
         return
-    turn.drop_procedure_of(CLUSTER)
-    turn.set(quorum=replace(quorum, settled=False, forced_by=node_id, by_hand=True))
-    turn.record(explain_forced_quorum(node), phase=Phase.MANUAL, subject=node_id, before=text)
-    turn.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(plan, 0)))
+    context.drop_procedure_of(CLUSTER)
+    context.set(quorum=replace(quorum, settled=False, forced_by=node_id, by_hand=True))
+    context.record(explain_forced_quorum(node), phase=Phase.MANUAL, subject=node_id, before=text)
+    context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(plan, 0)))
 
 
-def start_to_join(turn: EventContext, node_id: str) -> None:
+def start_to_join(context: EventContext, node_id: str) -> None:
     """Start a node with prevent quorum: it can join a running cluster but not form one (S42, S45)."""
-    node = turn.state.node(node_id)
+    node = context.state.node(node_id)
     before = node.condition.value
-    turn.node_does(node_id, NodeTrigger.START)
+    context.node_does(node_id, NodeTrigger.START)
     if node.condition is not NodeCondition.UP:
-        turn.put_node(replace(turn.state.node(node_id), joins_only=True))
-    narration = explain_prevent_quorum(turn.plan.name(node_id))
-    after = turn.state.node(node_id).condition.value
-    turn.record(narration, phase=Phase.MANUAL, subject=node_id, before=before, after=after)
+        context.put_node(replace(context.state.node(node_id), joins_only=True))
+    narration = explain_prevent_quorum(context.plan.name(node_id))
+    after = context.state.node(node_id).condition.value
+    context.record(narration, phase=Phase.MANUAL, subject=node_id, before=before, after=after)
 
 
-def detect(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
+def detect(context: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """Record the wait for the heartbeat threshold."""
     narration = explain_missed_heartbeats(stage.duration_us)
-    turn.record_stage(narration, stage, subject=CLUSTER, before=_membership_text(turn))
+    context.record_stage(narration, stage, subject=CLUSTER, before=_membership_text(context))
 
 
-def regroup(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def regroup(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Determine the partitions and count their votes; add witness arbitration if it is needed."""
-    count = _count(turn)
+    count = _count(context)
     partitions = tuple(standing.nodes for standing in count.standings)
-    turn.set(quorum=replace(turn.state.quorum, partitions=partitions))
-    turn.record_stage(explain_regroup(turn.plan.design, count), stage, subject=CLUSTER, before=_membership_text(turn))
+    context.set(quorum=replace(context.state.quorum, partitions=partitions))
+    context.record_stage(
+        explain_regroup(context.plan.design, count), stage, subject=CLUSTER, before=_membership_text(context)
+    )
     if count.needed_witness:
-        arbitration = Stage(Phase.ARBITRATE, Act.ARBITRATE, arbitration_us(turn.plan, turn.state))
+        arbitration = Stage(Phase.ARBITRATE, Act.ARBITRATE, arbitration_us(context.plan, context.state))
         head, tail = procedure.stages[: procedure.index + 1], procedure.stages[procedure.index + 1 :]
         tail = tuple(replace(later, phase=Phase.ARBITRATE) for later in tail)
-        turn.put_procedure(replace(procedure, stages=(*head, arbitration, *tail)))
+        context.put_procedure(replace(procedure, stages=(*head, arbitration, *tail)))
 
 
-def arbitrate(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
+def arbitrate(context: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """Record which partition locks the witness; in a race the default side wins and the loser is named."""
-    count = _count(turn)
-    narration = explain_arbitration(turn.plan.design, count, is_scripted=bool(turn.state.first))
-    turn.record_stage(narration, stage, subject=CLUSTER, before=_membership_text(turn))
+    count = _count(context)
+    narration = explain_arbitration(context.plan.design, count, is_scripted=bool(context.state.first))
+    context.record_stage(narration, stage, subject=CLUSTER, before=_membership_text(context))
 
 
-def settle(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Apply the regroup result: nodes join or leave, and VMs outside the partition with quorum stop or pause."""
-    count = _count(turn)
-    note_losses(turn, count.living)
-    waited = paused(turn.state)
-    before = _membership_text(turn)
-    held = turn.state.quorum.living
-    stopped = _apply(turn, count)
-    _backdate_outages(turn, procedure, held)
-    after = _membership_text(turn)
-    waiting = _by_votes(turn).living
+    count = _count(context)
+    note_losses(context, count.living)
+    waited = paused(context.state)
+    before = _membership_text(context)
+    held = context.state.quorum.living
+    stopped = _apply(context, count)
+    _backdate_outages(context, procedure, held)
+    after = _membership_text(context)
+    waiting = _by_votes(context).living
     if count.living:
-        narration = explain_quorum_retained(turn.plan.design, count, is_forced=turn.state.quorum.forced_by is not None)
+        narration = explain_quorum_retained(
+            context.plan.design, count, is_forced=context.state.quorum.forced_by is not None
+        )
     elif waiting:
-        narration = explain_wait_to_join(tuple(map(turn.plan.name, waiting)))
+        narration = explain_wait_to_join(tuple(map(context.plan.name, waiting)))
     else:
-        narration = explain_quorum_loss(turn.plan.design, count)
-    turn.record(narration, phase=stage.phase, subject=CLUSTER, before=before, after=after)
-    for vm in map(turn.vm, stopped):
-        narration = explain_service_stop(turn.plan.name(vm.id), turn.plan.name(vm.node))
-        turn.record(narration, phase=stage.phase, subject=vm.id, before="running", after="failed")
-    record_resumed(turn, waited, stage.phase)
-    begin_resiliency_periods(turn, held)
+        narration = explain_quorum_loss(context.plan.design, count)
+    context.record(narration, phase=stage.phase, subject=CLUSTER, before=before, after=after)
+    for vm in map(context.vm, stopped):
+        narration = explain_service_stop(context.plan.name(vm.id), context.plan.name(vm.node))
+        context.record(narration, phase=stage.phase, subject=vm.id, before="running", after="failed")
+    record_resumed(context, waited, stage.phase)
+    begin_resiliency_periods(context, held)
     if not count.living and held:
-        turn.record(explain_manual_intervention(), phase=Phase.MANUAL, subject=CLUSTER, before=after)
+        context.record(explain_manual_intervention(), phase=Phase.MANUAL, subject=CLUSTER, before=after)
     if count.living and not held:
-        _keep_off(turn)
-    turn.reevaluate()
+        _keep_off(context)
+    context.reevaluate()
 
 
-def _backdate_outages(turn: EventContext, regrouping: Procedure, members: tuple[str, ...]) -> None:
+def _backdate_outages(context: EventContext, regrouping: Procedure, members: tuple[str, ...]) -> None:
     """Count the downtime of cut-off VMs from the cut if their writes needed the drives of the other nodes."""
-    plan = turn.plan
-    cut_us = turn.now_us - sum(stage.duration_us for stage in regrouping.stages[: regrouping.index])
-    cut_off = {node for nodes in turn.state.quorum.partitions if not {*members} <= {*nodes} for node in nodes}
-    for vm in turn.state.vms:
-        is_stopped = vm.down_since_us == turn.now_us and vm.node in cut_off
+    plan = context.plan
+    cut_us = context.now_us - sum(stage.duration_us for stage in regrouping.stages[: regrouping.index])
+    cut_off = {node for nodes in context.state.quorum.partitions if not {*members} <= {*nodes} for node in nodes}
+    for vm in context.state.vms:
+        is_stopped = vm.down_since_us == context.now_us and vm.node in cut_off
         if is_stopped and any(plan.kinds[lun].spans_racks for lun in plan.vms[vm.id].luns):
-            turn.put_vm(replace(vm, down_since_us=cut_us))
+            context.put_vm(replace(vm, down_since_us=cut_us))
 
 
-def _keep_off(turn: EventContext) -> None:
+def _keep_off(context: EventContext) -> None:
     """At cluster start, keep off the groups whose persistent state or priority rules out an automatic start (S6)."""
-    plan = turn.plan
+    plan = context.plan
     kept = [
         vm
-        for group, vm in ((group, turn.vm(group.vm)) for group in plan.design.groups)
+        for group, vm in ((group, context.vm(group.vm)) for group in plan.design.groups)
         if vm.condition not in ON_A_NODE
         and vm.waits_for is not Waiting.START
         and not (
@@ -224,31 +228,31 @@ def _keep_off(turn: EventContext) -> None:
             and plan.vms[vm.id].priority is not StartPriority.NONE
         )
     ]
-    for vm in turn.with_same_cause(kept):
-        turn.put_vm(replace(vm, waits_for=Waiting.START))
-        turn.record(explain_manual_start(plan.name(vm.id)), phase=Phase.MANUAL, subject=vm.id)
+    for vm in context.with_same_cause(kept):
+        context.put_vm(replace(vm, waits_for=Waiting.START))
+        context.record(explain_manual_start(plan.name(vm.id)), phase=Phase.MANUAL, subject=vm.id)
 
 
-def _apply(turn: EventContext, count: Quorum) -> tuple[str, ...]:
+def _apply(context: EventContext, count: Quorum) -> tuple[str, ...]:
     """Store the regroup result in the state; return the VMs that went down with their nodes."""
-    plan, old = turn.plan, turn.state.quorum
+    plan, old = context.plan, context.state.quorum
     living = count.living
-    for node in turn.state.nodes:
+    for node in context.state.nodes:
         if node.id in living:
-            turn.node_does(node.id, NodeTrigger.JOIN)
-            take_back(turn, node.id)
+            context.node_does(node.id, NodeTrigger.JOIN)
+            take_back(context, node.id)
             if node.joins_only:
-                turn.put_node(replace(turn.state.node(node.id), joins_only=False))
+                context.put_node(replace(context.state.node(node.id), joins_only=False))
         elif node.condition is not NodeCondition.DOWN:
-            lose(turn, node)
-    down = turn.down
-    votes = votes_of(turn.state)
+            lose(context, node)
+    down = context.down
+    votes = votes_of(context.state)
     if living:
         votes = settled_votes(plan.design, living, down)
     at_witness = [node for node in living if reaches_witness(plan.design, down, plan.nodes[node])]
     holder = at_witness[0] if at_witness and votes.witness else None
     own = votes.of(living)
-    turn.set(
+    context.set(
         quorum=QuorumState(
             votes=votes.nodes,
             witness_votes=votes.witness,
@@ -259,65 +263,65 @@ def _apply(turn: EventContext, count: Quorum) -> tuple[str, ...]:
             living=living,
             rivals=count.winners,
             witness_holder=holder,
-            forced_by=_still_forced(turn, living),
+            forced_by=_still_forced(context, living),
             by_hand=old.by_hand,
-            core_site=_core_site(turn, living),
+            core_site=_core_site(context, living),
         )
     )
     outside = [
         vm.id
-        for vm in turn.state.vms
+        for vm in context.state.vms
         if vm.condition in ON_A_NODE and vm.node not in living and vm.id in plan.group_index
     ]
-    stopped = tuple(vm_id for vm_id in outside if not keep_on_isolated_node(turn, vm_id))
+    stopped = tuple(vm_id for vm_id in outside if not keep_on_isolated_node(context, vm_id))
     for vm_id in stopped:
-        turn.crash(vm_id)
+        context.crash(vm_id)
     return stopped
 
 
-def _count(turn: EventContext) -> Quorum:
+def _count(context: EventContext) -> Quorum:
     """Count the votes; after forced quorum, only the partition of that node can win."""
-    count = _without_joining_only(turn, _by_votes(turn))
-    forced = turn.state.quorum.forced_by
+    count = _without_joining_only(context, _by_votes(context))
+    forced = context.state.quorum.forced_by
     mine = next((standing.nodes for standing in count.standings if forced in standing.nodes), None)
     if mine is None or mine == count.living:
         return count
     return replace(count, winners=(mine,), needed_witness=False)
 
 
-def _without_joining_only(turn: EventContext, count: Quorum) -> Quorum:
+def _without_joining_only(context: EventContext, count: Quorum) -> Quorum:
     """Exclude partitions whose nodes were all started with prevent quorum."""
-    joining = {node.id for node in turn.state.nodes if node.joins_only}
+    joining = {node.id for node in context.state.nodes if node.joins_only}
     winners = tuple(winner for winner in count.winners if not joining.issuperset(winner))
     return count if winners == count.winners else replace(count, winners=winners, needed_witness=False)
 
 
-def _by_votes(turn: EventContext) -> Quorum:
+def _by_votes(context: EventContext) -> Quorum:
     """Determine quorum from the votes alone; quarantined nodes count as down."""
-    down, outside = turn.down, quarantined_nodes(turn.state)
-    count = turn.plan.count(votes_of(turn.state), down.plus(Down(nodes=outside)) if outside else down)
-    core = turn.state.quorum.core_site
-    if core is None or not count.is_race or down.first or has_preferred_site(turn.plan.design):
+    down, outside = context.down, quarantined_nodes(context.state)
+    count = context.plan.count(votes_of(context.state), down.plus(Down(nodes=outside)) if outside else down)
+    core = context.state.quorum.core_site
+    if core is None or not count.is_race or down.first or has_preferred_site(context.plan.design):
         return count
-    nodes = turn.plan.nodes
+    nodes = context.plan.nodes
     winners = sorted(count.winners, key=lambda winner: all(nodes[node].site != core for node in winner))
     return replace(count, winners=tuple(winners))
 
 
-def _core_site(turn: EventContext, living: tuple[str, ...]) -> str | None:
+def _core_site(context: EventContext, living: tuple[str, ...]) -> str | None:
     """Return the site of the core cluster group, or None if it is as designed. It moves when its site has no member."""
-    usual, now = core_group_site(turn.plan.design), turn.state.quorum.core_site
-    sites = [turn.plan.nodes[node].site for node in living]
+    usual, now = core_group_site(context.plan.design), context.state.quorum.core_site
+    sites = [context.plan.nodes[node].site for node in living]
     if not sites or (now or usual) in sites:
         return now
     return None if sites[0] == usual else sites[0]
 
 
-def _still_forced(turn: EventContext, living: tuple[str, ...]) -> str | None:
+def _still_forced(context: EventContext, living: tuple[str, ...]) -> str | None:
     """Return the node on which quorum was forced, until its partition has a real majority or is gone."""
-    forced = turn.state.quorum.forced_by
-    return forced if forced in living and _by_votes(turn).living != living else None
+    forced = context.state.quorum.forced_by
+    return forced if forced in living and _by_votes(context).living != living else None
 
 
-def _membership_text(turn: EventContext) -> str:
-    return " ".join(turn.plan.name(node) for node in turn.state.quorum.living) or "–"
+def _membership_text(context: EventContext) -> str:
+    return " ".join(context.plan.name(node) for node in context.state.quorum.living) or "–"

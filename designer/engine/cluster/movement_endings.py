@@ -19,60 +19,60 @@ from designer.engine.narration.movement import (
 )
 
 
-def cancel(turn: EventContext, procedure: Procedure, reason: Message, *, phase: Phase) -> None:
+def cancel(context: EventContext, procedure: Procedure, reason: Message, *, phase: Phase) -> None:
     """End a migration whose VM keeps running on the source."""
-    turn.drop(procedure)
-    turn.conclude(procedure.subject, Outcome.CANCELLED)
-    vm, source = turn.plan.name(procedure.subject), turn.plan.name(procedure.source)
-    service_stopped = lacks_enabler(turn.state, procedure.subject, procedure.source)
+    context.drop(procedure)
+    context.conclude(procedure.subject, Outcome.CANCELLED)
+    vm, source = context.plan.name(procedure.subject), context.plan.name(procedure.source)
+    service_stopped = lacks_enabler(context.state, procedure.subject, procedure.source)
     explain = explain_service_stopped if service_stopped else explain_cancellation
-    narration = explain(vm, source, reason, is_vm=turn.plan.is_vm(procedure.subject))
-    turn.record(narration, phase=phase, subject=procedure.subject)
-    turn.call(MoveNext())
+    narration = explain(vm, source, reason, is_vm=context.plan.is_vm(procedure.subject))
+    context.record(narration, phase=phase, subject=procedure.subject)
+    context.call(MoveNext())
 
 
-def fail_movement(turn: EventContext, procedure: Procedure, reason: Message) -> None:
+def fail_movement(context: EventContext, procedure: Procedure, reason: Message) -> None:
     """End a migration whose VM went down."""
-    turn.drop(procedure)
-    turn.resources_do(procedure.subject, ResourceTrigger.LOSE_OWNER, ResourceTrigger.SETTLE_OFFLINE)
-    turn.conclude(procedure.subject, Outcome.FAILED)
-    vm, phase = turn.vm(procedure.subject), procedure.phase or Phase.PRE_CHECK
-    narration = explain_failed_move(turn.plan.name(vm.id), reason, vm.condition, is_vm=turn.plan.is_vm(vm.id))
-    turn.record(narration, phase=phase, subject=vm.id, before="moving", after=vm.condition.value)
-    turn.call(EvaluateGroups())
-    turn.call(MoveNext())
+    context.drop(procedure)
+    context.resources_do(procedure.subject, ResourceTrigger.LOSE_OWNER, ResourceTrigger.SETTLE_OFFLINE)
+    context.conclude(procedure.subject, Outcome.FAILED)
+    vm, phase = context.vm(procedure.subject), procedure.phase or Phase.PRE_CHECK
+    narration = explain_failed_move(context.plan.name(vm.id), reason, vm.condition, is_vm=context.plan.is_vm(vm.id))
+    context.record(narration, phase=phase, subject=vm.id, before="moving", after=vm.condition.value)
+    context.call(EvaluateGroups())
+    context.call(MoveNext())
 
 
-def abort_movement(turn: EventContext, procedure: Procedure) -> None:
+def abort_movement(context: EventContext, procedure: Procedure) -> None:
     """Abort a migration whose VM is paused on an isolated node."""
-    turn.drop(procedure)
-    turn.conclude(procedure.subject, Outcome.FAILED)
-    vm = turn.vm(procedure.subject)
-    narration = explain_abort(turn.plan.name(vm.id), turn.plan.name(vm.node))
-    turn.record(narration, phase=procedure.phase or Phase.PRE_CHECK, subject=vm.id)
-    turn.call(MoveNext())
+    context.drop(procedure)
+    context.conclude(procedure.subject, Outcome.FAILED)
+    vm = context.vm(procedure.subject)
+    narration = explain_abort(context.plan.name(vm.id), context.plan.name(vm.node))
+    context.record(narration, phase=procedure.phase or Phase.PRE_CHECK, subject=vm.id)
+    context.call(MoveNext())
 
 
-def start_roll_back(turn: EventContext, procedure: Procedure, reason: Message) -> None:
+def start_roll_back(context: EventContext, procedure: Procedure, reason: Message) -> None:
     """Bring a group whose resources are offline back online on the source."""
-    vm_id, plan = procedure.subject, turn.plan
-    turn.resources_do(vm_id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
-    turn.own(vm_id, procedure.source)
-    group = turn.require_group(vm_id)
-    turn.drop(procedure)
-    stages = roll_back(plan, group, procedure.kind, source=procedure.source, memory_mib=turn.vm(vm_id).assigned_mib)
-    turn.start(replace(procedure, stages=stages, index=-1, target=procedure.source, reserved_mib=0))
+    vm_id, plan = procedure.subject, context.plan
+    context.resources_do(vm_id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
+    context.own(vm_id, procedure.source)
+    group = context.require_group(vm_id)
+    context.drop(procedure)
+    stages = roll_back(plan, group, procedure.kind, source=procedure.source, memory_mib=context.vm(vm_id).assigned_mib)
+    context.start(replace(procedure, stages=stages, index=-1, target=procedure.source, reserved_mib=0))
     narration = explain_rollback(plan.name(vm_id), plan.name(procedure.source), reason, is_vm=plan.is_vm(vm_id))
     phase = procedure.phase or Phase.OFFLINE
-    turn.record(
+    context.record(
         narration, phase=phase, subject=vm_id, before=plan.name(procedure.target), after=plan.name(procedure.source)
     )
 
 
-def roll_back_or_fail(turn: EventContext, procedure: Procedure, reason: Message) -> None:
+def roll_back_or_fail(context: EventContext, procedure: Procedure, reason: Message) -> None:
     """Roll back while the source still has the storage; otherwise the VM crashes (docs/model/migration.md)."""
-    if has_storage(turn.plan, turn.state, procedure.subject, procedure.source):
-        start_roll_back(turn, procedure, reason)
+    if has_storage(context.plan, context.state, procedure.subject, procedure.source):
+        start_roll_back(context, procedure, reason)
         return
-    turn.crash(procedure.subject)
-    fail_movement(turn, procedure, reason)
+    context.crash(procedure.subject)
+    fail_movement(context, procedure, reason)

@@ -29,99 +29,103 @@ from designer.resilience.failover.pausing import continues_after, first_automati
 from designer.storage.failover_table import CopyAge
 
 
-def pause_instead(turn: EventContext, procedure: Procedure) -> bool:
+def pause_instead(context: EventContext, procedure: Procedure) -> bool:
     """Pause a VM whose I/O has timed out; return False if it fails instead.
 
     The remaining stages of ``procedure``, the attempts to bring the volume online locally, still take their time.
     """
     vm_id = procedure.subject
-    if turn.vm(vm_id).condition is not VmCondition.STALLED or not pause_us(turn.plan.design, turn.plan.vms[vm_id]):
+    if context.vm(vm_id).condition is not VmCondition.STALLED or not pause_us(
+        context.plan.design, context.plan.vms[vm_id]
+    ):
         return False
-    turn.drop(procedure)
-    turn.vm_does(vm_id, VmTrigger.PAUSE_CRITICAL)
-    _begin(turn, turn.vm(vm_id), tries_us=sum(stage.duration_us for stage in procedure.stages[procedure.index :]))
+    context.drop(procedure)
+    context.vm_does(vm_id, VmTrigger.PAUSE_CRITICAL)
+    _begin(context, context.vm(vm_id), tries_us=sum(stage.duration_us for stage in procedure.stages[procedure.index :]))
     return True
 
 
-def _begin(turn: EventContext, vm: VmState, *, tries_us: int) -> None:
-    limit_us = pause_us(turn.plan.design, turn.plan.vms[vm.id])
-    pairs = map(turn.pair, turn.plan.vms[vm.id].luns)
+def _begin(context: EventContext, vm: VmState, *, tries_us: int) -> None:
+    limit_us = pause_us(context.plan.design, context.plan.vms[vm.id])
+    pairs = map(context.pair, context.plan.vms[vm.id].luns)
     alone = tuple((pair.id, pair.writable) for pair in pairs if pair.writable and pair.copy is not CopyAge.EQUAL)
-    turn.put_vm(replace(vm, only_copies=alone))
+    context.put_vm(replace(vm, only_copies=alone))
     stages = [Stage(Phase.DETECT, Act.PAUSE_CRITICAL, min(tries_us, limit_us))]
     if limit_us > tries_us:
         stages.append(Stage(Phase.DETECT, Act.AWAIT_STORAGE, limit_us - tries_us))
     stages.append(Stage(Phase.RESTART, Act.FAIL_RESOURCE, max(tries_us - limit_us, 0)))
     stages.append(Stage(Phase.RESTART, Act.FINISH))
-    turn.start(Procedure(0, ProcedureKind.RESTART, vm.id, vm.node, vm.node, tuple(stages)))
+    context.start(Procedure(0, ProcedureKind.RESTART, vm.id, vm.node, vm.node, tuple(stages)))
 
 
-def record_paused(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def record_paused(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of the pause."""
-    plan, vm = turn.plan, turn.vm(procedure.subject)
+    plan, vm = context.plan, context.vm(procedure.subject)
     narration = explain_storage_pause(plan.name(vm.id), plan.name(vm.node), pause_us(plan.design, plan.vms[vm.id]))
-    turn.record(narration, phase=stage.phase, subject=vm.id, before="stalled", after=vm.condition.value)
+    context.record(narration, phase=stage.phase, subject=vm.id, before="stalled", after=vm.condition.value)
 
 
-def await_storage(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
+def await_storage(context: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """Allow the volume to fail over, as it did not come online locally."""
-    turn.call(EvaluateGroups())
+    context.call(EvaluateGroups())
 
 
-def resume_paused(turn: EventContext) -> None:
+def resume_paused(context: EventContext) -> None:
     """Resume paused VMs on member nodes once their storage is back; until then they keep waiting."""
-    for vm in turn.with_same_cause(turn.plan.residents.paused(turn.state)):
-        procedure = turn.procedure_of(vm.id)
-        if not is_up(turn.state, vm.node) or (procedure is not None and procedure.stages[-1].act is Act.CONTINUE):
+    for vm in context.with_same_cause(context.plan.residents.paused(context.state)):
+        procedure = context.procedure_of(vm.id)
+        if not is_up(context.state, vm.node) or (procedure is not None and procedure.stages[-1].act is Act.CONTINUE):
             continue
-        if not has_storage(turn.plan, turn.state, vm.id, vm.node):
+        if not has_storage(context.plan, context.state, vm.id, vm.node):
             if procedure is None:
-                _begin(turn, vm, tries_us=0)
+                _begin(context, vm, tries_us=0)
         elif procedure is None:
-            turn.put_vm(replace(vm, waits_for=None, only_copies=()))
-            turn.vm_does(vm.id, VmTrigger.RESUME)
-            record_resumed(turn, (vm,), Phase.REGROUP)
-            turn.call(EvaluateStorage(parts=False))
+            context.put_vm(replace(vm, waits_for=None, only_copies=()))
+            context.vm_does(vm.id, VmTrigger.RESUME)
+            record_resumed(context, (vm,), Phase.REGROUP)
+            context.call(EvaluateStorage(parts=False))
         else:
-            turn.drop(procedure)
-            _end_pause(turn, vm, continues=all(turn.pair(lun).writable == array for lun, array in vm.only_copies))
+            context.drop(procedure)
+            _end_pause(context, vm, continues=all(context.pair(lun).writable == array for lun, array in vm.only_copies))
 
 
-def fail_volumes_over(turn: EventContext) -> list[tuple[str, Option]]:
+def fail_volumes_over(context: EventContext) -> list[tuple[str, Option]]:
     """Fail over, in sequence, the volumes that paused VMs wait for; return the cases that need an administrator."""
-    plan = turn.plan
+    plan = context.plan
     manual: list[tuple[str, Option]] = []
     queue: dict[tuple[str, ...], int] = {}
-    for vm in turn.with_same_cause(turn.plan.residents.paused(turn.state)):
-        procedure = turn.procedure_of(vm.id)
+    for vm in context.with_same_cause(context.plan.residents.paused(context.state)):
+        procedure = context.procedure_of(vm.id)
         if procedure is None or procedure.stage is None or procedure.stage.act is not Act.AWAIT_STORAGE:
             continue
-        ways = failover_options(turn, storage_case(plan, turn.state), vm.id) if _fails_over(turn, vm.id) else ()
+        ways = (
+            failover_options(context, storage_case(plan, context.state), vm.id) if _fails_over(context, vm.id) else ()
+        )
         option = first_automatic(ways)
         if option is None:
             manual += [(vm.id, way) for way in ways[:1]]
             continue
-        turn.drop(procedure)
-        left_us = procedure.since_us + procedure.stage.duration_us - turn.now_us
-        if continues_after(case_of(plan, turn.state), option, left_us):
-            _fail_over(turn, vm, option, position=queue.setdefault(option.changes, len(queue)))
+        context.drop(procedure)
+        left_us = procedure.since_us + procedure.stage.duration_us - context.now_us
+        if continues_after(case_of(plan, context.state), option, left_us):
+            _fail_over(context, vm, option, position=queue.setdefault(option.changes, len(queue)))
         else:
-            turn_off(turn, vm.id, CANNOT_CONTINUE)
+            turn_off(context, vm.id, CANNOT_CONTINUE)
     return manual
 
 
-def _fails_over(turn: EventContext, vm_id: str) -> bool:
-    plan, state = turn.plan, turn.state
+def _fails_over(context: EventContext, vm_id: str) -> bool:
+    plan, state = context.plan, context.state
     return plan.storage.recall(
         state, plan.vm_index[vm_id], fails_over, lambda: fails_over(case_of(plan, state), plan.vms[vm_id])
     )
 
 
-def _fail_over(turn: EventContext, vm: VmState, option: Option, *, position: int) -> None:
+def _fail_over(context: EventContext, vm: VmState, option: Option, *, position: int) -> None:
     """Swap the roles and mount the volume on the option's node; the VM's group does not move."""
-    plan, group = turn.plan, turn.group(vm.id)
+    plan, group = context.plan, context.group(vm.id)
     assert group is not None
-    whole = restart(plan, group, roles_of(turn, option), option.node, wait_us=0, boot_wait_us=0)
+    whole = restart(plan, group, roles_of(context, option), option.node, wait_us=0, boot_wait_us=0)
     stages = (
         Stage(Phase.ROLE_CHANGE, Act.WAIT, position * plan.timings.storage_per_group_ms * US_PER_MS),
         *(stage for stage in whole if stage.phase is Phase.ROLE_CHANGE and stage.act is not Act.OWNER),
@@ -129,33 +133,33 @@ def _fail_over(turn: EventContext, vm: VmState, option: Option, *, position: int
         Stage(Phase.RESUME, Act.CONTINUE),
     )
     narration = explain_volume_failover(plan.name(vm.id), plan.name(option.node))
-    turn.record(narration, phase=Phase.ROLE_CHANGE, subject=vm.id)
-    turn.start(Procedure(0, ProcedureKind.RESTART, vm.id, vm.node, option.node, stages))
+    context.record(narration, phase=Phase.ROLE_CHANGE, subject=vm.id)
+    context.start(Procedure(0, ProcedureKind.RESTART, vm.id, vm.node, option.node, stages))
 
 
-def end_volume_failover(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
+def end_volume_failover(context: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """End the pause once the volume is online on the other array; a VM that went down meanwhile restarts normally."""
-    vm = turn.vm(procedure.subject)
+    vm = context.vm(procedure.subject)
     if vm.condition is VmCondition.PAUSED_CRITICAL:
-        _end_pause(turn, vm, continues=has_storage(turn.plan, turn.state, vm.id, vm.node))
+        _end_pause(context, vm, continues=has_storage(context.plan, context.state, vm.id, vm.node))
 
 
-def _end_pause(turn: EventContext, vm: VmState, *, continues: bool) -> None:
+def _end_pause(context: EventContext, vm: VmState, *, continues: bool) -> None:
     """Resume the VM if the volume has all its writes; otherwise turn it off."""
     if not continues:
-        turn_off(turn, vm.id, CANNOT_CONTINUE)
+        turn_off(context, vm.id, CANNOT_CONTINUE)
         return
-    since_us = turn.now_us if vm.down_since_us is None else vm.down_since_us
-    turn.put_vm(replace(vm, waits_for=None, only_copies=()))
-    turn.vm_does(vm.id, VmTrigger.RESUME)
-    narration = explain_continuation(turn.plan.name(vm.id), turn.plan.name(vm.node), turn.now_us - since_us)
-    turn.record(narration, phase=Phase.RESUME, subject=vm.id, before=vm.condition.value, after="running")
-    turn.call(EvaluateStorage(parts=False))
+    since_us = context.now_us if vm.down_since_us is None else vm.down_since_us
+    context.put_vm(replace(vm, waits_for=None, only_copies=()))
+    context.vm_does(vm.id, VmTrigger.RESUME)
+    narration = explain_continuation(context.plan.name(vm.id), context.plan.name(vm.node), context.now_us - since_us)
+    context.record(narration, phase=Phase.RESUME, subject=vm.id, before=vm.condition.value, after="running")
+    context.call(EvaluateStorage(parts=False))
 
 
-def turn_off(turn: EventContext, vm_id: str, why: Message) -> None:
-    before = turn.vm(vm_id).condition.value
-    turn.put_vm(replace(turn.vm(vm_id), only_copies=()))
-    turn.crash(vm_id)
-    narration = explain_turn_off(turn.plan.name(vm_id), why)
-    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before=before, after="failed")
+def turn_off(context: EventContext, vm_id: str, why: Message) -> None:
+    before = context.vm(vm_id).condition.value
+    context.put_vm(replace(context.vm(vm_id), only_copies=()))
+    context.crash(vm_id)
+    narration = explain_turn_off(context.plan.name(vm_id), why)
+    context.record(narration, phase=Phase.RESTART, subject=vm_id, before=before, after="failed")

@@ -12,13 +12,13 @@ from designer.resilience.cluster.storage_affinity import Claim, Claims
 from designer.resilience.failover.options import after_forced_quorum, keeps_storage, options
 
 
-def failover_options(turn: EventContext, case: Case, vm_id: str) -> tuple[Option, ...]:
+def failover_options(context: EventContext, case: Case, vm_id: str) -> tuple[Option, ...]:
     """Return the options for bringing the VM online, best first, including manual ones; memory is not checked.
 
     A paused node accepts no group, and a LUN that another running VM uses does not fail over. After forced quorum,
     making a copy writable without the other array needs an administrator's check (docs/model/failures.md, QT).
     """
-    plan, state = turn.plan, turn.state
+    plan, state = context.plan, context.state
     paused = {node.id for node in state.nodes if node.paused}
     ask = partial(options, case, plan.vms[vm_id], state.quorum.living)
     ways = (
@@ -28,42 +28,42 @@ def failover_options(turn: EventContext, case: Case, vm_id: str) -> tuple[Option
         ways = tuple(map(after_forced_quorum, ways))
     if paused:
         ways = tuple(way for way in ways if way.node not in paused)
-    return claims_on(turn, case, vm_id).open(vm_id, ways)
+    return claims_on(context, case, vm_id).open(vm_id, ways)
 
 
-def claim_against(turn: EventContext, case: Case, vm_id: str, node_ids: tuple[str, ...]) -> Claim | None:
+def claim_against(context: EventContext, case: Case, vm_id: str, node_ids: tuple[str, ...]) -> Claim | None:
     """Return another VM's claim on shared storage that blocks this VM from one of these nodes with enough memory."""
-    claims = claims_on(turn, case, vm_id)
+    claims = claims_on(context, case, vm_id)
     if not claims.binds(vm_id):
         return None
-    ways = with_room(turn, options(case, turn.plan.vms[vm_id], node_ids), vm_id)
+    ways = with_room(context, options(case, context.plan.vms[vm_id], node_ids), vm_id)
     return next(filter(None, (claims.against(vm_id, way) for way in ways)), None)
 
 
-def claims_on(turn: EventContext, case: Case, vm_id: str) -> Claims:
+def claims_on(context: EventContext, case: Case, vm_id: str) -> Claims:
     """Return the claims of VMs that share storage with this VM and are running on it or moving to it."""
-    plan = turn.plan
+    plan = context.plan
     claims = Claims(plan.design, plan.bonds)
     for bond in plan.bonds.of.get(vm_id, ()):
         for other in (plan.vms[user] for user in plan.bonds.users[bond] if user != vm_id):
-            now = turn.vm(other.id)
+            now = context.vm(other.id)
             if now.condition in ON_A_NODE and keeps_storage(case, other, plan.nodes[now.node]):
                 claims.add(other.id)
                 break
-            target = destination_of(plan, turn.state, other.id)
+            target = destination_of(plan, context.state, other.id)
             if target is not None and (ways := options(case, other, (target,))):
                 claims.add(other.id, ways[0])
                 break
     return claims
 
 
-def with_room(turn: EventContext, ways: Iterable[Option], vm_id: str) -> tuple[Option, ...]:
+def with_room(context: EventContext, ways: Iterable[Option], vm_id: str) -> tuple[Option, ...]:
     """Keep the options whose node has enough memory for the VM (docs/model/memory.md)."""
-    return tuple(way for way in ways if can_start_on(turn.plan, turn.state, vm_id, way.node))
+    return tuple(way for way in ways if can_start_on(context.plan, context.state, vm_id, way.node))
 
 
-def automatic_failover_options(turn: EventContext, vm_id: str) -> tuple[Option, ...]:
+def automatic_failover_options(context: EventContext, vm_id: str) -> tuple[Option, ...]:
     """Return the options for an automatic failover to another node."""
-    group = turn.require_group(vm_id)
-    ways = with_room(turn, failover_options(turn, storage_case(turn.plan, turn.state), vm_id), vm_id)
+    group = context.require_group(vm_id)
+    ways = with_room(context, failover_options(context, storage_case(context.plan, context.state), vm_id), vm_id)
     return tuple(way for way in ways if way.node != group.owner and way.effort < FailoverKind.MANUAL_SWAP)

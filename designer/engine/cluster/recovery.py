@@ -46,157 +46,159 @@ from designer.resilience.failover.options import choose_with_anti_affinity, is_s
 from designer.storage.failover_table import RoleAction
 
 
-def recover_groups(turn: EventContext) -> None:
+def recover_groups(context: EventContext) -> None:
     """Start the groups that can start, in priority order, and record once why the others wait."""
-    resume_paused(turn)
-    living = turn.state.quorum.living
-    if not living or turn.procedure_of(CLUSTER) is not None:
+    resume_paused(context)
+    living = context.state.quorum.living
+    if not living or context.procedure_of(CLUSTER) is not None:
         return
-    for vm_id, manual in fail_volumes_over(turn):
-        _wait_for(turn, turn.plan.vms[vm_id], Waiting.PERSON, manual)
-    waiting = _waiting_vms(turn)
+    for vm_id, manual in fail_volumes_over(context):
+        _wait_for(context, context.plan.vms[vm_id], Waiting.PERSON, manual)
+    waiting = _waiting_vms(context)
     if not waiting:
         return
-    case = storage_case(turn.plan, turn.state)
-    free_mib = most_free_mib(turn.plan, turn.state, living)
-    hopeful = (vm for vm in waiting if not _still_lacks_memory(turn, case, vm, free_mib))
-    chosen = [(vm, option) for vm in hopeful if (option := _choose(turn, case, vm, living)) is not None]
+    case = storage_case(context.plan, context.state)
+    free_mib = most_free_mib(context.plan, context.state, living)
+    hopeful = (vm for vm in waiting if not _still_lacks_memory(context, case, vm, free_mib))
+    chosen = [(vm, option) for vm in hopeful if (option := _choose(context, case, vm, living)) is not None]
     on_node: dict[str, int] = {}
     for position, (vm, option) in enumerate(chosen):
         place = on_node.get(option.node, 0)
         on_node[option.node] = place + 1
-        _start(turn, vm, option, position=position, place=place)
+        _start(context, vm, option, position=position, place=place)
 
 
-def _waiting_vms(turn: EventContext) -> list[VirtualMachine]:
-    plan, state = turn.plan, turn.state
-    waited = {procedure.subject for procedure in turn.plan.procedures.of_kind(turn.state, ProcedureKind.ISOLATION)}
-    idle = (vm for vm in plan.residents.on(state, None) if turn.procedure_of(vm.id) is None)
+def _waiting_vms(context: EventContext) -> list[VirtualMachine]:
+    plan, state = context.plan, context.state
+    waited = {
+        procedure.subject for procedure in context.plan.procedures.of_kind(context.state, ProcedureKind.ISOLATION)
+    }
+    idle = (vm for vm in plan.residents.on(state, None) if context.procedure_of(vm.id) is None)
     found = [
         plan.vms[vm.id] for vm in idle if vm.id in plan.group_index and (vm.node not in waited or vm.id in plan.roles)
     ]
-    return in_start_order(turn.plan.design, (vm for vm in found if not _is_held(turn, vm)))
+    return in_start_order(context.plan.design, (vm for vm in found if not _is_held(context, vm)))
 
 
-def _is_held(turn: EventContext, vm: VirtualMachine) -> bool:
+def _is_held(context: EventContext, vm: VirtualMachine) -> bool:
     """Whether the group must not start: it was kept off at cluster start, or a failed resource keeps it down.
 
     A node failure moves every group, so it releases the hold.
     """
-    group = turn.group(vm.id)
-    if turn.vm(vm.id).waits_for is Waiting.START:
-        is_orphaned = group is not None and group.owner not in turn.state.quorum.living
-        return not (is_orphaned and is_started_by_hand(turn.plan.design, vm))
+    group = context.group(vm.id)
+    if context.vm(vm.id).waits_for is Waiting.START:
+        is_orphaned = group is not None and group.owner not in context.state.quorum.living
+        return not (is_orphaned and is_started_by_hand(context.plan.design, vm))
     if group is None or not group.held_by:
         return False
-    if group.owner not in turn.state.quorum.living:
-        release(turn, group)
+    if group.owner not in context.state.quorum.living:
+        release(context, group)
         return False
-    resume_held(turn, group)
+    resume_held(context, group)
     return True
 
 
-def _still_lacks_memory(turn: EventContext, case: Case, vm: VirtualMachine, free_mib: int) -> bool:
+def _still_lacks_memory(context: EventContext, case: Case, vm: VirtualMachine, free_mib: int) -> bool:
     """Whether the VM already waits for memory and fits on no node, so that there is nothing to choose or record."""
-    if needed_mib(vm) <= free_mib or turn.vm(vm.id).waits_for is not Waiting.MEMORY:
+    if needed_mib(vm) <= free_mib or context.vm(vm.id).waits_for is not Waiting.MEMORY:
         return False
-    group = turn.group(vm.id)
-    return group is not None and not group.left_by and bool(failover_options(turn, case, vm.id))
+    group = context.group(vm.id)
+    return group is not None and not group.left_by and bool(failover_options(context, case, vm.id))
 
 
-def _choose(turn: EventContext, case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> Option | None:
+def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> Option | None:
     """Choose where to start the VM; if it has to wait, record the reason once and return None."""
-    plan = turn.plan
-    found = failover_options(turn, case, vm.id)
-    group = turn.require_group(vm.id)
+    plan = context.plan
+    found = failover_options(context, case, vm.id)
+    group = context.require_group(vm.id)
     # A group stays on its owner if that node can run it: preferred owners apply only to a failover.
     fits = tuple(
-        sorted(with_room(turn, found, vm.id), key=lambda option: (option.node, option.effort) != (group.owner, 0))
+        sorted(with_room(context, found, vm.id), key=lambda option: (option.node, option.effort) != (group.owner, 0))
     )
     if group.left_by:
         others = tuple(
             option for option in fits if option.node != group.owner and option.effort < FailoverKind.MANUAL_SWAP
         )
         if not others:
-            back = _restart_without_resource(turn, group, vm, fits)
+            back = _restart_without_resource(context, group, vm, fits)
             if back is None:
-                hold_without_target(turn, group)
+                hold_without_target(context, group)
             return back
-        tried = tried_nodes(plan, group, turn.now_us)
+        tried = tried_nodes(plan, group, context.now_us)
         fits = tuple(option for option in others if option.node not in tried) or others
     rule = plan.group(vm.id)
     crowded = fits if rule is not None and rule.anti_affinity else ()
     neighbours = {
-        option.node: tuple(other.id for other in vms_on(turn.plan, turn.state, option.node)) for option in crowded
+        option.node: tuple(other.id for other in vms_on(context.plan, context.state, option.node)) for option in crowded
     }
-    allowed = (option for option in fits if _may_move_to(turn, vm.id, option.node))
+    allowed = (option for option in fits if _may_move_to(context, vm.id, option.node))
     fitting = choose_with_anti_affinity(plan.design, vm, allowed, neighbours)
     if fitting is None and fits and fits[0].effort < FailoverKind.MANUAL_SWAP:
         if is_started_by_hand(plan.design, vm):
-            _move_offline(turn, vm, group, fits[0].node)
+            _move_offline(context, vm, group, fits[0].node)
         else:
-            _give_up(turn, vm)
+            _give_up(context, vm)
         return None
     fitting = fitting or next(iter(fits), None)
     if fitting is None:
-        _wait_for(turn, vm, Waiting.MEMORY if found else _no_node_reason(case, vm, living), None)
+        _wait_for(context, vm, Waiting.MEMORY if found else _no_node_reason(case, vm, living), None)
         return None
     if fitting.effort >= FailoverKind.MANUAL_SWAP:
-        _wait_for(turn, vm, Waiting.PERSON, fitting)
+        _wait_for(context, vm, Waiting.PERSON, fitting)
         return None
     if fitting.decision is not None and fitting.decision.action is RoleAction.WAIT:
-        _wait_for(turn, vm, Waiting.COPY, fitting)
+        _wait_for(context, vm, Waiting.COPY, fitting)
         return None
-    if any(lacks_changes(turn, lun) and replicates(plan, turn.down, lun) for lun in fitting.changes):
-        _wait_for(turn, vm, Waiting.COPY, fitting)
-        bring_up_to_date(turn, fitting.changes)
+    if any(lacks_changes(context, lun) and replicates(plan, context.down, lun) for lun in fitting.changes):
+        _wait_for(context, vm, Waiting.COPY, fitting)
+        bring_up_to_date(context, fitting.changes)
         return None
-    _reserve(turn, vm, fitting)
+    _reserve(context, vm, fitting)
     return fitting
 
 
 def _restart_without_resource(
-    turn: EventContext, group: GroupState, vm: VirtualMachine, fits: tuple[Option, ...]
+    context: EventContext, group: GroupState, vm: VirtualMachine, fits: tuple[Option, ...]
 ) -> Option | None:
     """Return the option of restarting on the same node for a VM saved because a sibling resource failed, or None.
 
     This applies when other groups have used up the memory elsewhere and the VM does not depend on that resource.
     """
-    plan, chain = turn.plan, turn.plan.chain(vm.id)
+    plan, chain = context.plan, context.plan.chain(vm.id)
     if ResourceKind.VM not in chain.left_standing(frozenset(chain.keys) - {group.left_by, *group.faults}):
         return None
     back = next((option for option in fits if option.node == group.owner and option.effort is FailoverKind.LOCAL), None)
     if back is None:
         return None
-    turn.put_group(replace(group, left_by=""))
-    turn.record(explain_restart_in_place(vm.name, plan.name(back.node)), phase=Phase.RESTART, subject=vm.id)
-    _reserve(turn, vm, back)
+    context.put_group(replace(group, left_by=""))
+    context.record(explain_restart_in_place(vm.name, plan.name(back.node)), phase=Phase.RESTART, subject=vm.id)
+    _reserve(context, vm, back)
     return back
 
 
-def _may_move_to(turn: EventContext, vm_id: str, node_id: str) -> bool:
+def _may_move_to(context: EventContext, vm_id: str, node_id: str) -> bool:
     """Whether the group may come online on the node: always on its owner, elsewhere while failovers remain."""
-    group = turn.group(vm_id)
-    return group is None or group.owner == node_id or failovers_left(turn.plan, group, turn.now_us) > 0
+    group = context.group(vm_id)
+    return group is None or group.owner == node_id or failovers_left(context.plan, group, context.now_us) > 0
 
 
-def _move_offline(turn: EventContext, vm: VirtualMachine, group: GroupState, node_id: str) -> None:
+def _move_offline(context: EventContext, vm: VirtualMachine, group: GroupState, node_id: str) -> None:
     """Move a group offline to a node, where it waits for a manual start (S67)."""
-    turn.put_group(replace(group, owner=node_id))
-    turn.put_vm(replace(turn.vm(vm.id), node=node_id))
-    _wait_for(turn, vm, Waiting.START, None)
+    context.put_group(replace(group, owner=node_id))
+    context.put_vm(replace(context.vm(vm.id), node=node_id))
+    _wait_for(context, vm, Waiting.START, None)
 
 
-def _give_up(turn: EventContext, vm: VirtualMachine) -> None:
+def _give_up(context: EventContext, vm: VirtualMachine) -> None:
     """Leave a group failed after it exceeds its failover threshold, and retry after the retry period.
 
     A group with no failovers allowed is not retried.
     """
-    _wait_for(turn, vm, Waiting.THRESHOLD, None)
-    group = turn.require_group(vm.id)
-    wait = retry_us(turn.plan, group, ResourceKind.VM)
-    if failovers_allowed(turn.plan, group) and wait is not None and turn.procedure_of(group.id) is None:
-        turn.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(wait)))
+    _wait_for(context, vm, Waiting.THRESHOLD, None)
+    group = context.require_group(vm.id)
+    wait = retry_us(context.plan, group, ResourceKind.VM)
+    if failovers_allowed(context.plan, group) and wait is not None and context.procedure_of(group.id) is None:
+        context.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(wait)))
 
 
 def _no_node_reason(case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> Waiting:
@@ -208,85 +210,87 @@ def _no_node_reason(case: Case, vm: VirtualMachine, living: tuple[str, ...]) -> 
     return Waiting.ENABLER if case.down.enablers and options(served, vm, living) else Waiting.STORAGE
 
 
-def _reserve(turn: EventContext, vm: VirtualMachine, option: Option) -> None:
+def _reserve(context: EventContext, vm: VirtualMachine, option: Option) -> None:
     """Add the procedure now, so that the next VM sees the memory as reserved; :func:`_start` adds its stages."""
-    turn.reserve(Procedure(0, ProcedureKind.RESTART, vm.id, turn.vm(vm.id).node, option.node, ()))
+    context.reserve(Procedure(0, ProcedureKind.RESTART, vm.id, context.vm(vm.id).node, option.node, ()))
 
 
-def _start(turn: EventContext, vm: VirtualMachine, option: Option, *, position: int, place: int) -> None:
+def _start(context: EventContext, vm: VirtualMachine, option: Option, *, position: int, place: int) -> None:
     """Begin a restart. Storage operations run one group at a time, boots in waves per node (docs/model/timings.md)."""
-    plan, timings = turn.plan, turn.plan.timings
-    reserved = turn.procedure_of(vm.id)
-    group = turn.require_group(vm.id)
+    plan, timings = context.plan, context.plan.timings
+    reserved = context.procedure_of(vm.id)
+    group = context.require_group(vm.id)
     assert reserved is not None
-    turn.drop(reserved)
-    turn.drop_procedure_of(group.id)
-    state = turn.vm(vm.id)
-    turn.put_vm(replace(state, waits_for=None))
+    context.drop(reserved)
+    context.drop_procedure_of(group.id)
+    state = context.vm(vm.id)
+    context.put_vm(replace(state, waits_for=None))
     if option.node != group.owner:
-        turn.resources_do(vm.id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
-        group = turn.require_group(vm.id)
+        context.resources_do(vm.id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
+        group = context.require_group(vm.id)
     stages = restart(
         plan,
         group,
-        roles_of(turn, option),
+        roles_of(context, option),
         option.node,
         wait_us=position * timings.storage_per_group_ms * US_PER_MS,
         boot_wait_us=place // timings.parallel_starts * timings.vm_boot_ms * US_PER_MS // 2,
         saved_mib=state.assigned_mib if state.condition is VmCondition.SAVED else None,
     )
-    turn.start(Procedure(0, ProcedureKind.RESTART, vm.id, state.node, option.node, stages))
+    context.start(Procedure(0, ProcedureKind.RESTART, vm.id, state.node, option.node, stages))
 
 
-def _wait_for(turn: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> None:
+def _wait_for(context: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> None:
     """Record, once, why a VM is not started."""
-    state = turn.vm(vm.id)
+    state = context.vm(vm.id)
     if state.waits_for is reason:
         return
-    turn.put_vm(replace(state, waits_for=reason))
+    context.put_vm(replace(state, waits_for=reason))
     phase = Phase.MANUAL if reason is Waiting.PERSON else Phase.RESTART
-    narration = _explain_storage(turn, vm, reason) or _explain_waiting(turn, vm, reason, option)
-    turn.record(narration, phase=phase, subject=vm.id)
+    narration = _explain_storage(context, vm, reason) or _explain_waiting(context, vm, reason, option)
+    context.record(narration, phase=phase, subject=vm.id)
 
 
-def _explain_storage(turn: EventContext, vm: VirtualMachine, reason: Waiting) -> Narration | None:
+def _explain_storage(context: EventContext, vm: VirtualMachine, reason: Waiting) -> Narration | None:
     """Explain why the VM cannot be placed, if its disk layout is the cause."""
-    plan = turn.plan
+    plan = context.plan
     if reason is Waiting.STORAGE and not vm.luns:
         return explain_local_disks(vm.name, plan.name(vm.node))
     if reason not in {Waiting.STORAGE, Waiting.MEMORY} or vm.id not in plan.bonds.of:
         return None
-    claim = claim_against(turn, storage_case(plan, turn.state), vm.id, turn.state.quorum.living)
+    claim = claim_against(context, storage_case(plan, context.state), vm.id, context.state.quorum.living)
     if claim is None:
         return None
     return explain_storage_claim(vm.name, plan.name(claim.vm), plan.name(claim.bond))
 
 
-def _explain_waiting(turn: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> Narration:
+def _explain_waiting(context: EventContext, vm: VirtualMachine, reason: Waiting, option: Option | None) -> Narration:
     name = vm.name
     why, row = msg("–"), "docs/model/storage.md#decision-table"
     if option is not None and option.decision is not None:
         why, row = option.decision.why, f"{row} row {option.decision.row}"
     match reason:
         case Waiting.MEMORY:
-            able = {option.node for option in failover_options(turn, storage_case(turn.plan, turn.state), vm.id)}
-            rooms = tuple(_capacity_text(turn, node) for node in turn.plan.design.nodes if node.id in able)
+            able = {
+                option.node for option in failover_options(context, storage_case(context.plan, context.state), vm.id)
+            }
+            rooms = tuple(_capacity_text(context, node) for node in context.plan.design.nodes if node.id in able)
             return explain_memory_shortage(name, memory_text(needed_mib(vm)), rooms)
         case Waiting.PERSON:
             assert option is not None
-            return explain_decision(name, turn.plan.name(option.node), why=why, source=row)
+            return explain_decision(name, context.plan.name(option.node), why=why, source=row)
         case Waiting.COPY:
             return explain_resync_wait(name, why, row)
         case Waiting.THRESHOLD:
-            group = turn.require_group(vm.id)
-            return explain_failover_threshold(name, (retry_us(turn.plan, group, ResourceKind.VM) or 0))
+            group = context.require_group(vm.id)
+            return explain_failover_threshold(name, (retry_us(context.plan, group, ResourceKind.VM) or 0))
         case _:
             return STAYS_OFF[reason].naming(vm=name)
 
 
-def _capacity_text(turn: EventContext, node: Node) -> Message:
+def _capacity_text(context: EventContext, node: Node) -> Message:
     """Describe a node's free memory, or that it has reached the VM limit of its Windows version."""
-    held = vms_on(turn.plan, turn.state, node.id)
+    held = vms_on(context.plan, context.state, node.id)
     most = facts(node.os).max_vms_per_host
     if len(held) >= most:
         return msg_n("{node} is at its limit of {n} VM", "{node} is at its limit of {n} VMs", most, node=node.name)

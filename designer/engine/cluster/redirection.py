@@ -8,21 +8,21 @@ from designer.engine.kernel.state import Phase, VmCondition
 from designer.engine.narration.redirection import explain_direct_access, explain_other_carrier, explain_redirection
 
 
-def redirect(turn: EventContext) -> None:
+def redirect(context: EventContext) -> None:
     """Update the node through which each VM on a CSV accesses it, and record the changes."""
-    for vm_id, through in turn.with_same_cause(new_carriers(turn.plan, turn.state).items()):
-        vm = turn.vm(vm_id)
-        turn.put_vm(replace(vm, through=through))
+    for vm_id, through in context.with_same_cause(new_carriers(context.plan, context.state).items()):
+        vm = context.vm(vm_id)
+        context.put_vm(replace(vm, through=through))
         if vm.condition is VmCondition.RUNNING:
-            _record_change(turn, vm_id, before=vm.through, through=through)
+            _record_change(context, vm_id, before=vm.through, through=through)
 
 
-def _record_change(turn: EventContext, vm_id: str, *, before: str, through: str) -> None:
-    vm, name = turn.vm(vm_id), turn.plan.name
+def _record_change(context: EventContext, vm_id: str, *, before: str, through: str) -> None:
+    vm, name = context.vm(vm_id), context.plan.name
     if not through:
         narration = explain_direct_access(name(vm_id), name(vm.node))
     elif before:
         narration = explain_other_carrier(name(vm_id), name(through))
     else:
         narration = explain_redirection(name(vm_id), name(vm.node), name(through))
-    turn.record(narration, phase=Phase.DETECT, subject=vm_id)
+    context.record(narration, phase=Phase.DETECT, subject=vm_id)

@@ -66,48 +66,54 @@ _PENDING = frozenset({ResourceStatus.ONLINE_PENDING, ResourceStatus.OFFLINE_PEND
 _NO_TARGET = msg("Its restart attempts are exhausted, and no node is available for automatic failover.")
 
 
-def watch_resources(turn: EventContext) -> None:
+def watch_resources(context: EventContext) -> None:
     """Monitor the resources of running groups: detect faults and apply the restart policy."""
-    for group in turn.state.groups:
-        if group.faults or group.vm in turn.plan.with_further:
-            _watch(turn, group)
+    for group in context.state.groups:
+        if group.faults or group.vm in context.plan.with_further:
+            _watch(context, group)
 
 
-def _watch(turn: EventContext, group: GroupState) -> None:
-    vm = turn.vm(group.vm)
-    busy = turn.procedure_of(group.vm) is not None or turn.procedure_of(group.id) is not None
+def _watch(context: EventContext, group: GroupState) -> None:
+    vm = context.vm(group.vm)
+    busy = context.procedure_of(group.vm) is not None or context.procedure_of(group.id) is not None
     if busy or vm.condition is not VmCondition.RUNNING or group.held_by or group.left_by:
         return
-    chain, online = turn.plan.chain(group.vm), group.online
+    chain, online = context.plan.chain(group.vm), group.online
     broken = next((key for key in chain.upwards if key in group.faults and key in online), None)
     if broken is not None:
-        stages = failure_detection(turn.plan, group.vm, broken)
+        stages = failure_detection(context.plan, group.vm, broken)
         if broken == ResourceKind.ENABLER:
-            left = restarts_left(turn.plan, group, broken, turn.now_us)
-            stages = enabler_broken(turn.plan, group.vm, group.owner, restarts=left)
-        turn.start(Procedure(0, ProcedureKind.RESTART, group.vm, group.owner, group.owner, stages))
+            left = restarts_left(context.plan, group, broken, context.now_us)
+            stages = enabler_broken(context.plan, group.vm, group.owner, restarts=left)
+        context.start(Procedure(0, ProcedureKind.RESTART, group.vm, group.owner, group.owner, stages))
         return
     failed = next((resource.kind for resource in group.resources if resource.status is ResourceStatus.FAILED), None)
     if failed is not None:
-        apply_restart_policy(turn, group.vm, failed)
+        apply_restart_policy(context, group.vm, failed)
         return
     if any(key not in online and chain.admits(key, online) for key in chain.keys):
-        _restart_locally(turn, group, next(key for key in chain.upwards if key not in online))
+        _restart_locally(context, group, next(key for key in chain.upwards if key not in online))
 
 
 def fail_resource(
-    turn: EventContext, vm_id: str, key: str, saying: Narration, *, phase: Phase = Phase.RESTART, is_late: bool = False
+    context: EventContext,
+    vm_id: str,
+    key: str,
+    saying: Narration,
+    *,
+    phase: Phase = Phase.RESTART,
+    is_late: bool = False,
 ) -> None:
     """Fail a resource, take its dependents offline and apply the restart policy.
 
     ``is_late`` means that it timed out while pending, and will again unless something changes.
     """
-    group = turn.require_group(vm_id)
+    group = context.require_group(vm_id)
     before = group.resource(key)
     assert before is not None
-    fell = take_down_with(turn, vm_id, key)
-    label = turn.plan.resource_name(vm_id, key)
-    turn.record(
+    fell = take_down_with(context, vm_id, key)
+    label = context.plan.resource_name(vm_id, key)
+    context.record(
         saying,
         phase=phase,
         subject=vm_id,
@@ -115,41 +121,41 @@ def fail_resource(
         after=status_text(label, ResourceStatus.FAILED),
     )
     if ResourceKind.VM in fell and key != ResourceKind.VM:
-        narration = explain_lost_dependency(turn.plan.name(vm_id), label)
-        turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="running", after="failed")
-    apply_restart_policy(turn, vm_id, key, is_late=is_late)
+        narration = explain_lost_dependency(context.plan.name(vm_id), label)
+        context.record(narration, phase=Phase.RESTART, subject=vm_id, before="running", after="failed")
+    apply_restart_policy(context, vm_id, key, is_late=is_late)
 
 
-def take_down_with(turn: EventContext, vm_id: str, key: str) -> frozenset[str]:
+def take_down_with(context: EventContext, vm_id: str, key: str) -> frozenset[str]:
     """Fail ``key`` and take its dependents offline; return all resources that went down, including ``key``."""
-    group = turn.require_group(vm_id)
-    chain = turn.plan.chain(vm_id)
+    group = context.require_group(vm_id)
+    chain = context.plan.chain(vm_id)
     up = {
         resource.kind
         for resource in group.resources
         if resource.status is ResourceStatus.ONLINE or resource.status in _PENDING
     } - {key}
     fallen = up - chain.left_standing(up)
-    if (ResourceKind.VM in fallen or key == ResourceKind.VM) and turn.vm(vm_id).condition in ON_A_NODE:
-        turn.vm_does(vm_id, VmTrigger.CRASH)
+    if (ResourceKind.VM in fallen or key == ResourceKind.VM) and context.vm(vm_id).condition in ON_A_NODE:
+        context.vm_does(vm_id, VmTrigger.CRASH)
     for dependent in chain.downwards:
-        if dependent in fallen and turn.resource_does(vm_id, dependent, ResourceTrigger.TAKE_OFFLINE) in _PENDING:
-            turn.resource_does(vm_id, dependent, ResourceTrigger.REPORT_OFFLINE)
+        if dependent in fallen and context.resource_does(vm_id, dependent, ResourceTrigger.TAKE_OFFLINE) in _PENDING:
+            context.resource_does(vm_id, dependent, ResourceTrigger.REPORT_OFFLINE)
     if any(resource.kind == key and resource.status is ResourceStatus.OFFLINE for resource in group.resources):
         # An offline resource can fail only in an online attempt.
-        turn.resource_does(vm_id, key, ResourceTrigger.BRING_ONLINE)
-    turn.resource_does(vm_id, key, ResourceTrigger.FAIL)
+        context.resource_does(vm_id, key, ResourceTrigger.BRING_ONLINE)
+    context.resource_does(vm_id, key, ResourceTrigger.FAIL)
     return frozenset(fallen | {key})
 
 
-def apply_restart_policy(turn: EventContext, vm_id: str, key: str, *, is_late: bool = False) -> None:
+def apply_restart_policy(context: EventContext, vm_id: str, key: str, *, is_late: bool = False) -> None:
     """Apply the restart policy to a failed resource: restart it, fail the group over, or leave it failed."""
-    plan, now = turn.plan, turn.now_us
-    group = turn.require_group(vm_id)
+    plan, now = context.plan, context.now_us
+    group = context.require_group(vm_id)
     settings = plan.chain(vm_id).settings[key]
-    is_late = is_late or not _starts_within_timeout(turn, vm_id, key, FailoverKind.LOCAL)
+    is_late = is_late or not _starts_within_timeout(context, vm_id, key, FailoverKind.LOCAL)
     lasting = is_late or key in group.faults
-    endless = lasting and restarts_without_end(settings, _round_ms(turn, group, key, is_late=is_late))
+    endless = lasting and restarts_without_end(settings, _round_ms(context, group, key, is_late=is_late))
     if settings.restart_action is RestartAction.NONE:
         why = msg("Its restart action is to do nothing, so an administrator must investigate.")
     elif endless:
@@ -158,30 +164,30 @@ def apply_restart_policy(turn: EventContext, vm_id: str, key: str, *, is_late: b
             period=seconds_text(settings.restart_period_ms * US_PER_MS / US_PER_S),
         )
     elif restarts_left(plan, group, key, now):
-        turn.put_group(with_restart(group, key, now))
-        _record_restart(turn, group, key)
-        _restart_locally(turn, group, key)
+        context.put_group(with_restart(group, key, now))
+        _record_restart(context, group, key)
+        _restart_locally(context, group, key)
         return
     elif settings.restart_action is RestartAction.RESTART:
         why = msg("Its restart attempts are exhausted, and its restart action does not fail the group over.")
     elif not failovers_left(plan, group, now) or group.wandered >= failovers_allowed(plan, group):
         why = msg("Its restart attempts are exhausted, and its group has reached its failover threshold.")
-    elif not automatic_failover_options(turn, vm_id):
+    elif not automatic_failover_options(context, vm_id):
         why = _NO_TARGET
     else:
-        _fail_over(turn, group, key)
+        _fail_over(context, group, key)
         return
-    _hold(turn, group, key, why, lasting=lasting)
+    _hold(context, group, key, why, lasting=lasting)
 
 
-def _round_ms(turn: EventContext, group: GroupState, key: str, *, is_late: bool) -> int:
+def _round_ms(context: EventContext, group: GroupState, key: str, *, is_late: bool) -> int:
     """Return the longest duration of one round of local restarts: ``key``, faulty resources and additional ones."""
-    plan, vm_id = turn.plan, group.vm
+    plan, vm_id = context.plan, group.vm
     chain = plan.chain(vm_id)
     broken = {
         resource
         for resource in chain.keys
-        if resource in group.faults or not _starts_within_timeout(turn, vm_id, resource, FailoverKind.LOCAL)
+        if resource in group.faults or not _starts_within_timeout(context, vm_id, resource, FailoverKind.LOCAL)
     }
     total = 0
     for resource in broken | {key, *chain.further}:
@@ -190,14 +196,14 @@ def _round_ms(turn: EventContext, group: GroupState, key: str, *, is_late: bool)
     return total
 
 
-def roles_of(turn: EventContext, option: Option) -> Roles:
+def roles_of(context: EventContext, option: Option) -> Roles:
     """Return the transitions of each pair that fails over under this option."""
-    down = turn.down
+    down = context.down
     found: list[tuple[str, tuple[PairTrigger, ...]]] = []
     for lun in option.changes:
-        pair = turn.pair(lun)
+        pair = context.pair(lun)
         triggers: tuple[PairTrigger, ...]
-        if replicates(turn.plan, down, lun):
+        if replicates(context.plan, down, lun):
             returns = pair.state in {PairState.FAILED_OVER, PairState.R1_UPDATED}
             triggers = RETURN_ROLES if returns else SWAP_ROLES
         elif pair.state is PairState.FAILED_OVER:
@@ -208,53 +214,53 @@ def roles_of(turn: EventContext, option: Option) -> Roles:
     return tuple(found)
 
 
-def _restart_locally(turn: EventContext, group: GroupState, key: str) -> None:
+def _restart_locally(context: EventContext, group: GroupState, key: str) -> None:
     """Restart the offline resources of a group on its current owner."""
-    vm = turn.vm(group.vm)
-    case = case_of(turn.plan, turn.state)
-    here = claims_on(turn, case, group.vm).open(group.vm, options(case, turn.plan.vms[group.vm], (group.owner,)))
-    roles = roles_of(turn, here[0]) if here and ResourceKind.ENABLER not in group.online else ()
+    vm = context.vm(group.vm)
+    case = case_of(context.plan, context.state)
+    here = claims_on(context, case, group.vm).open(group.vm, options(case, context.plan.vms[group.vm], (group.owner,)))
+    roles = roles_of(context, here[0]) if here and ResourceKind.ENABLER not in group.online else ()
     saved = vm.assigned_mib if vm.condition is VmCondition.SAVED else None
-    stages = in_place(turn.plan, turn.require_group(group.vm), roles, key, saved_mib=saved)
+    stages = in_place(context.plan, context.require_group(group.vm), roles, key, saved_mib=saved)
     if vm.waits_for is not None:
-        turn.put_vm(replace(vm, waits_for=None))
-    turn.start(Procedure(0, ProcedureKind.RESTART, group.vm, group.owner, group.owner, stages))
+        context.put_vm(replace(vm, waits_for=None))
+    context.start(Procedure(0, ProcedureKind.RESTART, group.vm, group.owner, group.owner, stages))
 
 
-def _record_restart(turn: EventContext, group: GroupState, key: str) -> None:
+def _record_restart(context: EventContext, group: GroupState, key: str) -> None:
     if key == ResourceKind.VM and key not in group.faults:
         return  # the boot step of the crashed guest covers it
-    settings = turn.plan.chain(group.vm).settings[key]
-    left = restarts_left(turn.plan, group, key, turn.now_us) - 1
-    label = turn.plan.resource_name(group.vm, key)
+    settings = context.plan.chain(group.vm).settings[key]
+    left = restarts_left(context.plan, group, key, context.now_us) - 1
+    label = context.plan.resource_name(group.vm, key)
     narration = explain_resource_restart(
-        label, turn.plan.name(group.vm), turn.plan.name(group.owner), settings=settings, left=left
+        label, context.plan.name(group.vm), context.plan.name(group.owner), settings=settings, left=left
     )
     state = status_text(label, ResourceStatus.FAILED)
-    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state)
+    context.record(narration, phase=Phase.RESTART, subject=group.vm, before=state)
 
 
-def _fail_over(turn: EventContext, group: GroupState, key: str) -> None:
+def _fail_over(context: EventContext, group: GroupState, key: str) -> None:
     """Take the group offline, dependents first, so that it can fail over."""
-    plan, vm = turn.plan, turn.vm(group.vm)
-    turn.put_group(replace(with_tried(group, turn.now_us), left_by=key, wandered=group.wandered + 1))
-    label = turn.plan.resource_name(group.vm, key)
+    plan, vm = context.plan, context.vm(group.vm)
+    context.put_group(replace(with_tried(group, context.now_us), left_by=key, wandered=group.wandered + 1))
+    label = context.plan.resource_name(group.vm, key)
     narration = explain_group_failover(label, plan.name(group.vm), plan.name(group.owner), is_vm=plan.is_vm(group.vm))
     state = status_text(label, ResourceStatus.FAILED)
-    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state)
+    context.record(narration, phase=Phase.RESTART, subject=group.vm, before=state)
     runs = vm.condition is VmCondition.RUNNING
     stages = leave_node(plan, group, saved_mib=vm.assigned_mib if runs else None)
-    turn.start(Procedure(0, ProcedureKind.RESTART, group.vm, group.owner, group.owner, stages))
+    context.start(Procedure(0, ProcedureKind.RESTART, group.vm, group.owner, group.owner, stages))
 
 
-def _hold(turn: EventContext, group: GroupState, key: str, why: Message, *, lasting: bool = False) -> None:
+def _hold(context: EventContext, group: GroupState, key: str, why: Message, *, lasting: bool = False) -> None:
     """Leave a resource failed and its group on its owner; retry after the retry period if that can help."""
-    plan, label = turn.plan, turn.plan.resource_name(group.vm, key)
-    hold(turn, group, key)
-    vm = turn.vm(group.vm)
+    plan, label = context.plan, context.plan.resource_name(group.vm, key)
+    hold(context, group, key)
+    vm = context.vm(group.vm)
     down = vm.condition not in ON_A_NODE
     if down:
-        turn.put_vm(replace(vm, waits_for=Waiting.RESTARTS))
+        context.put_vm(replace(vm, waits_for=Waiting.RESTARTS))
     wait = retry_us(plan, group, key)
     tried_again = wait is not None and plan.chain(group.vm).settings[key].restart_action is not RestartAction.NONE
     narration = explain_failed_resource(
@@ -265,10 +271,10 @@ def _hold(turn: EventContext, group: GroupState, key: str, why: Message, *, last
         otherwise=_retry_text(wait if tried_again else None, lasting=lasting),
     )
     state = status_text(label, ResourceStatus.FAILED)
-    turn.record(narration, phase=Phase.RESTART, subject=group.vm, before=state)
+    context.record(narration, phase=Phase.RESTART, subject=group.vm, before=state)
     # While the fault persists every retry ends the same way, so the retries are not simulated.
     if tried_again and wait is not None and not lasting:
-        turn.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(wait, key)))
+        context.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(wait, key)))
 
 
 def _retry_text(wait_us: int | None, *, lasting: bool) -> Message:
@@ -281,54 +287,54 @@ def _retry_text(wait_us: int | None, *, lasting: bool) -> Message:
     return msg("The cluster retries it after {time}.", time=time)
 
 
-def hold(turn: EventContext, group: GroupState, key: str) -> None:
+def hold(context: EventContext, group: GroupState, key: str) -> None:
     """Mark a group as held on its owner by a failed resource."""
-    turn.put_group(replace(turn.require_group(group.vm), held_by=key, left_by="", held_since_us=turn.now_us))
+    context.put_group(replace(context.require_group(group.vm), held_by=key, left_by="", held_since_us=context.now_us))
 
 
-def release(turn: EventContext, group: GroupState) -> None:
+def release(context: EventContext, group: GroupState) -> None:
     """Clear a group's hold and failover state after it has recovered or been repaired."""
-    waiting = turn.procedure_of(group.id)
+    waiting = context.procedure_of(group.id)
     if waiting is not None and waiting.kind is ProcedureKind.RETRY:
-        turn.drop(waiting)
-    turn.put_group(replace(turn.require_group(group.vm), held_by="", left_by="", wandered=0, held_since_us=0))
-    vm = turn.vm(group.vm)
+        context.drop(waiting)
+    context.put_group(replace(context.require_group(group.vm), held_by="", left_by="", wandered=0, held_since_us=0))
+    vm = context.vm(group.vm)
     if vm.waits_for in {Waiting.RESTARTS, Waiting.THRESHOLD, Waiting.START}:
-        turn.put_vm(replace(vm, waits_for=None))
+        context.put_vm(replace(vm, waits_for=None))
 
 
-def hold_without_target(turn: EventContext, group: GroupState) -> None:
+def hold_without_target(context: EventContext, group: GroupState) -> None:
     """Leave the resource failed because its group has no failover target."""
-    _hold(turn, group, group.left_by, _NO_TARGET, lasting=not _could_work(turn, group, group.left_by))
+    _hold(context, group, group.left_by, _NO_TARGET, lasting=not _could_work(context, group, group.left_by))
 
 
-def resume_held(turn: EventContext, group: GroupState) -> None:
+def resume_held(context: EventContext, group: GroupState) -> None:
     """Schedule the next retry of a held resource once it could succeed, aligned to the original retry period.
 
     Earlier retries would have failed and were not simulated.
     """
     key = group.held_by
-    wait = retry_us(turn.plan, group, key)
-    settings = turn.plan.chain(group.vm).settings[key]
-    idle = turn.procedure_of(group.id) is None
+    wait = retry_us(context.plan, group, key)
+    settings = context.plan.chain(group.vm).settings[key]
+    idle = context.procedure_of(group.id) is None
     if wait is None or settings.restart_action is RestartAction.NONE or not idle:
         return
-    if _could_work(turn, group, key):
-        left = -(turn.now_us - group.held_since_us) % wait
-        turn.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(left, key)))
+    if _could_work(context, group, key):
+        left = -(context.now_us - group.held_since_us) % wait
+        context.start(Procedure(0, ProcedureKind.RETRY, group.id, group.owner, "", retry(left, key)))
 
 
-def _could_work(turn: EventContext, group: GroupState, key: str) -> bool:
+def _could_work(context: EventContext, group: GroupState, key: str) -> bool:
     """Whether another attempt on the current owner could succeed."""
     if key in group.faults:
         return False
-    here = options(case_of(turn.plan, turn.state), turn.plan.vms[group.vm], (group.owner,))
-    return bool(here) and _starts_within_timeout(turn, group.vm, key, here[0].effort)
+    here = options(case_of(context.plan, context.state), context.plan.vms[group.vm], (group.owner,))
+    return bool(here) and _starts_within_timeout(context, group.vm, key, here[0].effort)
 
 
-def _starts_within_timeout(turn: EventContext, vm_id: str, key: str, effort: FailoverKind) -> bool:
+def _starts_within_timeout(context: EventContext, vm_id: str, key: str, effort: FailoverKind) -> bool:
     """Whether the resource can come online automatically within its pending timeout."""
-    timings, settings = turn.plan.timings, turn.plan.chain(vm_id).settings[key]
+    timings, settings = context.plan.timings, context.plan.chain(vm_id).settings[key]
     roles = {
         FailoverKind.LOCAL: 0,
         FailoverKind.SWAP: timings.takeover_link_up_ms,
@@ -336,64 +342,64 @@ def _starts_within_timeout(turn: EventContext, vm_id: str, key: str, effort: Fai
     }
     if effort not in roles:
         return False
-    takes = attempt_ms(turn.plan, vm_id, key) - settings.restart_delay_ms
+    takes = attempt_ms(context.plan, vm_id, key) - settings.restart_delay_ms
     takes += roles[effort] if key == ResourceKind.ENABLER else 0
     return takes * US_PER_MS <= limit_us(settings)
 
 
-def fault_resources(turn: EventContext, losses: tuple[Loss, ...]) -> None:
+def fault_resources(context: EventContext, losses: tuple[Loss, ...]) -> None:
     """Inject resource faults that apply on every node; the next poll or online attempt detects them."""
-    for group, key in _referenced_resources(turn, losses):
-        now = turn.group(group.vm)
+    for group, key in _referenced_resources(context, losses):
+        now = context.group(group.vm)
         if now is not None and now.resource(key) is not None and key not in now.faults:
-            turn.put_group(replace(now, faults=(*now.faults, key)))
+            context.put_group(replace(now, faults=(*now.faults, key)))
 
 
-def repair_resources(turn: EventContext, losses: tuple[Loss, ...]) -> None:
+def repair_resources(context: EventContext, losses: tuple[Loss, ...]) -> None:
     """Repair resources or guests and release the groups that the cluster had left failed."""
-    repaired_vms = dict.fromkeys(group.vm for group, _ in _referenced_resources(turn, losses))
+    repaired_vms = dict.fromkeys(group.vm for group, _ in _referenced_resources(context, losses))
     repaired_vms |= dict.fromkeys(loss.id for loss in losses if loss.kind is LossKind.VM)
-    for group, key in _referenced_resources(turn, losses):
-        now = turn.require_group(group.vm)
-        turn.put_group(replace(now, faults=tuple(fault for fault in now.faults if fault != key)))
-        running = turn.procedure_of(group.vm)
+    for group, key in _referenced_resources(context, losses):
+        now = context.require_group(group.vm)
+        context.put_group(replace(now, faults=tuple(fault for fault in now.faults if fault != key)))
+        running = context.procedure_of(group.vm)
         if running is not None and any(stage.trigger == "fault" for stage in running.stages):
-            turn.drop(running)
+            context.drop(running)
     for vm_id in repaired_vms:
-        repaired = turn.group(vm_id)
+        repaired = context.group(vm_id)
         if repaired is not None:
-            release(turn, repaired)
+            release(context, repaired)
 
 
-def _referenced_resources(turn: EventContext, losses: tuple[Loss, ...]) -> tuple[tuple[GroupState, str], ...]:
+def _referenced_resources(context: EventContext, losses: tuple[Loss, ...]) -> tuple[tuple[GroupState, str], ...]:
     """Return the existing groups and resource keys that the losses refer to."""
     found = []
     for loss in losses:
         if loss.kind is LossKind.RESOURCE:
             group_id, _, name = loss.id.partition("/")
-            group = next(group for group in turn.state.groups if group.id == group_id)
+            group = next(group for group in context.state.groups if group.id == group_id)
             key = str(WORDS.get(name, name))
             if group.resource(key) is not None:
                 found.append((group, key))
     return tuple(found)
 
 
-def retry_resource(turn: EventContext, group: GroupState, key: str) -> None:
+def retry_resource(context: EventContext, group: GroupState, key: str) -> None:
     """Begin a new restart cycle after RetryPeriodOnFailure (S5)."""
-    release(turn, group)
-    now = turn.require_group(group.vm)
+    release(context, group)
+    now = context.require_group(group.vm)
     resource = now.resource(key)
-    if resource is None or now.owner not in turn.state.quorum.living or _has_lost_its_place(turn, now):
-        turn.call(EvaluateGroups())
+    if resource is None or now.owner not in context.state.quorum.living or _has_lost_its_place(context, now):
+        context.call(EvaluateGroups())
         return
-    turn.put_group(with_restart(now, key, turn.now_us))
-    _restart_locally(turn, now, key)
+    context.put_group(with_restart(now, key, context.now_us))
+    _restart_locally(context, now, key)
 
 
-def _has_lost_its_place(turn: EventContext, group: GroupState) -> bool:
+def _has_lost_its_place(context: EventContext, group: GroupState) -> bool:
     """Whether other VMs took the node's memory or the storage while the group's VM was down."""
-    plan, state = turn.plan, turn.state
-    if turn.vm(group.vm).condition in ON_A_NODE:
+    plan, state = context.plan, context.state
+    if context.vm(group.vm).condition in ON_A_NODE:
         return False
     fits = can_start(plan.nodes[group.owner], vms_on(plan, state, group.owner, without=group.vm), plan.vms[group.vm])
-    return not fits or claim_against(turn, case_of(plan, state), group.vm, (group.owner,)) is not None
+    return not fits or claim_against(context, case_of(plan, state), group.vm, (group.owner,)) is not None

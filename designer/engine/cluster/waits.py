@@ -15,57 +15,57 @@ _UNHEARD = "unheard"
 _UPDATING = "updating"
 
 
-def hold_for_regroup(turn: EventContext, procedure: Procedure) -> bool:
+def hold_for_regroup(context: EventContext, procedure: Procedure) -> bool:
     """Hold a migration whose nodes cannot communicate until regroup has finished.
 
     Handing over a group and completing a migration need both nodes. Until then the VM stays paused on the source, or
     running on the target.
     """
-    membership = turn.procedure_of(CLUSTER)
-    if membership is None or are_connected(turn.plan, turn.state, procedure.source, procedure.target):
+    membership = context.procedure_of(CLUSTER)
+    if membership is None or are_connected(context.plan, context.state, procedure.source, procedure.target):
         return False
-    wait_us = _left_us(membership, turn.now_us)
+    wait_us = _left_us(membership, context.now_us)
     if not wait_us:
         return False
     index, vm_id = procedure.index, procedure.subject
     phase = procedure.stages[max(index - 1, 0)].phase
-    _insert_wait(turn, procedure, Stage(phase, Act.WAIT, wait_us, trigger=_UNHEARD))
-    name = turn.plan.name
+    _insert_wait(context, procedure, Stage(phase, Act.WAIT, wait_us, trigger=_UNHEARD))
+    name = context.plan.name
     narration = explain_unreachable(
-        name(vm_id), name(procedure.source), name(procedure.target), is_vm=turn.plan.is_vm(vm_id)
+        name(vm_id), name(procedure.source), name(procedure.target), is_vm=context.plan.is_vm(vm_id)
     )
-    turn.record(narration, phase=phase, subject=vm_id, duration_us=wait_us)
+    context.record(narration, phase=phase, subject=vm_id, duration_us=wait_us)
     return True
 
 
-def hold_for_update(turn: EventContext, procedure: Procedure) -> bool:
+def hold_for_update(context: EventContext, procedure: Procedure) -> bool:
     """Hold a failback until R1 has the writes made to R2; the VM keeps running meanwhile (rows D10 and D11).
 
     Later writes are copied during the blackout.
     """
-    vm_id, index, name = procedure.subject, procedure.index, turn.plan.name
+    vm_id, index, name = procedure.subject, procedure.index, context.plan.name
     if index == len(procedure.stages) - 1:
         return False  # nothing follows the checks: they will refuse it
-    changes = role_changes(turn.plan, turn.state, vm_id, procedure.target)
+    changes = role_changes(context.plan, context.state, vm_id, procedure.target)
     waited = procedure.stages[index - 1].trigger == _UPDATING
-    if not waited and planned_obstacle(turn.plan, turn.state, vm_id, procedure.target) is None:
-        bring_up_to_date(turn, changes)
-    returning = (lun for lun in changes if turn.pair(lun).state in R2_WRITABLE)
-    copying = [update for lun in returning if (update := turn.procedure_of(lun)) is not None]
+    if not waited and planned_obstacle(context.plan, context.state, vm_id, procedure.target) is None:
+        bring_up_to_date(context, changes)
+    returning = (lun for lun in changes if context.pair(lun).state in R2_WRITABLE)
+    copying = [update for lun in returning if (update := context.procedure_of(lun)) is not None]
     if not copying:
         return False
-    wait_us = max(1, *(_left_us(resync, turn.now_us) for resync in copying))
-    _insert_wait(turn, procedure, Stage(Phase.PRE_CHECK, Act.WAIT, wait_us, trigger=_UPDATING))
+    wait_us = max(1, *(_left_us(resync, context.now_us) for resync in copying))
+    _insert_wait(context, procedure, Stage(Phase.PRE_CHECK, Act.WAIT, wait_us, trigger=_UPDATING))
     if not waited:
         narration = explain_update_first(name(vm_id), name(procedure.source), name(procedure.target))
-        turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, duration_us=wait_us)
+        context.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, duration_us=wait_us)
     return True
 
 
-def _insert_wait(turn: EventContext, procedure: Procedure, wait: Stage) -> None:
+def _insert_wait(context: EventContext, procedure: Procedure, wait: Stage) -> None:
     index, stages = procedure.index, procedure.stages
-    turn.put_procedure(replace(procedure, stages=(*stages[:index], wait, *stages[index:])))
-    turn.call(Advance(procedure.serial, index), PRIORITY_OF[procedure.kind], wait.duration_us)
+    context.put_procedure(replace(procedure, stages=(*stages[:index], wait, *stages[index:])))
+    context.call(Advance(procedure.serial, index), PRIORITY_OF[procedure.kind], wait.duration_us)
 
 
 def _left_us(procedure: Procedure, now_us: int) -> int:
@@ -74,23 +74,23 @@ def _left_us(procedure: Procedure, now_us: int) -> int:
     return sum(stage.duration_us for stage in procedure.stages[max(procedure.index, 0) :]) - passed_us
 
 
-def continue_if_connected(turn: EventContext, procedure: Procedure) -> None:
+def continue_if_connected(context: EventContext, procedure: Procedure) -> None:
     """End the wait of a migration whose nodes can communicate again."""
     stage = procedure.stage
     if stage is None or stage.trigger != _UNHEARD:
         return
-    if are_connected(turn.plan, turn.state, procedure.source, procedure.target):
-        _end_wait(turn, procedure, stage)
+    if are_connected(context.plan, context.state, procedure.source, procedure.target):
+        _end_wait(context, procedure, stage)
 
 
-def continue_if_updated(turn: EventContext) -> None:
+def continue_if_updated(context: EventContext) -> None:
     """End the wait of migrations whose R1 update has finished or lost its link."""
-    for procedure in turn.plan.procedures.waiting_with(turn.state, _UPDATING):
+    for procedure in context.plan.procedures.waiting_with(context.state, _UPDATING):
         stage = procedure.stage
         assert stage is not None
-        changes = role_changes(turn.plan, turn.state, procedure.subject, procedure.target)
-        if all(turn.procedure_of(lun) is None for lun in changes):
-            _end_wait(turn, procedure, stage)
+        changes = role_changes(context.plan, context.state, procedure.subject, procedure.target)
+        if all(context.procedure_of(lun) is None for lun in changes):
+            _end_wait(context, procedure, stage)
 
 
 def waits_for_update(procedure: Procedure) -> bool:
@@ -98,6 +98,6 @@ def waits_for_update(procedure: Procedure) -> bool:
     return procedure.stage is not None and procedure.stage.trigger == _UPDATING
 
 
-def _end_wait(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
-    turn.put_procedure(procedure.with_stage(replace(stage, duration_us=turn.now_us - procedure.since_us)))
-    turn.call(Advance(procedure.serial, procedure.index), PRIORITY_OF[procedure.kind])
+def _end_wait(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    context.put_procedure(procedure.with_stage(replace(stage, duration_us=context.now_us - procedure.since_us)))
+    context.call(Advance(procedure.serial, procedure.index), PRIORITY_OF[procedure.kind])

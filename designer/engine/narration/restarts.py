@@ -94,10 +94,14 @@ def explain_failed_resource(resource: str, vm: str, *, node: str, why: Message, 
     )
 
 
-def explain_resource_fault(turn: EventContext, vm_id: str, key: str) -> Narration:
+def explain_resource_fault(context: EventContext, vm_id: str, key: str) -> Narration:
     """Explain that a poll or an online attempt has found a resource faulty."""
     return Narration(
-        msg("{resource} of {vm} has failed", resource=turn.plan.resource_name(vm_id, key), vm=turn.plan.name(vm_id)),
+        msg(
+            "{resource} of {vm} has failed",
+            resource=context.plan.resource_name(vm_id, key),
+            vm=context.plan.name(vm_id),
+        ),
         msg("The resource does not respond to the cluster's health check, or reports failure."),
         msg("It would still be considered online, and no recovery would start."),
         "docs/model/failover.md; S5",

@@ -44,139 +44,139 @@ MANUAL_OPERATIONS = frozenset({LossKind.PAIR, LossKind.SPLIT, LossKind.PROMOTE, 
 """Scenario targets that are manual operations, not faults or repairs."""
 
 
-def stop_pair(turn: EventContext, loss: Loss) -> None:
+def stop_pair(context: EventContext, loss: Loss) -> None:
     """Suspend or split the pair that the target names."""
     suspends = loss.kind is LossKind.PAIR
     trigger = _T.SUSPEND if suspends else _T.SPLIT
     changed = False
-    for pair_id in turn.plan.together(loss.id):
-        pair = turn.pair(pair_id)
+    for pair_id in context.plan.together(loss.id):
+        pair = context.pair(pair_id)
         usable = pair.state is not PairState.SYNC_IN_PROGRESS or suspends
         if (pair.state, trigger) not in PAIR.moves or not usable:
             continue
-        turn.drop_procedure_of(pair_id)
-        name = turn.plan.name
+        context.drop_procedure_of(pair_id)
+        name = context.plan.name
         ends = (name(pair.source), name(pair.target or pair.source))
         narration = explain_manual_suspend(name(pair_id), *ends) if suspends else None
-        change_pair(turn, pair_id, trigger, Phase.MANUAL, saying=narration)
-        turn.put_pair(replace(turn.pair(pair_id), by_hand=True))
+        change_pair(context, pair_id, trigger, Phase.MANUAL, saying=narration)
+        context.put_pair(replace(context.pair(pair_id), by_hand=True))
         changed = True
     if not changed:
-        _record_rejection(turn, loss, msg("The pair is not replicating."))
+        _record_rejection(context, loss, msg("The pair is not replicating."))
 
 
-def resume_pair(turn: EventContext, loss: Loss) -> None:
+def resume_pair(context: EventContext, loss: Loss) -> None:
     """Resume, promote or update the pair that the target names."""
     match loss.kind:
         case LossKind.PAIR:
-            _resume(turn, loss)
+            _resume(context, loss)
         case LossKind.UPDATE:
-            _update(turn, loss)
+            _update(context, loss)
         case _:
-            _request_promotion(turn, loss)
+            _request_promotion(context, loss)
 
 
-def _state_name(turn: EventContext, pair: PairCondition) -> str:
-    return words_of(turn.plan.design, turn.plan.luns[pair.id]).state(pair.state)
+def _state_name(context: EventContext, pair: PairCondition) -> str:
+    return words_of(context.plan.design, context.plan.luns[pair.id]).state(pair.state)
 
 
-def _resume(turn: EventContext, loss: Loss) -> None:
-    members = turn.plan.together(loss.id)
-    ready = tuple(member for member in members if turn.pair(member).state in _RESUME_TRANSITIONS)
-    down = turn.down
-    pair = turn.pair(loss.id)
+def _resume(context: EventContext, loss: Loss) -> None:
+    members = context.plan.together(loss.id)
+    ready = tuple(member for member in members if context.pair(member).state in _RESUME_TRANSITIONS)
+    down = context.down
+    pair = context.pair(loss.id)
     if pair.state is PairState.SPLIT:
         reason = msg("The copies have diverged: first promote the side whose copy you want to keep.")
     elif not ready:
-        reason = msg("There is nothing to resume in the state {state}.", state=_state_name(turn, pair))
-    elif not all(replicates(turn.plan, down, member) for member in ready):
-        reason = wording_of(turn.plan.design, turn.plan.luns[loss.id]).disconnected
-    elif any(_is_reversing(turn, member) for member in ready):
+        reason = msg("There is nothing to resume in the state {state}.", state=_state_name(context, pair))
+    elif not all(replicates(context.plan, down, member) for member in ready):
+        reason = wording_of(context.plan.design, context.plan.luns[loss.id]).disconnected
+    elif any(_is_reversing(context, member) for member in ready):
         reason = msg("Replication is being reversed.")
     else:
-        turn.record(explain_manual_resume(turn.plan.name(loss.id)), phase=Phase.MANUAL, subject=loss.id)
-        for state in dict.fromkeys(turn.pair(member).state for member in ready):
-            alike = tuple(member for member in ready if turn.pair(member).state is state)
+        context.record(explain_manual_resume(context.plan.name(loss.id)), phase=Phase.MANUAL, subject=loss.id)
+        for state in dict.fromkeys(context.pair(member).state for member in ready):
+            alike = tuple(member for member in ready if context.pair(member).state is state)
             for member in alike:
-                turn.drop_procedure_of(member)
-            start_copying(turn, alike, _RESUME_TRANSITIONS[state])
+                context.drop_procedure_of(member)
+            start_copying(context, alike, _RESUME_TRANSITIONS[state])
         return
-    _record_rejection(turn, loss, reason)
+    _record_rejection(context, loss, reason)
 
 
-def _update(turn: EventContext, loss: Loss) -> None:
-    down = turn.down
+def _update(context: EventContext, loss: Loss) -> None:
+    down = context.down
     members = tuple(
-        member for member in turn.plan.together(loss.id) if turn.pair(member).state is PairState.FAILED_OVER
+        member for member in context.plan.together(loss.id) if context.pair(member).state is PairState.FAILED_OVER
     )
     if not members:
-        _record_rejection(turn, loss, msg("Only a pair in the Failed Over state has changes to copy back."))
-    elif not all(replicates(turn.plan, down, member) for member in members):
-        _record_rejection(turn, loss, wording_of(turn.plan.design, turn.plan.luns[loss.id]).disconnected)
+        _record_rejection(context, loss, msg("Only a pair in the Failed Over state has changes to copy back."))
+    elif not all(replicates(context.plan, down, member) for member in members):
+        _record_rejection(context, loss, wording_of(context.plan.design, context.plan.luns[loss.id]).disconnected)
     else:
-        start_copying(turn, members, (_T.UPDATE, _T.SYNCHRONIZED))
+        start_copying(context, members, (_T.UPDATE, _T.SYNCHRONIZED))
 
 
-def _request_promotion(turn: EventContext, loss: Loss) -> None:
+def _request_promotion(context: EventContext, loss: Loss) -> None:
     """Start a manual promotion; it takes as long as a storage failover by the cluster (docs/model/timings.md)."""
-    ways = _promotions(turn, loss)
+    ways = _promotions(context, loss)
     if not ways:
         return
     lun_id, _, array_id = loss.id.partition("/")
-    timings = turn.plan.timings
+    timings = context.plan.timings
     together = all(_NEEDS_BOTH_ARRAYS.intersection(way) for way in ways.values())
     time_us = (timings.takeover_link_up_ms if together else timings.takeover_link_down_ms) * US_PER_MS
-    why = wording_of(turn.plan.design, turn.plan.luns[lun_id]).promotion_why
-    narration = explain_manual_promote(turn.plan.name(lun_id), turn.plan.name(array_id), why)
-    turn.record(narration, phase=Phase.MANUAL, subject=lun_id, duration_us=time_us)
-    turn.call(Promote(loss), delay_us=time_us)
+    why = wording_of(context.plan.design, context.plan.luns[lun_id]).promotion_why
+    narration = explain_manual_promote(context.plan.name(lun_id), context.plan.name(array_id), why)
+    context.record(narration, phase=Phase.MANUAL, subject=lun_id, duration_us=time_us)
+    context.call(Promote(loss), delay_us=time_us)
 
 
-def promote(turn: EventContext, loss: Loss) -> None:
+def promote(context: EventContext, loss: Loss) -> None:
     """Make the target's array the writable side, if the pair state still allows it."""
-    ways = _promotions(turn, loss)
-    behind = tuple(member for member, way in ways.items() if _T.RETURN in way and lacks_changes(turn, member))
+    ways = _promotions(context, loss)
+    behind = tuple(member for member, way in ways.items() if _T.RETURN in way and lacks_changes(context, member))
     for member in behind:
-        _note_decision(turn, member)
-    start_copying(turn, behind, (_T.UPDATE, _T.SYNCHRONIZED, _T.RETURN, _T.SYNCHRONIZED))
+        _note_decision(context, member)
+    start_copying(context, behind, (_T.UPDATE, _T.SYNCHRONIZED, _T.RETURN, _T.SYNCHRONIZED))
     for member, way in ways.items():
         if member in behind:
             continue
-        turn.drop_procedure_of(member)
-        _note_decision(turn, member)
+        context.drop_procedure_of(member)
+        _note_decision(context, member)
         for trigger in way:
-            change_pair(turn, member, trigger, Phase.MANUAL)
-    turn.reevaluate()
+            change_pair(context, member, trigger, Phase.MANUAL)
+    context.reevaluate()
 
 
-def _promotions(turn: EventContext, loss: Loss) -> dict[str, tuple[PairTrigger, ...]]:
+def _promotions(context: EventContext, loss: Loss) -> dict[str, tuple[PairTrigger, ...]]:
     """Return the transitions of each affected pair; if the promotion is impossible, record why and return none."""
     lun_id, _, array_id = loss.id.partition("/")
-    pair, members = turn.pair(lun_id), turn.plan.together(lun_id)
-    ways = {member: way for member in members if (way := _promotion_triggers(turn, turn.pair(member), array_id))}
-    if array_id in turn.down.arrays:
+    pair, members = context.pair(lun_id), context.plan.together(lun_id)
+    ways = {member: way for member in members if (way := _promotion_triggers(context, context.pair(member), array_id))}
+    if array_id in context.down.arrays:
         reason = msg("The array is down.")
-    elif array_id in turn.down.pools:
+    elif array_id in context.down.pools:
         reason = msg("The pool is offline.")
-    elif any(_is_reversing(turn, member) for member in members):
+    elif any(_is_reversing(context, member) for member in members):
         reason = msg("Replication is being reversed.")
     elif not ways:
-        reason = msg("The state {state} does not allow it.", state=_state_name(turn, pair))
+        reason = msg("The state {state} does not allow it.", state=_state_name(context, pair))
     else:
         return ways
-    _record_rejection(turn, loss, reason)
+    _record_rejection(context, loss, reason)
     return {}
 
 
-def _note_decision(turn: EventContext, pair_id: str) -> None:
+def _note_decision(context: EventContext, pair_id: str) -> None:
     """Mark the recovery as manual if a VM was waiting for an administrator."""
-    if any(turn.vm(vm_id).waits_for is Waiting.PERSON for vm_id in turn.plan.vms_of_lun[pair_id]):
-        turn.set(quorum=replace(turn.state.quorum, by_hand=True))
+    if any(context.vm(vm_id).waits_for is Waiting.PERSON for vm_id in context.plan.vms_of_lun[pair_id]):
+        context.set(quorum=replace(context.state.quorum, by_hand=True))
 
 
-def _promotion_triggers(turn: EventContext, pair: PairCondition, array_id: str) -> tuple[PairTrigger, ...]:
+def _promotion_triggers(context: EventContext, pair: PairCondition, array_id: str) -> tuple[PairTrigger, ...]:
     """Return the transitions that make the array writable; none if it already is or cannot be."""
-    up = replicates(turn.plan, turn.down, pair.id)
+    up = replicates(context.plan, context.down, pair.id)
     here = array_id == pair.writable
     sides_open = pair.arrays_writable == (array_id,)
     match pair.state:
@@ -197,10 +197,10 @@ def _promotion_triggers(turn: EventContext, pair: PairCondition, array_id: str) 
             return ()
 
 
-def _is_reversing(turn: EventContext, pair_id: str) -> bool:
-    return is_changing(turn, pair_id) and turn.procedure_of(pair_id) is None
+def _is_reversing(context: EventContext, pair_id: str) -> bool:
+    return is_changing(context, pair_id) and context.procedure_of(pair_id) is None
 
 
-def _record_rejection(turn: EventContext, loss: Loss, reason: Message) -> None:
-    narration = explain_rejection(describe(turn.plan.design, ((loss,),)), reason)
-    turn.record(narration, phase=Phase.MANUAL, subject=loss.id.partition("/")[0])
+def _record_rejection(context: EventContext, loss: Loss, reason: Message) -> None:
+    narration = explain_rejection(describe(context.plan.design, ((loss,),)), reason)
+    context.record(narration, phase=Phase.MANUAL, subject=loss.id.partition("/")[0])

@@ -22,80 +22,80 @@ from designer.storage.lookup import kind_of
 from designer.topology.links import arrays_connected
 
 
-def consult_mediator(turn: EventContext) -> None:
+def consult_mediator(context: EventContext) -> None:
     """Update what the arrays know, and end the deadlocks that the mediator can now decide."""
-    if not turn.plan.mediated:
+    if not context.plan.mediated:
         return
-    design, down, cause = turn.plan.design, turn.down, turn.cause
-    for lun in turn.plan.mediated:
-        if not turn.pair(lun.id).arrays_writable and not lun.domino:
-            _end_deadlock(turn, lun.id)
+    design, down, cause = context.plan.design, context.down, context.cause
+    for lun in context.plan.mediated:
+        if not context.pair(lun.id).arrays_writable and not lun.domino:
+            _end_deadlock(context, lun.id)
     known = remembered(design, down)
     if known != down:
-        turn.set(mediator_missed=known.mediator_missed, witness_side=tuple(sorted(known.witness_side)))
+        context.set(mediator_missed=known.mediator_missed, witness_side=tuple(sorted(known.witness_side)))
     if known.mediator_missed and not down.mediator_missed:
-        turn.record(explain_mediator_loss(), phase=Phase.ARBITRATE, subject="mediator", before="–")
-    turn.cause = cause
+        context.record(explain_mediator_loss(), phase=Phase.ARBITRATE, subject="mediator", before="–")
+    context.cause = cause
 
 
-def begin_io_pauses(turn: EventContext, before: ClusterState) -> None:
+def begin_io_pauses(context: EventContext, before: ClusterState) -> None:
     """Pause I/O to the volumes in use that have been arbitrated since ``before`` and have a serving side."""
-    plan = turn.plan
-    if not plan.mediated or before.pairs is turn.state.pairs:
+    plan = context.plan
+    if not plan.mediated or before.pairs is context.state.pairs:
         return
-    down = turn.down
+    down = context.down
     pauses: dict[int, list[str]] = {}
     for lun in plan.mediated:
-        old, serving = before.pairs[plan.pair_index[lun.id]], turn.pair(lun.id).arrays_writable
+        old, serving = before.pairs[plan.pair_index[lun.id]], context.pair(lun.id).arrays_writable
         if old.state is not PairState.SYNCHRONIZED or len(serving) != 1 or serving[0] in down.arrays:
             continue
-        is_used = any(turn.vm(vm_id).condition is VmCondition.RUNNING for vm_id in plan.vms_of_lun[lun.id])
+        is_used = any(context.vm(vm_id).condition is VmCondition.RUNNING for vm_id in plan.vms_of_lun[lun.id])
         if is_used and not arrays_connected(plan.design, down, lun):
             pauses.setdefault(kind_of(plan.design, lun).io_pause_us(plan.design, lun), []).append(lun.id)
     for time_us, lun_ids in pauses.items():
-        _begin_pause(turn, tuple(lun_ids), time_us)
+        _begin_pause(context, tuple(lun_ids), time_us)
 
 
-def end_io_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> None:
+def end_io_pause(context: EventContext, lun_ids: tuple[str, ...], time_us: int) -> None:
     """Let writes through again. A pause beyond the disk timeout is downtime, and guests that cannot wait restart."""
-    plan = turn.plan
+    plan = context.plan
     for lun_id in lun_ids:
-        turn.put_writes(replace(turn.count_writes(lun_id), held=False))
-    turn.set(io_pauses=tuple(lun_id for lun_id in turn.state.io_pauses if lun_id not in lun_ids))
+        context.put_writes(replace(context.count_writes(lun_id), held=False))
+    context.set(io_pauses=tuple(lun_id for lun_id in context.state.io_pauses if lun_id not in lun_ids))
     is_long = exceeds_disk_timeout(plan.design, time_us)
     users = dict.fromkeys(vm_id for lun_id in lun_ids for vm_id in plan.vms_of_lun[lun_id]) if is_long else ()
-    waited = [vm for vm in map(turn.vm, users) if vm.condition is VmCondition.RUNNING and not vm.restarted]
+    waited = [vm for vm in map(context.vm, users) if vm.condition is VmCondition.RUNNING and not vm.restarted]
     for vm in waited:
-        turn.put_vm(replace(vm, outage_us=max(vm.outage_us, time_us)))
+        context.put_vm(replace(vm, outage_us=max(vm.outage_us, time_us)))
     narration = explain_arbitration_pause_end(tuple(map(plan.name, lun_ids)), is_long=is_long)
-    turn.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0])
+    context.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0])
     failed = tuple(vm.id for vm in waited if not outlasts(plan.design, plan.vms[vm.id], time_us))
     if failed:
-        crash_guests(turn, failed)
+        crash_guests(context, failed)
         for vm_id in failed:
-            turn.put_vm(replace(turn.vm(vm_id), down_since_us=turn.now_us - time_us))
-        turn.call(EvaluateGroups())
+            context.put_vm(replace(context.vm(vm_id), down_since_us=context.now_us - time_us))
+        context.call(EvaluateGroups())
 
 
-def _end_deadlock(turn: EventContext, pair_id: str) -> None:
+def _end_deadlock(context: EventContext, pair_id: str) -> None:
     """Let one of two stopped arrays continue as soon as the mediator answers it."""
-    design, pair, lun = turn.plan.design, turn.pair(pair_id), turn.plan.luns[pair_id]
-    ruling = ruling_on(design, replace(turn.down, mediator_missed=False), lun, pair.source)
+    design, pair, lun = context.plan.design, context.pair(pair_id), context.plan.luns[pair_id]
+    ruling = ruling_on(design, replace(context.down, mediator_missed=False), lun, pair.source)
     if ruling.winner is None or not ruling.continues:
         return
-    turn.count_writes(pair_id)
-    turn.put_pair(served_by(lun, pair, ruling.winner))
+    context.count_writes(pair_id)
+    context.put_pair(served_by(lun, pair, ruling.winner))
     narration = explain_deadlock_end(lun.name, ruling_text(design, lun, pair.source, ruling))
-    turn.record(narration, phase=Phase.ARBITRATE, subject=pair_id, before=pair.state.value)
+    context.record(narration, phase=Phase.ARBITRATE, subject=pair_id, before=pair.state.value)
 
 
-def _begin_pause(turn: EventContext, lun_ids: tuple[str, ...], time_us: int) -> None:
-    why = io_pause_text(turn.plan.design, time_us)
+def _begin_pause(context: EventContext, lun_ids: tuple[str, ...], time_us: int) -> None:
+    why = io_pause_text(context.plan.design, time_us)
     if why is None:
         return
     for lun_id in lun_ids:
-        turn.put_writes(replace(turn.count_writes(lun_id), held=True))
-    turn.set(io_pauses=tuple(sorted({*turn.state.io_pauses, *lun_ids})))
-    narration = explain_arbitration_pause(tuple(map(turn.plan.name, lun_ids)), why)
-    turn.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0], duration_us=time_us)
-    turn.call(EndIoPause(lun_ids, time_us), delay_us=time_us)
+        context.put_writes(replace(context.count_writes(lun_id), held=True))
+    context.set(io_pauses=tuple(sorted({*context.state.io_pauses, *lun_ids})))
+    narration = explain_arbitration_pause(tuple(map(context.plan.name, lun_ids)), why)
+    context.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0], duration_us=time_us)
+    context.call(EndIoPause(lun_ids, time_us), delay_us=time_us)

@@ -33,19 +33,19 @@ from designer.resilience.network.link_quality import (
 )
 
 
-def degrade(turn: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:
+def degrade(context: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:
     """Apply packet loss and latency to links; return their ids for :func:`evaluate_links`."""
     named = {loss.id: loss.quality for loss in losses if loss.quality is not None}
-    now = qualities(turn.state)
+    now = qualities(context.state)
     for link, quality in named.items():
         old = now.get(link, NO_DEGRADATION)
         now[link] = Quality(quality.loss_ppm or old.loss_ppm, quality.latency_us or old.latency_us)
-    return _store_qualities(turn, now, tuple(named))
+    return _store_qualities(context, now, tuple(named))
 
 
-def restore(turn: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:
+def restore(context: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:
     """Remove the given degradation from links, or all of it if the link itself is repaired; return their ids."""
-    now = qualities(turn.state)
+    now = qualities(context.state)
     named = [loss for loss in losses if loss.kind is LossKind.LINK and loss.id in now]
     for loss in named:
         old, gone = now[loss.id], loss.quality
@@ -53,141 +53,145 @@ def restore(turn: EventContext, losses: tuple[Loss, ...]) -> tuple[str, ...]:
             now[loss.id] = Quality(0 if gone.loss_ppm else old.loss_ppm, 0 if gone.latency_us else old.latency_us)
         else:
             now[loss.id] = NO_DEGRADATION
-    return _store_qualities(turn, now, tuple(dict.fromkeys(loss.id for loss in named)))
+    return _store_qualities(context, now, tuple(dict.fromkeys(loss.id for loss in named)))
 
 
-def evaluate_links(turn: EventContext, link_ids: tuple[str, ...]) -> None:
+def evaluate_links(context: EventContext, link_ids: tuple[str, ...]) -> None:
     """Apply the new quality of links to heartbeats, mirrors, witness paths and host paths."""
-    for link_id in turn.with_same_cause(link_ids):
-        _evaluate_link(turn, link_id)
+    for link_id in context.with_same_cause(link_ids):
+        _evaluate_link(context, link_id)
 
 
-def await_silence(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def await_silence(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the expected time until packet loss reaches the heartbeat threshold."""
-    link = turn.plan.design.find(procedure.subject)
+    link = context.plan.design.find(procedure.subject)
     assert isinstance(link, NetworkLink)
-    delay_ms, threshold = heartbeat_between_sites(turn.plan.design)
+    delay_ms, threshold = heartbeat_between_sites(context.plan.design)
     narration = explain_expected_silence(
         link.name,
         threshold,
         time_us=stage.duration_us,
-        beats=beats_until_silent(qualities(turn.state)[link.id].loss_ppm, threshold),
+        beats=beats_until_silent(qualities(context.state)[link.id].loss_ppm, threshold),
         delay=milliseconds_text(delay_ms * US_PER_MS),
     )
-    turn.record_stage(narration, stage, subject=link.id, before="degraded")
+    context.record_stage(narration, stage, subject=link.id, before="degraded")
 
 
-def fall_silent(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def fall_silent(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Stop the heartbeats over the link and let the cluster regroup."""
-    link, before = procedure.subject, contact(turn)
-    turn.set(silent=(*turn.state.silent, link))
-    narration = explain_silence(turn.plan.name(link))
-    turn.record(narration, phase=stage.phase, subject=link, before="degraded", after="silent")
-    regroup_if_needed(turn, contact_changed=contact(turn) != before)
-    turn.reevaluate()
+    link, before = procedure.subject, contact(context)
+    context.set(silent=(*context.state.silent, link))
+    narration = explain_silence(context.plan.name(link))
+    context.record(narration, phase=stage.phase, subject=link, before="degraded", after="silent")
+    regroup_if_needed(context, contact_changed=contact(context) != before)
+    context.reevaluate()
 
 
-def _store_qualities(turn: EventContext, now: dict[str, Quality], changed: tuple[str, ...]) -> tuple[str, ...]:
+def _store_qualities(context: EventContext, now: dict[str, Quality], changed: tuple[str, ...]) -> tuple[str, ...]:
     """Store the link qualities in design order and cancel the expected heartbeat loss of changed links."""
     if not changed:
         return ()
     degraded = tuple(
         Degraded(link.id, now[link.id].loss_ppm, now[link.id].latency_us)
-        for link in turn.plan.design.links()
+        for link in context.plan.design.links()
         if now.get(link.id, NO_DEGRADATION) != NO_DEGRADATION
     )
-    turn.set(degraded=degraded)
+    context.set(degraded=degraded)
     for link_id in changed:
-        turn.drop_procedure_of(link_id)
-        if isinstance(turn.plan.design.find(link_id), NetworkLink):
-            _set_silent(turn, link_id, on=False)
+        context.drop_procedure_of(link_id)
+        if isinstance(context.plan.design.find(link_id), NetworkLink):
+            _set_silent(context, link_id, on=False)
     return changed
 
 
-def _evaluate_link(turn: EventContext, link_id: str) -> None:
-    link = turn.plan.design.find(link_id)
-    quality = qualities(turn.state).get(link_id, NO_DEGRADATION)
+def _evaluate_link(context: EventContext, link_id: str) -> None:
+    link = context.plan.design.find(link_id)
+    quality = qualities(context.state).get(link_id, NO_DEGRADATION)
     match link:
         case NetworkLink():
-            _evaluate_heartbeats(turn, link, quality)
-            for carried in turn.plan.design.replication_links:
+            _evaluate_heartbeats(context, link, quality)
+            for carried in context.plan.design.replication_links:
                 if carried.carrier == link.id:
-                    _evaluate_mirrors(turn, carried)
+                    _evaluate_mirrors(context, carried)
         case ReplicationLink():
-            _evaluate_mirrors(turn, link)
+            _evaluate_mirrors(context, link)
         case WitnessPath():
-            _evaluate_witness_path(turn, link, quality)
+            _evaluate_witness_path(context, link, quality)
         case _ if quality != NO_DEGRADATION:
-            narration = explain_host_path(turn.plan.name(link_id), quality)
-            turn.record(narration, phase=Phase.DETECT, subject=link_id, before="degraded")
+            narration = explain_host_path(context.plan.name(link_id), quality)
+            context.record(narration, phase=Phase.DETECT, subject=link_id, before="degraded")
 
 
-def _set_silent(turn: EventContext, link_id: str, *, on: bool) -> None:
-    others = tuple(other for other in turn.state.silent if other != link_id)
+def _set_silent(context: EventContext, link_id: str, *, on: bool) -> None:
+    others = tuple(other for other in context.state.silent if other != link_id)
     wanted = (*others, link_id) if on else others
-    if wanted != turn.state.silent:
-        turn.set(silent=wanted)
+    if wanted != context.state.silent:
+        context.set(silent=wanted)
 
 
 # --- heartbeats ---
 
 
-def _evaluate_heartbeats(turn: EventContext, link: NetworkLink, quality: Quality) -> None:
+def _evaluate_heartbeats(context: EventContext, link: NetworkLink, quality: Quality) -> None:
     if quality == NO_DEGRADATION:
         return
-    delay_ms, threshold = heartbeat_between_sites(turn.plan.design)
+    delay_ms, threshold = heartbeat_between_sites(context.plan.design)
     wait_us = silent_after_us(quality, link.rtt_us, delay_ms, threshold)
     if wait_us is None:
         narration = explain_heartbeats(link, quality, delay_ms=delay_ms, threshold=threshold)
-        turn.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded")
+        context.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded")
     elif wait_us == 0:
-        _set_silent(turn, link.id, on=True)
+        _set_silent(context, link.id, on=True)
         narration = explain_late_heartbeats(
             link.name,
             milliseconds_text(link.rtt_us + quality.latency_us),
             delay=milliseconds_text(delay_ms * US_PER_MS),
             is_late=link.rtt_us + quality.latency_us > delay_ms * US_PER_MS,
         )
-        turn.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded", after="silent")
+        context.record(narration, phase=Phase.DETECT, subject=link.id, before="degraded", after="silent")
     else:
         stages = (Stage(Phase.DETECT, Act.AWAIT_SILENCE, wait_us), Stage(Phase.DETECT, Act.FALL_SILENT))
-        turn.start(Procedure(0, ProcedureKind.HEARTBEAT_LOSS, link.id, "", "", stages))
+        context.start(Procedure(0, ProcedureKind.HEARTBEAT_LOSS, link.id, "", "", stages))
 
 
 # --- mirrors and the witness ---
 
 
-def _evaluate_mirrors(turn: EventContext, link: ReplicationLink) -> None:
+def _evaluate_mirrors(context: EventContext, link: ReplicationLink) -> None:
     """Fracture the mirrors on a link whose RTT exceeds the product's limit or whose packet loss is too high."""
-    quality = with_carrier(link, qualities(turn.state))
+    quality = with_carrier(link, qualities(context.state))
     ends = {link.a, link.b}
     pairs = [
-        pair for pair in turn.plan.design.luns if pair.r2 is not None and {copy.array for copy in pair.copies} == ends
+        pair
+        for pair in context.plan.design.luns
+        if pair.r2 is not None and {copy.array for copy in pair.copies} == ends
     ]
-    limit_us = mirror_rtt_limit_us(pairs, turn.plan.design)
+    limit_us = mirror_rtt_limit_us(pairs, context.plan.design)
     rtt_us = link.rtt_us + quality.latency_us
     too_far = limit_us is not None and quality.latency_us > 0 and rtt_us > limit_us
     too_lossy = quality.loss_ppm > MOST_MIRROR_LOSS_PPM
-    was_silent = link.id in turn.state.silent
-    _set_silent(turn, link.id, on=bool(pairs) and (too_far or too_lossy))
-    is_silent = link.id in turn.state.silent
+    was_silent = link.id in context.state.silent
+    _set_silent(context, link.id, on=bool(pairs) and (too_far or too_lossy))
+    is_silent = link.id in context.state.silent
     if quality == NO_DEGRADATION and not was_silent:
         return
     before = "silent" if was_silent else "degraded"
     after = "silent" if is_silent else "sound" if quality == NO_DEGRADATION else "degraded"
     narration = explain_mirrors(link, quality, exceeded_us=limit_us if too_far else None, is_silent=is_silent)
-    turn.record(narration, phase=Phase.DETECT, subject=link.id, before=before, after=after)
+    context.record(narration, phase=Phase.DETECT, subject=link.id, before=before, after=after)
 
 
-def _evaluate_witness_path(turn: EventContext, path: WitnessPath, quality: Quality) -> None:
+def _evaluate_witness_path(context: EventContext, path: WitnessPath, quality: Quality) -> None:
     rtt_us = path.rtt_us + quality.latency_us
     too_far = quality.latency_us > 0 and rtt_us > WITNESS_RTT_US
-    was_silent = path.id in turn.state.silent
-    _set_silent(turn, path.id, on=too_far)
+    was_silent = path.id in context.state.silent
+    _set_silent(context, path.id, on=too_far)
     if quality == NO_DEGRADATION and not was_silent:
         return
-    narration = explain_witness_path(path, quality, too_far=too_far, time_us=arbitration_us(turn.plan, turn.state))
+    narration = explain_witness_path(
+        path, quality, too_far=too_far, time_us=arbitration_us(context.plan, context.state)
+    )
     after = "silent" if too_far else "sound" if quality == NO_DEGRADATION else "degraded"
-    turn.record(
+    context.record(
         narration, phase=Phase.DETECT, subject=path.id, before="silent" if was_silent else "degraded", after=after
     )

@@ -26,14 +26,14 @@ from designer.model.workload import ResourceGroup
 from designer.resilience.cluster.admission import can_receive
 
 
-def evaluate_failback(turn: EventContext) -> None:
+def evaluate_failback(context: EventContext) -> None:
     """Start the failback of every failed-over group that allows it and whose preferred owner is back."""
-    if not turn.plan.returning or turn.procedure_of(CLUSTER) is not None:
+    if not context.plan.returning or context.procedure_of(CLUSTER) is not None:
         return
-    for rule in turn.plan.returning:
-        group = turn.group(rule.vm)
+    for rule in context.plan.returning:
+        group = context.group(rule.vm)
         if group is not None and group.is_away:
-            _try_failback(turn, rule, group)
+            _try_failback(context, rule, group)
 
 
 def opens_in_us(rule: ResourceGroup, begins_at_min: int, now_us: int) -> int:
@@ -47,34 +47,36 @@ def opens_in_us(rule: ResourceGroup, begins_at_min: int, now_us: int) -> int:
     return 0 if since < lasts else US_PER_DAY - since
 
 
-def _try_failback(turn: EventContext, rule: ResourceGroup, group: GroupState) -> None:
-    vm, plan, state = turn.vm(rule.vm), turn.plan, turn.state
-    busy = turn.procedure_of(rule.vm) is not None or turn.procedure_of(rule.id) is not None
+def _try_failback(context: EventContext, rule: ResourceGroup, group: GroupState) -> None:
+    vm, plan, state = context.vm(rule.vm), context.plan, context.state
+    busy = context.procedure_of(rule.vm) is not None or context.procedure_of(rule.id) is not None
     if busy or vm.condition is not VmCondition.RUNNING or group.faults or group.held_by:
         return
-    home = _better_owner(turn, group)
+    home = _better_owner(context, group)
     if home is None:
         return
     if plan.design.cluster.enabler.delay_failback and group.resource(ResourceKind.ENABLER) is not None:
-        turn.put_group(replace(group, is_away=False))
-        turn.record(explain_delayed_failback(plan.name(vm.id), plan.name(home)), phase=Phase.RESTART, subject=vm.id)
+        context.put_group(replace(group, is_away=False))
+        context.record(explain_delayed_failback(plan.name(vm.id), plan.name(home)), phase=Phase.RESTART, subject=vm.id)
         return
-    wait = opens_in_us(rule, plan.begins_at_min, turn.now_us)
+    wait = opens_in_us(rule, plan.begins_at_min, context.now_us)
     if wait:
         narration = explain_closed_window(plan.name(vm.id), rule.failback_start_h or 0, rule.failback_end_h or 0)
-        turn.record(narration, phase=Phase.RESTART, subject=vm.id)
+        context.record(narration, phase=Phase.RESTART, subject=vm.id)
         stages = (Stage(Phase.RESTART, Act.WAIT, wait), Stage(Phase.RESTART, Act.FINISH))
-        turn.start(Procedure(0, ProcedureKind.FAILBACK, group.id, group.owner, home, stages))
+        context.start(Procedure(0, ProcedureKind.FAILBACK, group.id, group.owner, home, stages))
         return
     room = can_receive(plan.nodes[home], vms_on(plan, state, home), plan.vms[rule.vm], vm.assigned_mib)
     if room and planned_obstacle(plan, state, rule.vm, home) is None:
-        turn.record(explain_automatic_failback(plan.name(home), plan.name(vm.id)), phase=Phase.RESTART, subject=vm.id)
-        fail_back(turn, rule.vm, home)
+        context.record(
+            explain_automatic_failback(plan.name(home), plan.name(vm.id)), phase=Phase.RESTART, subject=vm.id
+        )
+        fail_back(context, rule.vm, home)
 
 
-def _better_owner(turn: EventContext, group: GroupState) -> str | None:
+def _better_owner(context: EventContext, group: GroupState) -> str | None:
     """Return the most preferred available owner, if it ranks above the current owner."""
-    plan, state = turn.plan, turn.state
+    plan, state = context.plan, context.state
     rule = plan.group(group.vm)
     listed = (plan.home(group.vm),) if rule is None or not rule.preferred_owners else rule.preferred_owners
     allowed = plan.possible_owners(group.vm)

@@ -23,122 +23,124 @@ from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, n
 from designer.topology.down import Down
 
 
-def fail(turn: EventContext, losses: tuple[Loss, ...]) -> None:
+def fail(context: EventContext, losses: tuple[Loss, ...]) -> None:
     """Fail all ``losses`` at the same instant; VMs on failed nodes go down with them."""
-    before = contact(turn)
-    down = newly_down(turn.plan.design, turn.down, losses)
+    before = contact(context)
+    down = newly_down(context.plan.design, context.down, losses)
     for node_id in sorted(down.nodes):
-        turn.node_does(node_id, NodeTrigger.CRASH)
-    _change_components(turn, down, PartTrigger.FAIL)
-    worse = degrade(turn, losses)
-    _change_adapters(turn, down, lost=True)
-    change_drives(turn, down, lost=True)
-    _switch_services(turn, down.enablers, running=False)
-    _change_swaps(turn, down, fail=True)
-    _change_race(turn, down, begins=True)
-    _change_fabrics(turn, down, whole=FabricTrigger.LOSE_ALL, path=FabricTrigger.LOSE_PATH)
-    lost = [vm for vm in turn.state.vms if vm.node in down.nodes and vm.condition in ON_A_NODE]
+        context.node_does(node_id, NodeTrigger.CRASH)
+    _change_components(context, down, PartTrigger.FAIL)
+    worse = degrade(context, losses)
+    _change_adapters(context, down, lost=True)
+    change_drives(context, down, lost=True)
+    _switch_services(context, down.enablers, running=False)
+    _change_swaps(context, down, fail=True)
+    _change_race(context, down, begins=True)
+    _change_fabrics(context, down, whole=FabricTrigger.LOSE_ALL, path=FabricTrigger.LOSE_PATH)
+    lost = [vm for vm in context.state.vms if vm.node in down.nodes and vm.condition in ON_A_NODE]
     for vm in lost:
-        turn.crash(vm.id)
+        context.crash(vm.id)
     manual = tuple(loss for loss in losses if loss.kind in MANUAL_OPERATIONS)
     for loss in losses:
         if loss in manual:
             continue
         if loss.kind is LossKind.RACE:
-            _record_race(turn, loss.id, begins=True)
+            _record_race(context, loss.id, begins=True)
             continue
-        narration = explain_fault(describe(turn.plan.design, ((loss,),)))
+        narration = explain_fault(describe(context.plan.design, ((loss,),)))
         after = "down" if loss.quality is None else "degraded"
-        turn.record(narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
-    cause = turn.cause
-    for loss in turn.with_same_cause(manual):
-        stop_pair(turn, loss)
-    record_without_room(turn, down)
-    evaluate_links(turn, worse)
-    fault_resources(turn, losses)
-    crash_guests(turn, tuple(vm_id for vm_id in sorted(down.vms) if turn.vm(vm_id) not in lost))
-    turn.cause = cause
-    for vm in turn.with_same_cause(lost):
-        narration = explain_node_crash(turn.plan.name(vm.id), turn.plan.name(vm.node), is_vm=turn.plan.is_vm(vm.id))
-        turn.record(narration, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
-    _follow_up(turn, contact_changed=contact(turn) != before)
+        context.record(narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
+    cause = context.cause
+    for loss in context.with_same_cause(manual):
+        stop_pair(context, loss)
+    record_without_room(context, down)
+    evaluate_links(context, worse)
+    fault_resources(context, losses)
+    crash_guests(context, tuple(vm_id for vm_id in sorted(down.vms) if context.vm(vm_id) not in lost))
+    context.cause = cause
+    for vm in context.with_same_cause(lost):
+        narration = explain_node_crash(
+            context.plan.name(vm.id), context.plan.name(vm.node), is_vm=context.plan.is_vm(vm.id)
+        )
+        context.record(narration, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
+    _follow_up(context, contact_changed=contact(context) != before)
 
 
-def repair(turn: EventContext, losses: tuple[Loss, ...]) -> None:
+def repair(context: EventContext, losses: tuple[Loss, ...]) -> None:
     """Repair all ``losses`` at the same instant; nodes start and try to join."""
-    before = contact(turn)
-    down = newly_up(turn.plan.design, turn.down, losses)
-    awake = frozenset(node.id for node in turn.state.nodes if node.condition is not NodeCondition.DOWN)
+    before = contact(context)
+    down = newly_up(context.plan.design, context.down, losses)
+    awake = frozenset(node.id for node in context.state.nodes if node.condition is not NodeCondition.DOWN)
     for node_id in sorted(down.nodes):
-        turn.node_does(node_id, NodeTrigger.START)
-    freed = tuple(node for node in turn.state.nodes if node.id in down.nodes and node.joins_only)
+        context.node_does(node_id, NodeTrigger.START)
+    freed = tuple(node for node in context.state.nodes if node.id in down.nodes and node.joins_only)
     for node in freed:
-        turn.put_node(replace(node, joins_only=False))
+        context.put_node(replace(node, joins_only=False))
     joining = tuple(loss for loss in losses if loss.kind is LossKind.PREVENT_QUORUM)
     for loss in joining:
-        start_to_join(turn, loss.id)
-    let_in = _clear_quarantine(turn, down.nodes & awake)
-    _change_components(turn, down, PartTrigger.REPAIR)
-    better = restore(turn, losses)
-    _change_adapters(turn, down, lost=False)
-    change_drives(turn, down, lost=False)
-    _switch_services(turn, down.enablers | down.nodes, running=True)
-    _change_swaps(turn, down, fail=False)
-    _change_race(turn, down, begins=False)
-    _change_fabrics(turn, down, whole=FabricTrigger.REPAIR_ALL, path=FabricTrigger.REPAIR_PATH)
-    repair_resources(turn, losses)
+        start_to_join(context, loss.id)
+    let_in = _clear_quarantine(context, down.nodes & awake)
+    _change_components(context, down, PartTrigger.REPAIR)
+    better = restore(context, losses)
+    _change_adapters(context, down, lost=False)
+    change_drives(context, down, lost=False)
+    _switch_services(context, down.enablers | down.nodes, running=True)
+    _change_swaps(context, down, fail=False)
+    _change_race(context, down, begins=False)
+    _change_fabrics(context, down, whole=FabricTrigger.REPAIR_ALL, path=FabricTrigger.REPAIR_PATH)
+    repair_resources(context, losses)
     forced = tuple(loss for loss in losses if loss.kind is LossKind.QUORUM)
     manual = tuple(loss for loss in losses if loss.kind in MANUAL_OPERATIONS)
     for loss in losses:
         if loss in forced or loss in manual or loss in joining:
             continue
         if loss.kind is LossKind.RACE:
-            _record_race(turn, loss.id, begins=False)
+            _record_race(context, loss.id, begins=False)
             continue
-        narration = explain_repair(describe(turn.plan.design, ((loss,),)))
+        narration = explain_repair(describe(context.plan.design, ((loss,),)))
         before_it = "down" if loss.quality is None else "degraded"
-        turn.record(
+        context.record(
             narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before=before_it, after="up"
         )
-    evaluate_links(turn, better)
+    evaluate_links(context, better)
     for loss in manual:
-        resume_pair(turn, loss)
+        resume_pair(context, loss)
     if len(forced) < len(losses):
-        _follow_up(turn, contact_changed=contact(turn) != before or bool(freed) or let_in)
+        _follow_up(context, contact_changed=contact(context) != before or bool(freed) or let_in)
     for loss in forced:
-        force(turn, loss.id)
+        force(context, loss.id)
 
 
-def _clear_quarantine(turn: EventContext, node_ids: frozenset[str]) -> bool:
+def _clear_quarantine(context: EventContext, node_ids: frozenset[str]) -> bool:
     """End the quarantine of these running nodes manually; return whether any was quarantined."""
-    found = sorted(node_ids & quarantined_nodes(turn.state))
+    found = sorted(node_ids & quarantined_nodes(context.state))
     for node_id in found:
-        turn.drop_procedure_of(node_id)
-        end_quarantine(turn, node_id, by_hand=True)
+        context.drop_procedure_of(node_id)
+        end_quarantine(context, node_id, by_hand=True)
     return bool(found)
 
 
-def _follow_up(turn: EventContext, *, contact_changed: bool) -> None:
-    regroup_if_needed(turn, contact_changed=contact_changed)
-    turn.reevaluate()
+def _follow_up(context: EventContext, *, contact_changed: bool) -> None:
+    regroup_if_needed(context, contact_changed=contact_changed)
+    context.reevaluate()
 
 
-def _change_components(turn: EventContext, down: Down, trigger: PartTrigger) -> None:
-    turn.set(
-        arrays=_changed(turn.state.arrays, down.arrays, trigger),
-        sites=_changed(turn.state.sites, down.sites, trigger),
-        links=_changed(turn.state.links, down.links, trigger),
+def _change_components(context: EventContext, down: Down, trigger: PartTrigger) -> None:
+    context.set(
+        arrays=_changed(context.state.arrays, down.arrays, trigger),
+        sites=_changed(context.state.sites, down.sites, trigger),
+        links=_changed(context.state.links, down.links, trigger),
     )
     if down.mediator:
-        turn.set(mediator_down=trigger is PartTrigger.FAIL)
-    witness = turn.state.witness
+        context.set(mediator_down=trigger is PartTrigger.FAIL)
+    witness = context.state.witness
     if down.witness and witness is not None:
         health = WITNESS.after(witness.health, trigger)
         if health is not witness.health:
-            turn.set(witness=replace(witness, health=health))
+            context.set(witness=replace(witness, health=health))
 
 
-def _change_adapters(turn: EventContext, down: Down, *, lost: bool) -> None:
+def _change_adapters(context: EventContext, down: Down, *, lost: bool) -> None:
     def after(node: NodeState) -> NodeState:
         named = {network for owner, network in down.nics if owner == node.id}
         if not named:
@@ -147,30 +149,34 @@ def _change_adapters(turn: EventContext, down: Down, *, lost: bool) -> None:
         return replace(node, lost_nics=tuple(sorted(gone)))
 
     if down.nics:
-        turn.set(nodes=tuple(after(node) for node in turn.state.nodes))
+        context.set(nodes=tuple(after(node) for node in context.state.nodes))
 
 
-def _switch_services(turn: EventContext, named: frozenset[str], *, running: bool) -> None:
+def _switch_services(context: EventContext, named: frozenset[str], *, running: bool) -> None:
     """Stop or start the Cluster Enabler service; it also starts with its node."""
-    if any(node.id in named and node.enabler is not running for node in turn.state.nodes):
-        turn.set(nodes=tuple(replace(node, enabler=running) if node.id in named else node for node in turn.state.nodes))
+    if any(node.id in named and node.enabler is not running for node in context.state.nodes):
+        context.set(
+            nodes=tuple(replace(node, enabler=running) if node.id in named else node for node in context.state.nodes)
+        )
 
 
-def _change_swaps(turn: EventContext, down: Down, *, fail: bool) -> None:
+def _change_swaps(context: EventContext, down: Down, *, fail: bool) -> None:
     """Inject or repair a failure of the R1/R2 swap."""
     if down.swaps:
-        before = frozenset(turn.state.no_swap)
-        turn.set(no_swap=tuple(sorted(before | down.swaps if fail else before - down.swaps)))
+        before = frozenset(context.state.no_swap)
+        context.set(no_swap=tuple(sorted(before | down.swaps if fail else before - down.swaps)))
 
 
-def _change_race(turn: EventContext, down: Down, *, begins: bool) -> None:
+def _change_race(context: EventContext, down: Down, *, begins: bool) -> None:
     """Make a site win witness arbitration races from now on, or restore the default."""
     if down.first:
-        turn.set(first=tuple(sorted(down.first)) if begins else ())
+        context.set(first=tuple(sorted(down.first)) if begins else ())
 
 
-def _record_race(turn: EventContext, site_id: str, *, begins: bool) -> None:
-    turn.record(explain_race(turn.plan.name(site_id), begins=begins), phase=Phase.DETECT, subject=site_id, before="–")
+def _record_race(context: EventContext, site_id: str, *, begins: bool) -> None:
+    context.record(
+        explain_race(context.plan.name(site_id), begins=begins), phase=Phase.DETECT, subject=site_id, before="–"
+    )
 
 
 def _changed(parts: tuple[PartState, ...], named: frozenset[str], trigger: PartTrigger) -> tuple[PartState, ...]:
@@ -179,7 +185,7 @@ def _changed(parts: tuple[PartState, ...], named: frozenset[str], trigger: PartT
     return tuple(replace(part, health=PART.after(part.health, trigger)) if part.id in named else part for part in parts)
 
 
-def _change_fabrics(turn: EventContext, down: Down, *, whole: FabricTrigger, path: FabricTrigger) -> None:
+def _change_fabrics(context: EventContext, down: Down, *, whole: FabricTrigger, path: FabricTrigger) -> None:
     def after(fabric: FabricState) -> FabricState:
         if fabric.site in down.fabrics:
             return replace(fabric, condition=FABRIC.after(fabric.condition, whole))
@@ -188,4 +194,4 @@ def _change_fabrics(turn: EventContext, down: Down, *, whole: FabricTrigger, pat
         return fabric
 
     if down.fabrics or down.paths:
-        turn.set(fabrics=tuple(after(fabric) for fabric in turn.state.fabrics))
+        context.set(fabrics=tuple(after(fabric) for fabric in context.state.fabrics))

@@ -74,104 +74,104 @@ _USES_NETWORK = frozenset({Phase.SETUP, Phase.MEMORY, Phase.STOP_AND_COPY})
 _AT_TARGET = frozenset({Phase.ROLE_CHANGE, Phase.ONLINE, Phase.RESUME})
 
 
-def request(turn: EventContext, movement: Movement) -> None:
+def request(context: EventContext, movement: Movement) -> None:
     """Start a migration, drain, failback or volume move, or refuse an invalid request."""
     match movement.kind:
         case MovementKind.DRAIN:
-            _drain(turn, movement.node or "")
+            _drain(context, movement.node or "")
         case MovementKind.FAILBACK:
-            _failback(turn)
+            _failback(context)
         case MovementKind.MOVE_VOLUME:
-            move_volume(turn, movement.lun or "", movement.to or "")
+            move_volume(context, movement.lun or "", movement.to or "")
         case _:
-            _begin(turn, movement.vm or "", movement.to or "", _KINDS[movement.kind])
+            _begin(context, movement.vm or "", movement.to or "", _KINDS[movement.kind])
 
 
-def move_next(turn: EventContext) -> None:
+def move_next(context: EventContext) -> None:
     """Start queued migrations, up to the limit of simultaneous migrations. Volumes move first."""
-    if volume_moves(turn.state):
+    if volume_moves(context.state):
         return
-    limit = parallel_migrations(turn.plan.design)
-    while turn.state.queue and sum(procedure.kind in MOVEMENTS for procedure in turn.state.procedures) < limit:
-        vm_id, *rest = turn.state.queue
-        turn.set(queue=tuple(rest))
-        if turn.vm(vm_id).condition is not VmCondition.RUNNING:
-            _refuse(turn, vm_id, msg("it is not running"))
+    limit = parallel_migrations(context.plan.design)
+    while context.state.queue and sum(procedure.kind in MOVEMENTS for procedure in context.state.procedures) < limit:
+        vm_id, *rest = context.state.queue
+        context.set(queue=tuple(rest))
+        if context.vm(vm_id).condition is not VmCondition.RUNNING:
+            _refuse(context, vm_id, msg("it is not running"))
             continue
-        target = _target(turn, vm_id)
-        _begin(turn, vm_id, target, ProcedureKind.MOVE if vm_id in turn.plan.roles else ProcedureKind.LIVE)
+        target = _target(context, vm_id)
+        _begin(context, vm_id, target, ProcedureKind.MOVE if vm_id in context.plan.roles else ProcedureKind.LIVE)
 
 
-def cancel_on_request(turn: EventContext, vm_id: str | None) -> None:
+def cancel_on_request(context: EventContext, vm_id: str | None) -> None:
     """Cancel the migration of a VM, or all migrations if ``vm_id`` is None, including queued ones.
 
     Cancelling is allowed from setup until the VM is paused, and refused in other phases (docs/model/migration.md; S9).
     """
-    waiting = tuple(queued for queued in turn.state.queue if vm_id in {None, queued})
+    waiting = tuple(queued for queued in context.state.queue if vm_id in {None, queued})
     running = [
         migration
-        for migration in turn.state.procedures
+        for migration in context.state.procedures
         if migration.kind in MOVEMENTS and vm_id in {None, migration.subject}
     ]
     if waiting:
-        turn.set(queue=tuple(queued for queued in turn.state.queue if queued not in waiting))
-    volumes = volume_moves(turn.state) if vm_id is None else ()
+        context.set(queue=tuple(queued for queued in context.state.queue if queued not in waiting))
+    volumes = volume_moves(context.state) if vm_id is None else ()
     for procedure in volumes:
-        abort_volume_move(turn, procedure, msg("an administrator requested it"))
+        abort_volume_move(context, procedure, msg("an administrator requested it"))
     for procedure in running:
-        _cancel_one(turn, procedure)
+        _cancel_one(context, procedure)
     for queued_vm in waiting:
-        _cancel_waiting(turn, queued_vm)
+        _cancel_waiting(context, queued_vm)
     if not running and not waiting and not volumes:
-        what = turn.plan.design.cluster.name if vm_id is None else turn.plan.name(vm_id)
-        state = "–" if vm_id is None else turn.vm(vm_id).condition.value
+        what = context.plan.design.cluster.name if vm_id is None else context.plan.name(vm_id)
+        state = "–" if vm_id is None else context.vm(vm_id).condition.value
         narration = explain_not_cancelled(what, msg("no migration is in progress"))
-        turn.record(narration, phase=Phase.MANUAL, subject=vm_id or "cluster", before=state)
+        context.record(narration, phase=Phase.MANUAL, subject=vm_id or "cluster", before=state)
 
 
-def _cancel_one(turn: EventContext, procedure: Procedure) -> None:
+def _cancel_one(context: EventContext, procedure: Procedure) -> None:
     phase, vm_id = procedure.phase or Phase.PRE_CHECK, procedure.subject
     live = procedure.kind is ProcedureKind.LIVE and procedure.source != procedure.target
     if (live and phase in {Phase.SETUP, Phase.MEMORY}) or waits_for_update(procedure):
-        group = turn.group(vm_id)
+        group = context.group(vm_id)
         if group is not None and group.is_away:
-            turn.put_group(replace(group, is_away=False))  # otherwise automatic failback would start again
-        cancel(turn, procedure, msg("an administrator requested it"), phase=phase)
+            context.put_group(replace(group, is_away=False))  # otherwise automatic failback would start again
+        cancel(context, procedure, msg("an administrator requested it"), phase=phase)
         return
     if phase is Phase.PRE_CHECK:
         reason = msg("the prechecks are still running and nothing has started")
     elif not live:
         reason = msg("its storage is already being handed over")
-    elif turn.vm(vm_id).node == procedure.target and turn.vm(vm_id).condition is VmCondition.RUNNING:
+    elif context.vm(vm_id).node == procedure.target and context.vm(vm_id).condition is VmCondition.RUNNING:
         reason = msg("it is already running on the target")
     else:
         reason = msg("the VM is paused and is being handed over")
-    turn.record(explain_not_cancelled(turn.plan.name(vm_id), reason), phase=phase, subject=vm_id)
+    context.record(explain_not_cancelled(context.plan.name(vm_id), reason), phase=phase, subject=vm_id)
 
 
-def _cancel_waiting(turn: EventContext, vm_id: str) -> None:
-    turn.conclude(vm_id, Outcome.CANCELLED)
-    vm, node = map(turn.plan.name, (vm_id, turn.vm(vm_id).node))
+def _cancel_waiting(context: EventContext, vm_id: str) -> None:
+    context.conclude(vm_id, Outcome.CANCELLED)
+    vm, node = map(context.plan.name, (vm_id, context.vm(vm_id).node))
     reason = msg("an administrator requested it before it started")
-    narration = explain_cancellation(vm, node, reason, is_vm=turn.plan.is_vm(vm_id))
-    turn.record(narration, phase=Phase.PRE_CHECK, subject=vm_id)
+    narration = explain_cancellation(vm, node, reason, is_vm=context.plan.is_vm(vm_id))
+    context.record(narration, phase=Phase.PRE_CHECK, subject=vm_id)
 
 
-def reevaluate_procedures(turn: EventContext) -> None:
+def reevaluate_procedures(context: EventContext) -> None:
     """Apply the latest fault or repair to all migrations and restarts in progress (docs/model/migration.md)."""
-    for procedure in turn.state.procedures:
+    for procedure in context.state.procedures:
         if procedure.kind in MOVEMENTS and procedure.index >= 0:
-            continue_if_connected(turn, procedure)
-            _reevaluate_migration(turn, procedure)
-        elif procedure.kind is ProcedureKind.RESTART and _is_stuck(turn, procedure):
-            _abort_restart(turn, procedure)
+            continue_if_connected(context, procedure)
+            _reevaluate_migration(context, procedure)
+        elif procedure.kind is ProcedureKind.RESTART and _is_stuck(context, procedure):
+            _abort_restart(context, procedure)
 
 
-def _is_stuck(turn: EventContext, procedure: Procedure) -> bool:
+def _is_stuck(context: EventContext, procedure: Procedure) -> bool:
     """Whether a restart can no longer succeed: its node has failed, or the storage cannot be made ready there."""
-    plan, state, vm_id = turn.plan, turn.state, procedure.subject
+    plan, state, vm_id = context.plan, context.state, procedure.subject
     if any(stage.act is Act.FAIL_RESOURCE for stage in procedure.stages):
-        return not is_up(state, turn.vm(vm_id).node)
+        return not is_up(state, context.vm(vm_id).node)
     if not is_up(state, procedure.target) or lacks_enabler(state, vm_id, procedure.target):
         return True
     ahead = reversed(procedure.stages[procedure.index + 1 :])
@@ -191,59 +191,61 @@ def _is_stuck(turn: EventContext, procedure: Procedure) -> bool:
     return False
 
 
-def _abort_restart(turn: EventContext, procedure: Procedure) -> None:
+def _abort_restart(context: EventContext, procedure: Procedure) -> None:
     """Abort a restart; the VM is placed again afterwards."""
     vm_id = procedure.subject
-    turn.drop(procedure)
-    before = turn.vm(vm_id).condition.value
-    turn.crash(vm_id)
-    node = turn.plan.name(procedure.target)
+    context.drop(procedure)
+    before = context.vm(vm_id).condition.value
+    context.crash(vm_id)
+    node = context.plan.name(procedure.target)
     narration = explain_stop(
-        turn.plan.name(vm_id),
-        msg("The restart of {vm} on {node} is aborted", vm=turn.plan.name(vm_id), node=node),
+        context.plan.name(vm_id),
+        msg("The restart of {vm} on {node} is aborted", vm=context.plan.name(vm_id), node=node),
         msg("The node or its path to a usable copy has failed."),
         StepKind.RESTART_ABORTED,
     )
-    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before=before, after=turn.vm(vm_id).condition.value)
+    context.record(
+        narration, phase=Phase.RESTART, subject=vm_id, before=before, after=context.vm(vm_id).condition.value
+    )
 
 
-def _reevaluate_migration(turn: EventContext, procedure: Procedure) -> None:
-    vm, plan, state = turn.vm(procedure.subject), turn.plan, turn.state
+def _reevaluate_migration(context: EventContext, procedure: Procedure) -> None:
+    vm, plan, state = context.vm(procedure.subject), context.plan, context.state
     phase = procedure.phase or Phase.PRE_CHECK
     if vm.condition is VmCondition.PAUSED_CRITICAL:
-        abort_movement(turn, procedure)
+        abort_movement(context, procedure)
         return
     if vm.condition is VmCondition.FAILED or not is_up(state, vm.node):
         if phase is Phase.CLEAN_UP and vm.condition is VmCondition.RUNNING:
             return
         lives = is_up(state, vm.node)
         crashed = msg("{vm} is not in the Running state", vm=plan.name(vm.id))
-        fail_movement(turn, procedure, crashed if lives else msg("{node} is unavailable", node=plan.name(vm.node)))
+        fail_movement(context, procedure, crashed if lives else msg("{node} is unavailable", node=plan.name(vm.node)))
         return
     if vm.node == procedure.target:
         if phase in _AT_TARGET:
-            _reevaluate_at_target(turn, procedure)
+            _reevaluate_at_target(context, procedure)
         return
     if vm.condition is VmCondition.SAVING and not has_storage(plan, state, vm.id, procedure.source):
         # The saved state file is on that disk, so there is nothing to restore.
-        turn.crash(vm.id)
-        fail_movement(turn, procedure, msg("the group lost its disk"))
+        context.crash(vm.id)
+        fail_movement(context, procedure, msg("the group lost its disk"))
         return
     if phase not in _COPYING:
         return
-    reason = _reason_to_stop(turn, procedure, phase)
+    reason = _reason_to_stop(context, procedure, phase)
     if reason is not None:
         if vm.condition is VmCondition.PAUSED:
-            turn.vm_does(vm.id, VmTrigger.RESUME)
-        cancel(turn, procedure, reason, phase=phase)
+            context.vm_does(vm.id, VmTrigger.RESUME)
+        cancel(context, procedure, reason, phase=phase)
 
 
-def _reason_to_stop(turn: EventContext, procedure: Procedure, phase: Phase) -> Message | None:
+def _reason_to_stop(context: EventContext, procedure: Procedure, phase: Phase) -> Message | None:
     """Return why the transfer cannot continue while the VM is still on the source, or None."""
-    plan, state = turn.plan, turn.state
-    group = turn.group(procedure.subject)
+    plan, state = context.plan, context.state
+    group = context.group(procedure.subject)
     if group is not None and group.faults:
-        return _broken_resource(turn, group)
+        return _broken_resource(context, group)
     if not is_up(state, procedure.target):
         return msg("{node} is unavailable", node=plan.name(procedure.target))
     copies = procedure.kind is ProcedureKind.LIVE and phase in _USES_NETWORK
@@ -271,26 +273,26 @@ def _is_connected(plan: Plan, state: ClusterState, procedure: Procedure) -> bool
     return path_over(plan.design, plan.down(state), plan.design.network(procedure.network), ends) is not None
 
 
-def _broken_resource(turn: EventContext, group: GroupState) -> Message:
-    return msg("{resource} has failed", resource=turn.plan.resource_name(group.vm, group.faults[0]))
+def _broken_resource(context: EventContext, group: GroupState) -> Message:
+    return msg("{resource} has failed", resource=context.plan.resource_name(group.vm, group.faults[0]))
 
 
-def _reevaluate_at_target(turn: EventContext, procedure: Procedure) -> None:
+def _reevaluate_at_target(context: EventContext, procedure: Procedure) -> None:
     """Handle a fault after the group has moved: continue, roll back while the source has the storage, or fail."""
-    plan, state, vm_id = turn.plan, turn.state, procedure.subject
+    plan, state, vm_id = context.plan, context.state, procedure.subject
     missing = role_changes(plan, state, vm_id, procedure.target)
     served = _enabler_is_online(state, vm_id) or not lacks_enabler(state, vm_id, procedure.target)
     if not missing and served and has_storage(plan, state, vm_id, procedure.target):
         return
     if missing and planned_obstacle(plan, state, vm_id, procedure.target) is None:
         return
-    starting = turn.vm(vm_id).condition is VmCondition.STARTING
+    starting = context.vm(vm_id).condition is VmCondition.STARTING
     whole = is_up(state, procedure.source) and not lacks_enabler(state, vm_id, procedure.source)
     if not starting and whole and has_storage(plan, state, vm_id, procedure.source):
-        start_roll_back(turn, procedure, wording_for_move(plan.design, plan.vms[vm_id]).irreversible)
+        start_roll_back(context, procedure, wording_for_move(plan.design, plan.vms[vm_id]).irreversible)
         return
-    turn.crash(vm_id)
-    fail_movement(turn, procedure, msg("the disk cannot come online on {node}", node=plan.name(procedure.target)))
+    context.crash(vm_id)
+    fail_movement(context, procedure, msg("the disk cannot come online on {node}", node=plan.name(procedure.target)))
 
 
 def _enabler_is_online(state: ClusterState, vm_id: str) -> bool:
@@ -300,21 +302,23 @@ def _enabler_is_online(state: ClusterState, vm_id: str) -> bool:
     return enabler is not None and enabler.status is ResourceStatus.ONLINE
 
 
-def _drain(turn: EventContext, node_id: str) -> None:
-    turn.plan.design.node(node_id)
-    if not is_up(turn.state, node_id):
-        _refuse_with(turn, node_id, explain_not_drained(turn.plan.name(node_id)))
+def _drain(context: EventContext, node_id: str) -> None:
+    context.plan.design.node(node_id)
+    if not is_up(context.state, node_id):
+        _refuse_with(context, node_id, explain_not_drained(context.plan.name(node_id)))
         return
-    queue = tuple(vm for vm in _running_groups(turn.state) if turn.vm(vm).node == node_id)
-    turn.put_node(replace(turn.state.node(node_id), paused=True))
-    turn.set(queue=queue)
-    name = turn.plan.name(node_id)
-    narration = explain_drain(name, tuple(map(turn.plan.name, queue))) if queue else explain_nothing_to_drain(name)
-    turn.record(narration, phase=Phase.PRE_CHECK, subject=node_id, before="up", after="paused")
-    for vm in turn.with_same_cause(turn.state.vms):
-        if vm.node == node_id and vm.condition is VmCondition.RUNNING and vm.id not in turn.plan.group_index:
-            turn.record(explain_not_moved_along(turn.plan.name(vm.id), name), phase=Phase.PRE_CHECK, subject=vm.id)
-    turn.call(MoveNext())
+    queue = tuple(vm for vm in _running_groups(context.state) if context.vm(vm).node == node_id)
+    context.put_node(replace(context.state.node(node_id), paused=True))
+    context.set(queue=queue)
+    name = context.plan.name(node_id)
+    narration = explain_drain(name, tuple(map(context.plan.name, queue))) if queue else explain_nothing_to_drain(name)
+    context.record(narration, phase=Phase.PRE_CHECK, subject=node_id, before="up", after="paused")
+    for vm in context.with_same_cause(context.state.vms):
+        if vm.node == node_id and vm.condition is VmCondition.RUNNING and vm.id not in context.plan.group_index:
+            context.record(
+                explain_not_moved_along(context.plan.name(vm.id), name), phase=Phase.PRE_CHECK, subject=vm.id
+            )
+    context.call(MoveNext())
 
 
 def _running_groups(state: ClusterState) -> tuple[str, ...]:
@@ -323,63 +327,63 @@ def _running_groups(state: ClusterState) -> tuple[str, ...]:
     return tuple(vm.id for vm in state.vms if vm.id in clustered and vm.condition is VmCondition.RUNNING)
 
 
-def _failback(turn: EventContext) -> None:
-    away = tuple(vm for vm in _running_groups(turn.state) if turn.vm(vm).node != turn.plan.home(vm))
-    turn.set(queue=away)
-    waiting = [pending for pending in turn.state.procedures if pending.kind is ProcedureKind.FAILBACK]
+def _failback(context: EventContext) -> None:
+    away = tuple(vm for vm in _running_groups(context.state) if context.vm(vm).node != context.plan.home(vm))
+    context.set(queue=away)
+    waiting = [pending for pending in context.state.procedures if pending.kind is ProcedureKind.FAILBACK]
     for procedure in waiting:
-        turn.drop(procedure)
+        context.drop(procedure)
     if away:
-        narration = explain_manual_failback(tuple(map(turn.plan.name, away)), skips_window=bool(waiting))
+        narration = explain_manual_failback(tuple(map(context.plan.name, away)), skips_window=bool(waiting))
     else:
         narration = explain_all_home()
-    turn.record(narration, phase=Phase.PRE_CHECK, subject="cluster", before="–")
-    fail_volumes_back(turn)
-    turn.call(MoveNext())
+    context.record(narration, phase=Phase.PRE_CHECK, subject="cluster", before="–")
+    fail_volumes_back(context)
+    context.call(MoveNext())
 
 
-def fail_back(turn: EventContext, vm_id: str, target: str) -> None:
+def fail_back(context: EventContext, vm_id: str, target: str) -> None:
     """Fail a group back as the cluster does: a VM by quick migration (S8), another role by an offline move."""
-    _begin(turn, vm_id, target, ProcedureKind.MOVE if vm_id in turn.plan.roles else ProcedureKind.QUICK)
+    _begin(context, vm_id, target, ProcedureKind.MOVE if vm_id in context.plan.roles else ProcedureKind.QUICK)
 
 
-def _begin(turn: EventContext, vm_id: str, target: str, kind: ProcedureKind) -> None:
-    plan = turn.plan
+def _begin(context: EventContext, vm_id: str, target: str, kind: ProcedureKind) -> None:
+    plan = context.plan
     plan.design.vm(vm_id)
     plan.design.node(target)
     if vm_id in plan.roles and kind is not ProcedureKind.MOVE:
-        _refuse_with(turn, vm_id, explain_not_a_vm(plan.vms[vm_id], is_live=kind is ProcedureKind.LIVE))
+        _refuse_with(context, vm_id, explain_not_a_vm(plan.vms[vm_id], is_live=kind is ProcedureKind.LIVE))
         return
-    problem = _refusal_reason(turn, vm_id, target)
+    problem = _refusal_reason(context, vm_id, target)
     if problem is not None:
-        _refuse(turn, vm_id, problem)
+        _refuse(context, vm_id, problem)
         return
-    source = turn.vm(vm_id).node
-    rate = _unshared_bps(turn, vm_id, source, target) if kind is ProcedureKind.LIVE else 0
-    stages = (*checks(plan), *_stages(turn, vm_id, target, kind, rate_bps=rate))
-    stages = tuple(_with_drain_time(turn, vm_id, stages, index) for index in range(len(stages)))
-    turn.start(Procedure(0, kind, vm_id, source, target, stages, rate_bps=rate))
+    source = context.vm(vm_id).node
+    rate = _unshared_bps(context, vm_id, source, target) if kind is ProcedureKind.LIVE else 0
+    stages = (*checks(plan), *_stages(context, vm_id, target, kind, rate_bps=rate))
+    stages = tuple(_with_drain_time(context, vm_id, stages, index) for index in range(len(stages)))
+    context.start(Procedure(0, kind, vm_id, source, target, stages, rate_bps=rate))
 
 
-def _with_drain_time(turn: EventContext, vm_id: str, stages: tuple[Stage, ...], index: int) -> Stage:
+def _with_drain_time(context: EventContext, vm_id: str, stages: tuple[Stage, ...], index: int) -> Stage:
     """Return the stage at ``index``; a drain of unreplicated data is timed as if it began now."""
-    stage, plan, state = stages[index], turn.plan, turn.state
-    if stage.act is not Act.DRAIN or stage.pair is None or turn.pair(stage.pair).state in R2_WRITABLE:
+    stage, plan, state = stages[index], context.plan, context.state
+    if stage.act is not Act.DRAIN or stage.pair is None or context.pair(stage.pair).state in R2_WRITABLE:
         return stage
     saved = saved_kib(plan, state, vm_id, stages[: index + 1])
-    return replace(stage, duration_us=drain_us(plan, state, stage.pair, turn.now_us, saved_kib=saved))
+    return replace(stage, duration_us=drain_us(plan, state, stage.pair, context.now_us, saved_kib=saved))
 
 
-def _unshared_bps(turn: EventContext, vm_id: str, source: str, target: str) -> int:
+def _unshared_bps(context: EventContext, vm_id: str, source: str, target: str) -> int:
     """Return the bit/s that the migration gets with no competing transfer; 0 without a network path."""
-    way = migration_way(turn.plan, turn.down, vm_id, source=source, target=target)
+    way = migration_way(context.plan, context.down, vm_id, source=source, target=target)
     if way is None:
         return 0
-    return way_bps(turn.plan, way, quality_of(qualities(turn.state), None if way.line is None else way.line.id))
+    return way_bps(context.plan, way, quality_of(qualities(context.state), None if way.line is None else way.line.id))
 
 
-def _refusal_reason(turn: EventContext, vm_id: str, target: str) -> Message | None:
-    vm, plan = turn.vm(vm_id), turn.plan
+def _refusal_reason(context: EventContext, vm_id: str, target: str) -> Message | None:
+    vm, plan = context.vm(vm_id), context.plan
     if plan.group(vm_id) is None:
         return msg("it is not a clustered VM") if plan.is_vm(vm_id) else msg("it has no cluster group")
     if vm.condition is not VmCondition.RUNNING:
@@ -388,28 +392,28 @@ def _refusal_reason(turn: EventContext, vm_id: str, target: str) -> Message | No
         return msg("it is already running on {node}", node=plan.name(target))
     if target not in plan.possible_owners(vm_id):
         return msg("{node} is not among its possible owners", node=plan.name(target))
-    if turn.procedure_of(vm_id) is not None:
+    if context.procedure_of(vm_id) is not None:
         return msg("another operation on it is in progress")
-    group = turn.group(vm_id)
+    group = context.group(vm_id)
     if group is not None and group.faults:
-        return _broken_resource(turn, group)
+        return _broken_resource(context, group)
     return None
 
 
-def _refuse(turn: EventContext, vm_id: str, reason: Message) -> None:
-    _refuse_with(turn, vm_id, explain_refusal(turn.plan.name(vm_id), reason, is_vm=turn.plan.is_vm(vm_id)))
+def _refuse(context: EventContext, vm_id: str, reason: Message) -> None:
+    _refuse_with(context, vm_id, explain_refusal(context.plan.name(vm_id), reason, is_vm=context.plan.is_vm(vm_id)))
 
 
-def _refuse_with(turn: EventContext, subject: str, narration: Narration) -> None:
-    turn.conclude(subject, Outcome.REFUSED)
-    turn.record(narration, phase=Phase.PRE_CHECK, subject=subject)
+def _refuse_with(context: EventContext, subject: str, narration: Narration) -> None:
+    context.conclude(subject, Outcome.REFUSED)
+    context.record(narration, phase=Phase.PRE_CHECK, subject=subject)
 
 
-def _stages(turn: EventContext, vm_id: str, target: str, kind: ProcedureKind, *, rate_bps: int) -> tuple[Stage, ...]:
+def _stages(context: EventContext, vm_id: str, target: str, kind: ProcedureKind, *, rate_bps: int) -> tuple[Stage, ...]:
     """Return the stages after the prechecks; none if the network or the storage would fail them."""
-    plan, state = turn.plan, turn.state
-    group = turn.require_group(vm_id)
-    held = turn.vm(vm_id).assigned_mib
+    plan, state = context.plan, context.state
+    group = context.require_group(vm_id)
+    held = context.vm(vm_id).assigned_mib
     roles = planned_roles(plan, state, vm_id, target)
     if planned_obstacle(plan, state, vm_id, target, in_time=True) is not None:
         return ()
@@ -433,32 +437,32 @@ def planned_roles(plan: Plan, state: ClusterState, vm_id: str, target: str) -> R
     return tuple(found)
 
 
-def _target(turn: EventContext, vm_id: str) -> str:
+def _target(context: EventContext, vm_id: str) -> str:
     """Choose a queued VM's target: its home node or, in a drain, the first suitable owner, same site first.
 
     A VM that follows its volume goes to the volume's new owner, or else to another node of that site.
     """
-    plan, state = turn.plan, turn.state
+    plan, state = context.plan, context.state
     if state.follows:
         near = [node for node in plan.possible_owners(vm_id) if plan.nodes[node].site == plan.nodes[state.follows].site]
         near.sort(key=lambda node: node != state.follows)
-        return next((node for node in near if _can_host(turn, vm_id, node)), near[0])
-    source = turn.vm(vm_id).node
+        return next((node for node in near if _can_host(context, vm_id, node)), near[0])
+    source = context.vm(vm_id).node
     node = state.node(source)
     if not node.paused:
         return plan.home(vm_id)
     owners = [owner for owner in plan.possible_owners(vm_id) if owner != source]
     owners.sort(key=lambda owner: plan.nodes[owner].site != plan.nodes[source].site)
-    fitting = (owner for owner in owners if _can_host(turn, vm_id, owner))
+    fitting = (owner for owner in owners if _can_host(context, vm_id, owner))
     return next(fitting, owners[0] if owners else source)
 
 
-def _can_host(turn: EventContext, vm_id: str, node_id: str) -> bool:
-    plan, state = turn.plan, turn.state
+def _can_host(context: EventContext, vm_id: str, node_id: str) -> bool:
+    plan, state = context.plan, context.state
     if not is_up(state, node_id) or state.node(node_id).paused:
         return False
-    if vm_id not in plan.roles and cpu_obstacle(boot_node(plan, turn.vm(vm_id)), plan.nodes[node_id]) is not None:
+    if vm_id not in plan.roles and cpu_obstacle(boot_node(plan, context.vm(vm_id)), plan.nodes[node_id]) is not None:
         return False
     running = vms_on(plan, state, node_id, without=vm_id)
-    fits = can_receive(plan.nodes[node_id], running, plan.vms[vm_id], turn.vm(vm_id).assigned_mib)
+    fits = can_receive(plan.nodes[node_id], running, plan.vms[vm_id], context.vm(vm_id).assigned_mib)
     return fits and planned_obstacle(plan, state, vm_id, node_id) is None

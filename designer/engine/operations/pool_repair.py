@@ -41,126 +41,130 @@ def pool_health(design: Design, state: ClusterState, pool_id: str) -> str:
     return "Degraded" if pool_id in behind else "Healthy"
 
 
-def change_drives(turn: EventContext, down: Down, *, lost: bool) -> None:
+def change_drives(context: EventContext, down: Down, *, lost: bool) -> None:
     """Fail or replace one drive of each named node. A new drive is empty, so replacing one rebuilds nothing."""
-    for node in turn.state.nodes:
+    for node in context.state.nodes:
         if node.id in down.drives and node.lost_drive is not lost:
-            turn.put_node(replace(node, lost_drive=lost, unrebuilt=node.unrebuilt or lost))
+            context.put_node(replace(node, lost_drive=lost, unrebuilt=node.unrebuilt or lost))
 
 
-def record_without_room(turn: EventContext, down: Down) -> None:
+def record_without_room(context: EventContext, down: Down) -> None:
     """Record which of the drives that have just failed cannot be rebuilt for lack of space."""
     for node_id in sorted(down.drives):
-        if not can_rebuild(turn.plan.design, turn.down, turn.plan.nodes[node_id]):
-            pool = turn.plan.design.pool_by_node[node_id]
-            before = pool_health(turn.plan.design, turn.state, pool.id)
-            _record(turn, pool, explain_no_room(turn.plan.name(node_id)), Phase.DETECT, before=before)
+        if not can_rebuild(context.plan.design, context.down, context.plan.nodes[node_id]):
+            pool = context.plan.design.pool_by_node[node_id]
+            before = pool_health(context.plan.design, context.state, pool.id)
+            _record(context, pool, explain_no_room(context.plan.name(node_id)), Phase.DETECT, before=before)
 
 
-def evaluate_pool(turn: EventContext) -> None:
+def evaluate_pool(context: EventContext) -> None:
     """Follow the cluster's membership: take the volumes offline or online, mark absent copies, and repair."""
-    for pool in turn.with_same_cause(turn.plan.design.pools):
-        _interrupt_repair(turn, pool)
-        if turn.state.quorum.settled:
-            _switch_volumes(turn, pool)
-            _mark_absent(turn, pool)
-            _start_repair(turn, pool)
+    for pool in context.with_same_cause(context.plan.design.pools):
+        _interrupt_repair(context, pool)
+        if context.state.quorum.settled:
+            _switch_volumes(context, pool)
+            _mark_absent(context, pool)
+            _start_repair(context, pool)
 
 
-def begin_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def begin_repair(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of a repair."""
-    node, of_drive = turn.plan.name(procedure.target), stage.trigger == _DRIVE
+    node, of_drive = context.plan.name(procedure.target), stage.trigger == _DRIVE
     narration = explain_repair_start(node, of_drive=of_drive, volume_kib=stage.volume_kib, time_us=stage.duration_us)
-    turn.record_stage(narration, stage, subject=procedure.subject, before="Degraded", after="In Service")
+    context.record_stage(narration, stage, subject=procedure.subject, before="Degraded", after="In Service")
 
 
-def end_repair(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def end_repair(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Mark the repaired copies as current."""
-    node, pool = turn.state.node(procedure.target), turn.plan.design.pool_by_node[procedure.target]
-    if _job_of(turn, node) is None:  # a failure at this very instant
-        _record(turn, pool, explain_interrupted_repair(turn.plan.name(node.id)), stage.phase, before="In Service")
+    node, pool = context.state.node(procedure.target), context.plan.design.pool_by_node[procedure.target]
+    if _job_of(context, node) is None:  # a failure at this very instant
+        _record(context, pool, explain_interrupted_repair(context.plan.name(node.id)), stage.phase, before="In Service")
         return
-    turn.put_node(replace(node, unrebuilt=False) if stage.trigger == _DRIVE else replace(node, missed_us=()))
-    _record(turn, pool, explain_repair_end(turn.plan.name(node.id)), stage.phase, before="In Service")
+    context.put_node(replace(node, unrebuilt=False) if stage.trigger == _DRIVE else replace(node, missed_us=()))
+    _record(context, pool, explain_repair_end(context.plan.name(node.id)), stage.phase, before="In Service")
 
 
-def _switch_volumes(turn: EventContext, pool: StoragePool) -> None:
-    design, quorum, down = turn.plan.design, turn.state.quorum, turn.down
+def _switch_volumes(context: EventContext, pool: StoragePool) -> None:
+    design, quorum, down = context.plan.design, context.state.quorum, context.down
     offline = not serves_pool(design, pool, down, quorum.living)
-    if offline is (pool.id in turn.state.pools_offline):
+    if offline is (pool.id in context.state.pools_offline):
         return
-    before, name = pool_health(turn.plan.design, turn.state, pool.id), pool.name
-    turn.set(pools_offline=tuple(sorted({pool.id}.symmetric_difference(turn.state.pools_offline))))
+    before, name = pool_health(context.plan.design, context.state, pool.id), pool.name
+    context.set(pools_offline=tuple(sorted({pool.id}.symmetric_difference(context.state.pools_offline))))
     why = offline_text(design, pool, down, quorum.living) if quorum.living else msg("The cluster has no quorum.")
-    _record(turn, pool, explain_offline(name, why) if offline else explain_online(name), Phase.REGROUP, before=before)
+    _record(
+        context, pool, explain_offline(name, why) if offline else explain_online(name), Phase.REGROUP, before=before
+    )
 
 
-def _mark_absent(turn: EventContext, pool: StoragePool) -> None:
-    plan, down = turn.plan, turn.down
-    absent = left_behind(plan.design, down, turn.state.quorum.living) - down.stale
-    nodes = [node for node in _nodes_of(turn, pool) if node.id in absent]
+def _mark_absent(context: EventContext, pool: StoragePool) -> None:
+    plan, down = context.plan, context.down
+    absent = left_behind(plan.design, down, context.state.quorum.living) - down.stale
+    nodes = [node for node in _nodes_of(context, pool) if node.id in absent]
     if not nodes:
         return
-    before = pool_health(plan.design, turn.state, pool.id)
+    before = pool_health(plan.design, context.state, pool.id)
     for node in nodes:
-        turn.put_node(replace(node, missed_us=(turn.now_us,)))
+        context.put_node(replace(node, missed_us=(context.now_us,)))
     narration = explain_left_behind(pool.name, tuple(plan.name(node.id) for node in nodes))
-    _record(turn, pool, narration, Phase.REGROUP, before=before)
+    _record(context, pool, narration, Phase.REGROUP, before=before)
 
 
-def _interrupt_repair(turn: EventContext, pool: StoragePool) -> None:
+def _interrupt_repair(context: EventContext, pool: StoragePool) -> None:
     """End a repair that has lost its source or target, or whose rate has changed."""
-    running = turn.procedure_of(pool.id)
+    running = context.procedure_of(pool.id)
     if running is None:
         return
-    node = turn.state.node(running.target)
-    if _job_of(turn, node) is None or _rate_kib_s(turn, node) * BITS_PER_KIB != running.rate_bps:
-        turn.drop(running)
-        _record(turn, pool, explain_interrupted_repair(turn.plan.name(node.id)), Phase.RESYNC, before="In Service")
+    node = context.state.node(running.target)
+    if _job_of(context, node) is None or _rate_kib_s(context, node) * BITS_PER_KIB != running.rate_bps:
+        context.drop(running)
+        _record(
+            context, pool, explain_interrupted_repair(context.plan.name(node.id)), Phase.RESYNC, before="In Service"
+        )
 
 
-def _start_repair(turn: EventContext, pool: StoragePool) -> None:
-    if turn.procedure_of(pool.id) is not None:
+def _start_repair(context: EventContext, pool: StoragePool) -> None:
+    if context.procedure_of(pool.id) is not None:
         return
-    for node in _nodes_of(turn, pool):
-        job = _job_of(turn, node)
+    for node in _nodes_of(context, pool):
+        job = _job_of(context, node)
         if job is not None:
-            (trigger, kib), rate = job, _rate_kib_s(turn, node)
+            (trigger, kib), rate = job, _rate_kib_s(context, node)
             stages = (
                 Stage(Phase.RESYNC, Act.REPAIR_POOL, -(-kib * US_PER_S // rate), trigger=trigger, volume_kib=kib),
                 Stage(Phase.RESYNC, Act.POOL_REPAIRED, trigger=trigger),
             )
-            turn.start(
+            context.start(
                 Procedure(0, ProcedureKind.POOL_REPAIR, pool.id, "", node.id, stages, rate_bps=rate * BITS_PER_KIB)
             )
             return
 
 
-def _nodes_of(turn: EventContext, pool: StoragePool) -> list[NodeState]:
-    return [node for node in turn.state.nodes if turn.plan.design.pool_by_node.get(node.id) is pool]
+def _nodes_of(context: EventContext, pool: StoragePool) -> list[NodeState]:
+    return [node for node in context.state.nodes if context.plan.design.pool_by_node.get(node.id) is pool]
 
 
-def _job_of(turn: EventContext, node: NodeState) -> tuple[str, int] | None:
+def _job_of(context: EventContext, node: NodeState) -> tuple[str, int] | None:
     """Return what can be repaired on the node now and its size in KiB, or None."""
-    plan, down = turn.plan, turn.down
+    plan, down = context.plan, context.down
     design, designed = plan.design, plan.nodes[node.id]
-    if not (node.missed_us or node.unrebuilt) or node.id not in turn.state.quorum.living:
+    if not (node.missed_us or node.unrebuilt) or node.id not in context.state.quorum.living:
         return None
     if node.id not in nodes_with_pool(design, down) or node.id not in served_nodes(
-        design, down, turn.state.quorum.living
+        design, down, context.state.quorum.living
     ):
         return None
     if node.missed_us:
         volumes = design.luns_on(design.pool_by_node[node.id].id)
         rate = sum(rate_kib_s(plan, lun, plan.vms_of_lun[lun.id]) for lun in volumes)
-        return _WRITES, missed_kib(design, designed, rate, absent_us=turn.now_us - node.missed_us[0])
+        return _WRITES, missed_kib(design, designed, rate, absent_us=context.now_us - node.missed_us[0])
     return (_DRIVE, drive_kib(design, designed)) if can_rebuild(design, down, designed) else None
 
 
-def _rate_kib_s(turn: EventContext, node: NodeState) -> int:
-    return repair_kib_s(turn.plan.design, turn.down, turn.plan.nodes[node.id], turn.state.quorum.living)
+def _rate_kib_s(context: EventContext, node: NodeState) -> int:
+    return repair_kib_s(context.plan.design, context.down, context.plan.nodes[node.id], context.state.quorum.living)
 
 
-def _record(turn: EventContext, pool: StoragePool, narration: Narration, phase: Phase, *, before: str) -> None:
-    after = pool_health(turn.plan.design, turn.state, pool.id)
-    turn.record(narration, phase=phase, subject=pool.id, before=before, after=after)
+def _record(context: EventContext, pool: StoragePool, narration: Narration, phase: Phase, *, before: str) -> None:
+    after = pool_health(context.plan.design, context.state, pool.id)
+    context.record(narration, phase=phase, subject=pool.id, before=before, after=after)

@@ -42,28 +42,28 @@ _BY_BOTH_NODES = frozenset({Act.OWNER, Act.FINISH})
 """Acts of a migration that need both the source and the target."""
 
 
-def advance(turn: EventContext, serial: int, index: int | None = None) -> None:
+def advance(context: EventContext, serial: int, index: int | None = None) -> None:
     """Begin a procedure's next stage, unless it was aborted or its current stage was extended."""
-    procedure = turn.plan.procedures.numbered(turn.state, serial)
-    if procedure is None or not _is_over(procedure, index, turn.now_us):
+    procedure = context.plan.procedures.numbered(context.state, serial)
+    if procedure is None or not _is_over(procedure, index, context.now_us):
         return
-    moved = begin_transfer(turn, replace(procedure, index=procedure.index + 1, since_us=turn.now_us))
+    moved = begin_transfer(context, replace(procedure, index=procedure.index + 1, since_us=context.now_us))
     stage = moved.stages[moved.index]
-    if stage.act in _BY_BOTH_NODES and moved.kind in MOVEMENTS and hold_for_regroup(turn, moved):
+    if stage.act in _BY_BOTH_NODES and moved.kind in MOVEMENTS and hold_for_regroup(context, moved):
         return
-    if stage.act is Act.CHECK_STORAGE and hold_for_update(turn, moved):
+    if stage.act is Act.CHECK_STORAGE and hold_for_update(context, moved):
         return
     if moved.index == len(moved.stages) - 1:
-        turn.drop(moved)
-        _ACTS[stage.act](turn, moved, stage)
+        context.drop(moved)
+        _ACTS[stage.act](context, moved, stage)
         # Failures during the cleanup were deferred because the VM was migrating; apply them now.
-        missed = moved.kind in MOVEMENTS and turn.down != Down()
-        turn.reevaluate(parts=missed)
+        missed = moved.kind in MOVEMENTS and context.down != Down()
+        context.reevaluate(parts=missed)
         return
-    turn.put_procedure(moved)
-    _ACTS[stage.act](turn, moved, stage)
-    if turn.plan.procedures.numbered(turn.state, serial) is not None:
-        turn.call(Advance(serial, moved.index), PRIORITY_OF[moved.kind], stage.duration_us)
+    context.put_procedure(moved)
+    _ACTS[stage.act](context, moved, stage)
+    if context.plan.procedures.numbered(context.state, serial) is not None:
+        context.call(Advance(serial, moved.index), PRIORITY_OF[moved.kind], stage.duration_us)
 
 
 def _is_over(procedure: Procedure, index: int | None, now_us: int) -> bool:
@@ -72,50 +72,50 @@ def _is_over(procedure: Procedure, index: int | None, now_us: int) -> bool:
     return is_due and index in {None, procedure.index}
 
 
-def _wait(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def _wait(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     if procedure.kind is ProcedureKind.RESYNC and stage.trigger is None and stage.duration_us:
-        record_copying(turn, stage)
+        record_copying(context, stage)
     elif stage.trigger == "stall":
-        stall(turn, procedure, stage)
+        stall(context, procedure, stage)
 
 
-def _clean_up(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
-    turn.put_procedure(replace(procedure, reserved_mib=0))
-    heard = are_connected(turn.plan, turn.state, procedure.source, procedure.target)
-    vm, source = map(turn.plan.name, (procedure.subject, procedure.source))
-    narration = explain_cleanup(vm, source, heard=heard, is_vm=turn.plan.is_vm(procedure.subject))
-    turn.record_stage(narration, stage, subject=procedure.subject, before="running")
+def _clean_up(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    context.put_procedure(replace(procedure, reserved_mib=0))
+    heard = are_connected(context.plan, context.state, procedure.source, procedure.target)
+    vm, source = map(context.plan.name, (procedure.subject, procedure.source))
+    narration = explain_cleanup(vm, source, heard=heard, is_vm=context.plan.is_vm(procedure.subject))
+    context.record_stage(narration, stage, subject=procedure.subject, before="running")
 
 
-def _finish(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def _finish(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """End a migration, the restart attempts of a failed disk, or the wait for a retry or failback window."""
     if procedure.kind in {ProcedureKind.RETRY, ProcedureKind.FAILBACK}:
-        group = next(group for group in turn.state.groups if group.id == procedure.subject)
+        group = next(group for group in context.state.groups if group.id == procedure.subject)
         explain = explain_retry if procedure.kind is ProcedureKind.RETRY else explain_failback_window
-        turn.record(explain(turn.plan.name(group.vm)), phase=stage.phase, subject=group.vm)
+        context.record(explain(context.plan.name(group.vm)), phase=stage.phase, subject=group.vm)
         if stage.resource is not None:
-            retry_resource(turn, group, stage.resource)
+            retry_resource(context, group, stage.resource)
         return
     if procedure.kind is ProcedureKind.RESTART:
-        end_tries(turn, procedure, stage)
+        end_tries(context, procedure, stage)
         return
-    vm_id, plan = procedure.subject, turn.plan
+    vm_id, plan = procedure.subject, context.plan
     vm, source, target = map(plan.name, (vm_id, procedure.source, procedure.target))
     if procedure.source == procedure.target:
-        turn.conclude(vm_id, Outcome.FAILED)
+        context.conclude(vm_id, Outcome.FAILED)
         narration = explain_rollback_end(vm, source, is_vm=plan.is_vm(vm_id))
-        turn.record(narration, phase=stage.phase, subject=vm_id, before="running")
+        context.record(narration, phase=stage.phase, subject=vm_id, before="running")
     else:
-        turn.conclude(vm_id, Outcome.COMPLETED)
+        context.conclude(vm_id, Outcome.COMPLETED)
         narration = explain_completion(vm, target, is_vm=plan.is_vm(vm_id))
-        turn.record(narration, phase=stage.phase, subject=vm_id, before=source, after=target)
-    turn.call(MoveNext())
+        context.record(narration, phase=stage.phase, subject=vm_id, before=source, after=target)
+    context.call(MoveNext())
 
 
-def _rejoin(turn: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
+def _rejoin(context: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
     """End a node's quarantine and let it rejoin if it is reachable."""
-    end_quarantine(turn, procedure.subject, by_hand=False)
-    regroup_if_needed(turn, contact_changed=True)
+    end_quarantine(context, procedure.subject, by_hand=False)
+    regroup_if_needed(context, contact_changed=True)
 
 
 _ACTS: dict[Act, Callable[[EventContext, Procedure, Stage], None]] = {

@@ -36,37 +36,37 @@ _SUBJECT = "{}/owner"
 """Subject of the procedure. The LUN's id alone is the subject of its resync."""
 
 
-def move_volume(turn: EventContext, lun_id: str, node_id: str) -> None:
+def move_volume(context: EventContext, lun_id: str, node_id: str) -> None:
     """Move a volume to a node; if it changes sites, its VMs follow by live migration."""
-    plan = turn.plan
-    luns = _reversed(plan, turn.state, lun_id, node_id)
-    if not _begin(turn, lun_id, node_id):
+    plan = context.plan
+    luns = _reversed(plan, context.state, lun_id, node_id)
+    if not _begin(context, lun_id, node_id):
         return
     site = plan.nodes[node_id].site
     followers = (
         vm_id
         for vm_id in _users(plan, luns)
-        if turn.vm(vm_id).condition is VmCondition.RUNNING
-        and plan.nodes[turn.vm(vm_id).node].site != site
+        if context.vm(vm_id).condition is VmCondition.RUNNING
+        and plan.nodes[context.vm(vm_id).node].site != site
         and any(plan.nodes[owner].site == site for owner in plan.possible_owners(vm_id))
     )
-    turn.set(queue=tuple(followers), follows=node_id if luns else "")
+    context.set(queue=tuple(followers), follows=node_id if luns else "")
 
 
-def fail_volumes_back(turn: EventContext) -> None:
+def fail_volumes_back(context: EventContext) -> None:
     """Move each Storage Replica CSV back to its source in the design, before the queued VMs migrate."""
-    plan = turn.plan
+    plan = context.plan
     done: set[str] = set()
-    for lun in turn.with_same_cause(plan.design.luns):
-        is_away = turn.pair(lun.id).writable != lun.writable_array
+    for lun in context.with_same_cause(plan.design.luns):
+        is_away = context.pair(lun.id).writable != lun.writable_array
         if lun.id in done or not (is_away and plan.kinds[lun.id].stays_behind(lun)):
             continue
-        case = case_of(plan, turn.state)
+        case = case_of(plan, context.state)
         there = plan.design.nodes_in(plan.design.site_of(lun.writable_array))
-        able = [n.id for n in there if is_up(turn.state, n.id) and lun.writable_array in case.arrays_reached(n.id)]
+        able = [n.id for n in there if is_up(context.state, n.id) and lun.writable_array in case.arrays_reached(n.id)]
         if able:
-            done.update(_reversed(plan, turn.state, lun.id, able[0]))
-            _begin(turn, lun.id, able[0])
+            done.update(_reversed(plan, context.state, lun.id, able[0]))
+            _begin(context, lun.id, able[0])
 
 
 def volume_moves(state: ClusterState) -> tuple[Procedure, ...]:
@@ -74,80 +74,80 @@ def volume_moves(state: ClusterState) -> tuple[Procedure, ...]:
     return tuple(procedure for procedure in state.procedures if procedure.kind is ProcedureKind.VOLUME)
 
 
-def reevaluate_volume_moves(turn: EventContext) -> None:
+def reevaluate_volume_moves(context: EventContext) -> None:
     """Abort the volume moves that a fault has made impossible."""
-    for procedure in turn.plan.procedures.of_kind(turn.state, ProcedureKind.VOLUME):
-        reason = _obstacle(turn.plan, turn.state, procedure.source, procedure.target)
+    for procedure in context.plan.procedures.of_kind(context.state, ProcedureKind.VOLUME):
+        reason = _obstacle(context.plan, context.state, procedure.source, procedure.target)
         if reason is not None:
-            abort_volume_move(turn, procedure, reason)
+            abort_volume_move(context, procedure, reason)
 
 
-def abort_volume_move(turn: EventContext, procedure: Procedure, reason: Message) -> None:
+def abort_volume_move(context: EventContext, procedure: Procedure, reason: Message) -> None:
     """End a move with the volume where it was; its VMs do not follow."""
-    turn.drop(procedure)
+    context.drop(procedure)
     luns = _luns_of(procedure)
     is_paused = procedure.stage is not None and procedure.stage.act is Act.HOLD_VOLUME
-    _give_up(turn, procedure.source, luns, reason, outcome=Outcome.FAILED if is_paused else Outcome.CANCELLED)
+    _give_up(context, procedure.source, luns, reason, outcome=Outcome.FAILED if is_paused else Outcome.CANCELLED)
     if is_paused:
-        _resume_io(turn, procedure)
-    turn.reevaluate()
-    turn.call(MoveNext())
+        _resume_io(context, procedure)
+    context.reevaluate()
+    context.call(MoveNext())
 
 
-def hold_volume(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def hold_volume(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Pause the I/O of the VMs on the volumes."""
     luns = _luns_of(procedure)
-    for vm_id in _users(turn.plan, luns):
-        if turn.vm(vm_id).condition is VmCondition.RUNNING and turn.procedure_of(vm_id) is None:
-            turn.vm_does(vm_id, VmTrigger.STALL)
-    narration = explain_io_pause(tuple(map(turn.plan.name, luns)), stage.duration_us)
-    turn.record_stage(narration, stage, subject=procedure.source)
+    for vm_id in _users(context.plan, luns):
+        if context.vm(vm_id).condition is VmCondition.RUNNING and context.procedure_of(vm_id) is None:
+            context.vm_does(vm_id, VmTrigger.STALL)
+    narration = explain_io_pause(tuple(map(context.plan.name, luns)), stage.duration_us)
+    context.record_stage(narration, stage, subject=procedure.source)
 
 
-def hand_volume_over(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def hand_volume_over(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Complete the move: reverse replication if needed, resume I/O, and let the VMs follow."""
-    plan = turn.plan
-    reason = _obstacle(plan, turn.state, procedure.source, procedure.target)
+    plan = context.plan
+    reason = _obstacle(plan, context.state, procedure.source, procedure.target)
     if reason is not None:
-        _resume_io(turn, procedure)
-        abort_volume_move(turn, procedure, reason)
+        _resume_io(context, procedure)
+        abort_volume_move(context, procedure, reason)
         return
-    luns = _reversed(plan, turn.state, procedure.source, procedure.target)
+    luns = _reversed(plan, context.state, procedure.source, procedure.target)
     for lun_id in luns:
         is_async = plan.luns[lun_id].mode is ReplicationMode.ASYNC
         in_sync = PairTrigger.CAUGHT_UP if is_async else PairTrigger.SYNCHRONIZED
         for trigger in (PairTrigger.FAIL_OVER, PairTrigger.SWAP, in_sync):
-            change_pair(turn, lun_id, trigger, Phase.ROLE_CHANGE)
+            change_pair(context, lun_id, trigger, Phase.ROLE_CHANGE)
     for lun_id in luns or (procedure.source,):
-        turn.record(
+        context.record(
             explain_new_owner(plan.name(lun_id), plan.name(procedure.target)), phase=stage.phase, subject=lun_id
         )
-    _resume_io(turn, procedure)
-    redirect(turn)
-    turn.call(EvaluateStorage(parts=True))
-    turn.call(MoveNext())
+    _resume_io(context, procedure)
+    redirect(context)
+    context.call(EvaluateStorage(parts=True))
+    context.call(MoveNext())
 
 
-def _begin(turn: EventContext, lun_id: str, node_id: str) -> bool:
+def _begin(context: EventContext, lun_id: str, node_id: str) -> bool:
     """Start the move, or refuse it; return whether it has started. The procedure's ``source`` is the LUN."""
-    plan, timings = turn.plan, turn.plan.timings
-    luns = _reversed(plan, turn.state, lun_id, node_id)
-    reason = _obstacle(plan, turn.state, lun_id, node_id)
+    plan, timings = context.plan, context.plan.timings
+    luns = _reversed(plan, context.state, lun_id, node_id)
+    reason = _obstacle(plan, context.state, lun_id, node_id)
     if reason is not None:
-        _give_up(turn, lun_id, luns, reason, outcome=Outcome.REFUSED)
+        _give_up(context, lun_id, luns, reason, outcome=Outcome.REFUSED)
         return False
     check_us = timings.pre_check_ms * US_PER_MS
     stages = [Stage(Phase.PRE_CHECK, Act.WAIT, check_us)]
     if luns:
         lagging = (lun for lun in luns if plan.luns[lun].mode is ReplicationMode.ASYNC)
-        pending_us = sum(drain_us(plan, turn.state, lun, turn.now_us) for lun in lagging)
+        pending_us = sum(drain_us(plan, context.state, lun, context.now_us) for lun in lagging)
         pause_us = timings.role_change_of_ms(len(luns)) * US_PER_MS + pending_us
         stages += [Stage(Phase.PRE_CHECK, Act.WAIT, pair=lun) for lun in luns]
         stages.append(Stage(Phase.ROLE_CHANGE, Act.HOLD_VOLUME, pause_us))
     stages.append(Stage(Phase.ONLINE, Act.OWN_VOLUME, node=node_id))
     narration = explain_request(tuple(map(plan.name, luns or (lun_id,))), plan.name(node_id), reverses=bool(luns))
-    turn.record(narration, phase=Phase.PRE_CHECK, subject=lun_id, duration_us=check_us)
-    turn.start(Procedure(0, ProcedureKind.VOLUME, _SUBJECT.format(lun_id), lun_id, node_id, tuple(stages)))
+    context.record(narration, phase=Phase.PRE_CHECK, subject=lun_id, duration_us=check_us)
+    context.start(Procedure(0, ProcedureKind.VOLUME, _SUBJECT.format(lun_id), lun_id, node_id, tuple(stages)))
     return True
 
 
@@ -227,23 +227,23 @@ def _stranded_vm(plan: Plan, state: ClusterState, luns: Collection[str], node_id
     return None
 
 
-def _resume_io(turn: EventContext, procedure: Procedure) -> None:
+def _resume_io(context: EventContext, procedure: Procedure) -> None:
     luns = _luns_of(procedure)
     held = [
         vm_id
-        for vm_id in _users(turn.plan, luns)
-        if turn.vm(vm_id).condition is VmCondition.STALLED and turn.procedure_of(vm_id) is None
+        for vm_id in _users(context.plan, luns)
+        if context.vm(vm_id).condition is VmCondition.STALLED and context.procedure_of(vm_id) is None
     ]
     for vm_id in held:
-        turn.vm_does(vm_id, VmTrigger.UNSTALL)
+        context.vm_does(vm_id, VmTrigger.UNSTALL)
     if held:
-        turn.record(
-            explain_io_resumption(tuple(map(turn.plan.name, luns))), phase=Phase.RESUME, subject=procedure.source
+        context.record(
+            explain_io_resumption(tuple(map(context.plan.name, luns))), phase=Phase.RESUME, subject=procedure.source
         )
 
 
-def _give_up(turn: EventContext, lun_id: str, luns: tuple[str, ...], reason: Message, *, outcome: Outcome) -> None:
-    staying = _users(turn.plan, luns)
-    turn.set(queue=tuple(vm_id for vm_id in turn.state.queue if vm_id not in staying))
-    turn.conclude(lun_id, outcome)
-    turn.record(explain_not_moved((turn.plan.name(lun_id),), reason), phase=Phase.PRE_CHECK, subject=lun_id)
+def _give_up(context: EventContext, lun_id: str, luns: tuple[str, ...], reason: Message, *, outcome: Outcome) -> None:
+    staying = _users(context.plan, luns)
+    context.set(queue=tuple(vm_id for vm_id in context.state.queue if vm_id not in staying))
+    context.conclude(lun_id, outcome)
+    context.record(explain_not_moved((context.plan.name(lun_id),), reason), phase=Phase.PRE_CHECK, subject=lun_id)

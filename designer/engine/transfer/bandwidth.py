@@ -50,25 +50,25 @@ from designer.topology.down import Down
 _SENDS = frozenset({Act.SEND, Act.PAUSE})
 
 
-def share_bandwidth(turn: EventContext, before: ClusterState) -> None:
+def share_bandwidth(context: EventContext, before: ClusterState) -> None:
     """Reschedule the running transfers whose bandwidth share has changed since ``before``."""
-    after = turn.state
+    after = context.state
     same = after.links is before.links and after.nodes is before.nodes and after.degraded is before.degraded
     if same and after.procedures is before.procedures:
         return
-    if not turn.plan.procedures.has_transfers(turn.state):
+    if not context.plan.procedures.has_transfers(context.state):
         return
     # Compare with 1 µs ago: a transfer that ends now was still on its link, one that starts now was not.
-    if same and _active_serials(after, turn.now_us) == _active_serials(before, turn.now_us - 1):
+    if same and _active_serials(after, context.now_us) == _active_serials(before, context.now_us - 1):
         return
-    running = [transfer for transfer in after.procedures if _is_sending(transfer, turn.now_us)]
+    running = [transfer for transfer in after.procedures if _is_sending(transfer, context.now_us)]
     if not running:
         return
-    rates = current_shares(turn.plan, after, turn.now_us)
+    rates = current_shares(context.plan, after, context.now_us)
     for procedure in running:
         rate = rates.get(procedure.serial, 0)
         if rate and rate != procedure.rate_bps:
-            _reschedule(turn, procedure, rate, sharing=len(rates))
+            _reschedule(context, procedure, rate, sharing=len(rates))
 
 
 def _active_serials(state: ClusterState, now_us: int) -> tuple[int, ...]:
@@ -80,21 +80,21 @@ def _active_serials(state: ClusterState, now_us: int) -> tuple[int, ...]:
     )
 
 
-def begin_transfer(turn: EventContext, procedure: Procedure) -> Procedure:
+def begin_transfer(context: EventContext, procedure: Procedure) -> Procedure:
     """Return the procedure with the stage it is entering timed at its current bandwidth share."""
     stage = procedure.stages[procedure.index]
     if procedure.kind is ProcedureKind.RESYNC:
-        return _begin_copy(turn, procedure, stage)
+        return _begin_copy(context, procedure, stage)
     if stage.act is Act.DRAIN:
-        return _begin_drain(turn, procedure, stage)
+        return _begin_drain(context, procedure, stage)
     if procedure.kind is not ProcedureKind.LIVE or stage.act not in _SENDS or not procedure.network:
         return procedure
-    turn.put_procedure(procedure)
-    rate = current_shares(turn.plan, turn.state, turn.now_us).get(procedure.serial, 0)
+    context.put_procedure(procedure)
+    rate = current_shares(context.plan, context.state, context.now_us).get(procedure.serial, 0)
     if rate and rate != procedure.rate_bps:
-        procedure = _replanned(turn, procedure, rate)
+        procedure = _replanned(context, procedure, rate)
     if procedure.stages[procedure.index].act is Act.SEND:
-        procedure = replace(procedure, round_since_us=turn.now_us)
+        procedure = replace(procedure, round_since_us=context.now_us)
     return procedure
 
 
@@ -228,13 +228,13 @@ def _reserve_replication_bandwidth(plan: Plan, state: ClusterState, down: Down, 
 # --- rescheduling at a new bandwidth ---
 
 
-def _replanned(turn: EventContext, procedure: Procedure, rate_bps: int) -> Procedure:
+def _replanned(context: EventContext, procedure: Procedure, rate_bps: int) -> Procedure:
     """Replan the procedure at a new bandwidth, from the start of a round or of the blackout."""
-    plan, index = turn.plan, procedure.index
-    held, mbit = turn.vm(procedure.subject).assigned_mib, rate_bps / BPS_PER_MBIT
+    plan, index = context.plan, procedure.index
+    held, mbit = context.vm(procedure.subject).assigned_mib, rate_bps / BPS_PER_MBIT
     previous = procedure.stages[index - 1]
     if previous.act is Act.SEND:
-        progress = CopyProgress(0, turn.now_us - procedure.round_since_us, previous.round - 1)
+        progress = CopyProgress(0, context.now_us - procedure.round_since_us, previous.round - 1)
         copy = plan_rest(plan, procedure.subject, held, mbit, progress=progress)
         copy = CopyPlan(copy.rounds[1:], copy.rest)
         number = previous.round + 1
@@ -249,56 +249,56 @@ def _after_copy(procedure: Procedure) -> tuple[Stage, ...]:
     return procedure.stages[paused + 1 :]
 
 
-def _reschedule(turn: EventContext, procedure: Procedure, rate_bps: int, *, sharing: int) -> None:
+def _reschedule(context: EventContext, procedure: Procedure, rate_bps: int, *, sharing: int) -> None:
     """Continue the current transfer at a new bandwidth and replan the later stages."""
     stage = procedure.stages[procedure.index]
     if procedure.kind is ProcedureKind.RESYNC:
-        changed = _reschedule_resync(turn, procedure, stage, rate_bps)
+        changed = _reschedule_resync(context, procedure, stage, rate_bps)
     elif stage.act is Act.DRAIN:
-        changed = _reschedule_drain(turn, procedure, stage, rate_bps)
+        changed = _reschedule_drain(context, procedure, stage, rate_bps)
     elif stage.act is Act.PAUSE:
-        changed = _reschedule_blackout(turn, procedure, stage, rate_bps)
+        changed = _reschedule_blackout(context, procedure, stage, rate_bps)
     else:
-        changed = _reschedule_round(turn, procedure, stage, rate_bps)
+        changed = _reschedule_round(context, procedure, stage, rate_bps)
     if changed is None:
         return
-    turn.put_procedure(changed)
+    context.put_procedure(changed)
     now = changed.stages[changed.index]
-    turn.call(Advance(changed.serial, changed.index), PRIORITY_OF[changed.kind], now.duration_us)
+    context.call(Advance(changed.serial, changed.index), PRIORITY_OF[changed.kind], now.duration_us)
     left = changed.left_kib if changed.kind is ProcedureKind.RESYNC else now.volume_kib
     narration = explain_bandwidth_share(
-        turn.plan.name(changed.subject), left, rate_text_of(rate_bps), _share_reason(turn, sharing)
+        context.plan.name(changed.subject), left, rate_text_of(rate_bps), _share_reason(context, sharing)
     )
-    turn.record(narration, phase=now.phase, subject=changed.subject, duration_us=now.duration_us)
+    context.record(narration, phase=now.phase, subject=changed.subject, duration_us=now.duration_us)
 
 
-def _reschedule_round(turn: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
+def _reschedule_round(context: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
     """Reschedule the remainder of a round; None if the round ends at this instant."""
-    elapsed_us = turn.now_us - procedure.since_us
+    elapsed_us = context.now_us - procedure.since_us
     if elapsed_us >= stage.duration_us:
         return None
-    left_kib = stage.volume_kib - sent_part(stage, elapsed_us, turn.plan)
-    held = turn.vm(procedure.subject).assigned_mib
-    progress = CopyProgress(left_kib, turn.now_us - procedure.round_since_us, stage.round - 1)
-    copy = plan_rest(turn.plan, procedure.subject, held, rate_bps / BPS_PER_MBIT, progress=progress)
+    left_kib = stage.volume_kib - sent_part(stage, elapsed_us, context.plan)
+    held = context.vm(procedure.subject).assigned_mib
+    progress = CopyProgress(left_kib, context.now_us - procedure.round_since_us, stage.round - 1)
+    copy = plan_rest(context.plan, procedure.subject, held, rate_bps / BPS_PER_MBIT, progress=progress)
     stages = (
         *procedure.stages[: procedure.index],
-        *copy_stages(turn.plan, copy, stage.round),
+        *copy_stages(context.plan, copy, stage.round),
         *_after_copy(procedure),
     )
-    return replace(procedure, stages=stages, since_us=turn.now_us, rate_bps=rate_bps)
+    return replace(procedure, stages=stages, since_us=context.now_us, rate_bps=rate_bps)
 
 
-def _reschedule_blackout(turn: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
+def _reschedule_blackout(context: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
     """Reschedule the final memory transfer; None if only the CPU and device state is left."""
-    elapsed_us = turn.now_us - procedure.since_us
-    final_us = turn.plan.timings.final_state_ms * US_PER_MS
+    elapsed_us = context.now_us - procedure.since_us
+    final_us = context.plan.timings.final_state_ms * US_PER_MS
     if elapsed_us >= stage.duration_us - final_us:
         return None
-    left_kib = stage.volume_kib - sent_part(stage, elapsed_us, turn.plan)
-    pause_us = rest_us(turn.plan, left_kib, rate_bps / BPS_PER_MBIT) + final_us
+    left_kib = stage.volume_kib - sent_part(stage, elapsed_us, context.plan)
+    pause_us = rest_us(context.plan, left_kib, rate_bps / BPS_PER_MBIT) + final_us
     now = replace(stage, duration_us=pause_us, volume_kib=left_kib)
-    return replace(procedure.with_stage(now), since_us=turn.now_us, rate_bps=rate_bps)
+    return replace(procedure.with_stage(now), since_us=context.now_us, rate_bps=rate_bps)
 
 
 def sent_part(stage: Stage, elapsed_us: int, plan: Plan) -> int:
@@ -313,49 +313,49 @@ def sent_part(stage: Stage, elapsed_us: int, plan: Plan) -> int:
     return stage.volume_kib * elapsed_us // sending_us
 
 
-def _begin_copy(turn: EventContext, procedure: Procedure, stage: Stage) -> Procedure:
+def _begin_copy(context: EventContext, procedure: Procedure, stage: Stage) -> Procedure:
     if procedure.index or not procedure.left_kib:
         return procedure
-    rate = current_shares(turn.plan, turn.state, turn.now_us).get(procedure.serial, 0)
+    rate = current_shares(context.plan, context.state, context.now_us).get(procedure.serial, 0)
     timed = replace(stage, duration_us=copy_us(procedure.left_kib, rate // BITS_PER_KIB))
     return replace(procedure, stages=(timed, *procedure.stages[1:]), rate_bps=rate)
 
 
-def _begin_drain(turn: EventContext, procedure: Procedure, stage: Stage) -> Procedure:
+def _begin_drain(context: EventContext, procedure: Procedure, stage: Stage) -> Procedure:
     """Size the drain stage by the pair's unreplicated data and time it at its bandwidth share."""
     assert stage.pair is not None
-    if procedure.kind not in MOVEMENTS and turn.pair(stage.pair).state not in R2_WRITABLE:
+    if procedure.kind not in MOVEMENTS and context.pair(stage.pair).state not in R2_WRITABLE:
         return procedure.with_stage(replace(stage, duration_us=0))  # another group has failed this volume back
-    volume = drain_kib(turn.plan, turn.state, stage.pair, turn.now_us)
-    volume += saved_kib(turn.plan, turn.state, procedure.subject, procedure.stages[: procedure.index + 1])
+    volume = drain_kib(context.plan, context.state, stage.pair, context.now_us)
+    volume += saved_kib(context.plan, context.state, procedure.subject, procedure.stages[: procedure.index + 1])
     begun = replace(stage, volume_kib=volume, duration_us=1)  # any duration makes it an active transfer
     procedure = procedure.with_stage(begun)
-    turn.put_procedure(procedure)
-    rate = current_shares(turn.plan, turn.state, turn.now_us).get(procedure.serial, 0)
+    context.put_procedure(procedure)
+    rate = current_shares(context.plan, context.state, context.now_us).get(procedure.serial, 0)
     time_us = copy_us(volume, rate // BITS_PER_KIB)
     if _will_time_out(procedure):
         time_us = min(time_us, stage.duration_us)
     return replace(procedure.with_stage(replace(begun, duration_us=time_us)), rate_bps=rate)
 
 
-def _reschedule_drain(turn: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
+def _reschedule_drain(context: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
     """Reschedule the remainder of a drain; None if the resource's pending timeout ends it first."""
     if _will_time_out(procedure):
         return None
-    left_kib = stage.volume_kib - stage.volume_kib * (turn.now_us - procedure.since_us) // stage.duration_us
+    left_kib = stage.volume_kib - stage.volume_kib * (context.now_us - procedure.since_us) // stage.duration_us
     timed = replace(stage, volume_kib=left_kib, duration_us=copy_us(left_kib, rate_bps // BITS_PER_KIB))
-    return replace(procedure.with_stage(timed), since_us=turn.now_us, rate_bps=rate_bps)
+    return replace(procedure.with_stage(timed), since_us=context.now_us, rate_bps=rate_bps)
 
 
 def _will_time_out(procedure: Procedure) -> bool:
     return procedure.stages[procedure.index + 1].act is Act.TERMINATE
 
 
-def _reschedule_resync(turn: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
-    elapsed_us = turn.now_us - procedure.since_us
+def _reschedule_resync(context: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
+    elapsed_us = context.now_us - procedure.since_us
     left_kib = procedure.left_kib - procedure.left_kib * elapsed_us // stage.duration_us
     timed = replace(stage, duration_us=copy_us(left_kib, rate_bps // BITS_PER_KIB))
-    return replace(procedure.with_stage(timed), since_us=turn.now_us, rate_bps=rate_bps, left_kib=left_kib)
+    return replace(procedure.with_stage(timed), since_us=context.now_us, rate_bps=rate_bps, left_kib=left_kib)
 
 
 def rate_text_of(rate_bps: int) -> Message:
@@ -363,14 +363,14 @@ def rate_text_of(rate_bps: int) -> Message:
     return rate_text(max(1, round(rate_bps / BPS_PER_MBIT)))
 
 
-def _share_reason(turn: EventContext, sharing: int) -> Message:
+def _share_reason(context: EventContext, sharing: int) -> Message:
     if sharing > 1:
         return msg_n(
             "{n} other transfer is in progress; transfers on the same link share its bandwidth equally.",
             "{n} other transfers are in progress; transfers on the same link share its bandwidth equally.",
             sharing - 1,
         )
-    if turn.state.degraded:
+    if context.state.degraded:
         return msg(
             "No other transfer is in progress; it gets all the bandwidth the link provides in its current state."
         )

@@ -14,37 +14,37 @@ from designer.resilience.failover.resync import copy_us, left_kib_s, links_betwe
 from designer.storage.pair import R2_WRITABLE, REPLICATING_STATES
 
 
-def start_copying(turn: EventContext, pair_ids: Sequence[str], triggers: Sequence[PairTrigger]) -> None:
+def start_copying(context: EventContext, pair_ids: Sequence[str], triggers: Sequence[PairTrigger]) -> None:
     """Start a resync of each pair, with the state transitions in ``triggers``.
 
     Each is timed as if alone on its links; :mod:`designer.engine.transfer.bandwidth` applies its share when it begins.
     """
-    counts = {pair_id: changed_kib(turn.count_writes(pair_id), turn.plan.luns[pair_id]) for pair_id in pair_ids}
+    counts = {pair_id: changed_kib(context.count_writes(pair_id), context.plan.luns[pair_id]) for pair_id in pair_ids}
     for pair_id, volume in counts.items():
-        pair = turn.pair(pair_id)
-        turn.drop_procedure_of(pair_id)
-        time_us = copy_us(volume, line_kib_s(turn.plan, turn.state, pair, copying=pair_ids))
+        pair = context.pair(pair_id)
+        context.drop_procedure_of(pair_id)
+        time_us = copy_us(volume, line_kib_s(context.plan, context.state, pair, copying=pair_ids))
         stages = resync(pair_id, triggers, time_us)
         ends = (pair.source, pair.target or pair.source)
-        turn.start(Procedure(0, ProcedureKind.RESYNC, pair_id, *ends, stages, left_kib=volume))
+        context.start(Procedure(0, ProcedureKind.RESYNC, pair_id, *ends, stages, left_kib=volume))
 
 
-def lacks_changes(turn: EventContext, pair_id: str) -> bool:
+def lacks_changes(context: EventContext, pair_id: str) -> bool:
     """Whether R1 must be updated before hosts can use it again (rows D10 and D11)."""
-    pair = turn.pair(pair_id)
+    pair = context.pair(pair_id)
     if pair.state not in {PairState.FAILED_OVER, PairState.R1_UPDATED}:
         return pair.state is PairState.R1_UPDATING
-    return changed_kib(turn.count_writes(pair_id), turn.plan.luns[pair_id]) > 0
+    return changed_kib(context.count_writes(pair_id), context.plan.luns[pair_id]) > 0
 
 
-def bring_up_to_date(turn: EventContext, pair_ids: Iterable[str]) -> None:
+def bring_up_to_date(context: EventContext, pair_ids: Iterable[str]) -> None:
     """Start the R1 update of each pair that needs one and is not updating already."""
     behind = (
         pair_id
         for pair_id in pair_ids
-        if turn.pair(pair_id).state is not PairState.R1_UPDATING and lacks_changes(turn, pair_id)
+        if context.pair(pair_id).state is not PairState.R1_UPDATING and lacks_changes(context, pair_id)
     )
-    start_copying(turn, tuple(behind), (PairTrigger.UPDATE, PairTrigger.SYNCHRONIZED))
+    start_copying(context, tuple(behind), (PairTrigger.UPDATE, PairTrigger.SYNCHRONIZED))
 
 
 def drain_us(plan: Plan, state: ClusterState, pair_id: str, now_us: int, *, saved_kib: int = 0) -> int:
@@ -123,10 +123,10 @@ def ends_of(pair: PairCondition) -> frozenset[str]:
     return frozenset({pair.source, pair.target or pair.source})
 
 
-def is_changing(turn: EventContext, pair_id: str) -> bool:
+def is_changing(context: EventContext, pair_id: str) -> bool:
     """Whether a migration or restart is about to swap the roles of the pair."""
     return any(
         stage.pair == pair_id
-        for procedure in turn.plan.procedures.about(turn.state, pair_id)
+        for procedure in context.plan.procedures.about(context.state, pair_id)
         for stage in procedure.stages[procedure.index + 1 :]
     )

@@ -61,7 +61,7 @@ def test_the_procedures_give_the_worse_ending_of_a_race():
     times = {str(procedure.title).split()[0]: str(procedure.time) for procedure in outline(active_active())}
 
     assert "; at worst, outage of" in times["Link"]
-    assert "at worst" not in times["Failure"]
+    assert "at worst" not in times["Primary"]
 
 
 def test_the_storage_chapter_does_not_say_that_an_unsupported_product_works():

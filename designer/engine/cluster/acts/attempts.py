@@ -41,47 +41,47 @@ from designer.model.workload import RestartAction
 from designer.storage.access import reachable_arrays
 
 
-def stall(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def stall(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Stall a VM on its disk until the I/O timeout."""
     vm_id = procedure.subject
-    turn.vm_does(vm_id, VmTrigger.STALL)
-    narration = explain_stall(turn.plan.name(vm_id), turn.plan.name(procedure.source))
-    turn.record_stage(narration, stage, subject=vm_id, before="running", after="stalled")
+    context.vm_does(vm_id, VmTrigger.STALL)
+    narration = explain_stall(context.plan.name(vm_id), context.plan.name(procedure.source))
+    context.record_stage(narration, stage, subject=vm_id, before="running", after="stalled")
 
 
-def storage_is_back(turn: EventContext, procedure: Procedure) -> bool:
-    return has_storage(turn.plan, turn.state, procedure.subject, turn.vm(procedure.subject).node)
+def storage_is_back(context: EventContext, procedure: Procedure) -> bool:
+    return has_storage(context.plan, context.state, procedure.subject, context.vm(procedure.subject).node)
 
 
-def recover_disk(turn: EventContext, procedure: Procedure) -> None:
+def recover_disk(context: EventContext, procedure: Procedure) -> None:
     """End the restart attempts because the failed disk responds again, so the group can come online."""
-    vm_id, name = procedure.subject, turn.plan.name
-    turn.drop(procedure)
-    _fail_pending_attempt(turn, vm_id, ResourceKind.DISK)
-    _take_down(turn, vm_id, failed=None)
-    narration = explain_disk_back(name(vm_id), name(turn.vm(vm_id).node))
-    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed")
-    turn.call(EvaluateGroups())
+    vm_id, name = procedure.subject, context.plan.name
+    context.drop(procedure)
+    _fail_pending_attempt(context, vm_id, ResourceKind.DISK)
+    _take_down(context, vm_id, failed=None)
+    narration = explain_disk_back(name(vm_id), name(context.vm(vm_id).node))
+    context.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed")
+    context.call(EvaluateGroups())
 
 
-def fail_or_pause(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def fail_or_pause(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Fail the resource and take its dependents down; from Windows Server 2016 on, a VM on a CSV is paused first."""
-    vm_id, plan = procedure.subject, turn.plan
+    vm_id, plan = procedure.subject, context.plan
     if stage.trigger == "fault":
-        group = turn.group(vm_id)
+        group = context.group(vm_id)
         if group is not None and stage.resource is not None and stage.resource in group.faults:
-            narration = explain_resource_fault(turn, vm_id, stage.resource)
-            fail_resource(turn, vm_id, stage.resource, narration, phase=Phase.DETECT)
-        turn.call(EvaluateStorage(parts=True))
+            narration = explain_resource_fault(context, vm_id, stage.resource)
+            fail_resource(context, vm_id, stage.resource, narration, phase=Phase.DETECT)
+        context.call(EvaluateStorage(parts=True))
         return
-    if turn.vm(vm_id).condition is VmCondition.PAUSED_CRITICAL:
-        turn_off(turn, vm_id, TIMED_OUT)
+    if context.vm(vm_id).condition is VmCondition.PAUSED_CRITICAL:
+        turn_off(context, vm_id, TIMED_OUT)
         return
-    if pause_instead(turn, procedure):
+    if pause_instead(context, procedure):
         return
-    turn.vm_does(vm_id, VmTrigger.CRASH)
+    context.vm_does(vm_id, VmTrigger.CRASH)
     kind = ResourceKind(stage.resource or ResourceKind.DISK)
-    _take_down(turn, vm_id, failed=kind)
+    _take_down(context, vm_id, failed=kind)
     why = msg("The I/O timeout has expired, and the resource reports failure.")
     if kind is ResourceKind.ENABLER:
         why = msg("The service does not respond to the cluster's health check, so the resource has failed.")
@@ -91,7 +91,7 @@ def fail_or_pause(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
         why,
         StepKind.RESOURCE_FAILED,
     )
-    turn.record(
+    context.record(
         narration,
         phase=stage.phase,
         subject=vm_id,
@@ -100,121 +100,123 @@ def fail_or_pause(turn: EventContext, procedure: Procedure, stage: Stage) -> Non
     )
 
 
-def _take_down(turn: EventContext, vm_id: str, *, failed: ResourceKind | None) -> None:
+def _take_down(context: EventContext, vm_id: str, *, failed: ResourceKind | None) -> None:
     """Take the dependents of ``failed`` offline, or the whole group if there is no such resource."""
-    group = turn.group(vm_id)
+    group = context.group(vm_id)
     if group is None:
         return
     # On a CSV the group has no disk resource: the guest loses its files, and the other resources follow.
     if failed is not None and group.resource(failed) is not None:
-        take_down_with(turn, vm_id, failed)
+        take_down_with(context, vm_id, failed)
         return
-    for key in turn.plan.chain(vm_id).downwards:
-        status = turn.resource_does(vm_id, key, ResourceTrigger.TAKE_OFFLINE)
+    for key in context.plan.chain(vm_id).downwards:
+        status = context.resource_does(vm_id, key, ResourceTrigger.TAKE_OFFLINE)
         if status is ResourceStatus.OFFLINE_PENDING:
-            turn.resource_does(vm_id, key, ResourceTrigger.REPORT_OFFLINE)
+            context.resource_does(vm_id, key, ResourceTrigger.REPORT_OFFLINE)
 
 
-def try_again(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def try_again(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Retry a resource on the same node or another node of the same array; do nothing if that node is unavailable."""
-    vm_id, plan = procedure.subject, turn.plan
-    group, kind = turn.group(vm_id), ResourceKind(stage.resource or ResourceKind.DISK)
+    vm_id, plan = procedure.subject, context.plan
+    group, kind = context.group(vm_id), ResourceKind(stage.resource or ResourceKind.DISK)
     if group is None or group.resource(kind) is None:
         return
-    if stage.node is None or not is_up(turn.state, stage.node):
+    if stage.node is None or not is_up(context.state, stage.node):
         return
-    _fail_pending_attempt(turn, vm_id, kind)
+    _fail_pending_attempt(context, vm_id, kind)
     if stage.node != group.owner:
-        _take_down(turn, vm_id, failed=None)
-        turn.own(vm_id, stage.node)
-        turn.put_group(with_failover(plan, turn.require_group(vm_id), turn.now_us))
-        _bring_providers(turn, vm_id, kind)
+        _take_down(context, vm_id, failed=None)
+        context.own(vm_id, stage.node)
+        context.put_group(with_failover(plan, context.require_group(vm_id), context.now_us))
+        _bring_providers(context, vm_id, kind)
     else:
-        turn.put_group(with_restart(turn.require_group(vm_id), kind, turn.now_us))
-    if not plan.chain(vm_id).admits(kind, turn.require_group(vm_id).online):
+        context.put_group(with_restart(context.require_group(vm_id), kind, context.now_us))
+    if not plan.chain(vm_id).admits(kind, context.require_group(vm_id).online):
         return  # one of its dependencies has failed too
-    turn.resource_does(vm_id, kind, ResourceTrigger.BRING_ONLINE)
+    context.resource_does(vm_id, kind, ResourceTrigger.BRING_ONLINE)
     narration = explain_resource_retry(kind.value, plan.name(vm_id), plan.name(stage.node))
     before, after = status_text(kind, ResourceStatus.FAILED), status_text(kind, ResourceStatus.ONLINE_PENDING)
-    turn.record_stage(narration, stage, subject=vm_id, before=before, after=after)
+    context.record_stage(narration, stage, subject=vm_id, before=before, after=after)
 
 
-def restart_service(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def restart_service(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Restart a resource's service while the resource and its dependents stay online."""
     assert stage.resource is not None
-    vm_id, name = procedure.subject, turn.plan.name
-    group = turn.require_group(vm_id)
-    turn.put_group(with_restart(group, stage.resource, turn.now_us))
+    vm_id, name = procedure.subject, context.plan.name
+    group = context.require_group(vm_id)
+    context.put_group(with_restart(group, stage.resource, context.now_us))
     label = status_text(stage.resource, ResourceStatus.ONLINE)
-    turn.record_stage(explain_service_restart(name(vm_id), name(procedure.source)), stage, subject=vm_id, before=label)
+    context.record_stage(
+        explain_service_restart(name(vm_id), name(procedure.source)), stage, subject=vm_id, before=label
+    )
 
 
-def _bring_providers(turn: EventContext, vm_id: str, key: str) -> None:
+def _bring_providers(context: EventContext, vm_id: str, key: str) -> None:
     """Bring the dependencies of a resource online, providers first."""
-    chain = turn.plan.chain(vm_id)
+    chain = context.plan.chain(vm_id)
     for provider in chain.upwards:
-        group = turn.require_group(vm_id)
+        group = context.require_group(vm_id)
         needed = provider in chain.providers_of(key) and provider not in group.faults
         if needed and provider not in group.online and chain.admits(provider, group.online):
-            turn.resource_does(vm_id, provider, ResourceTrigger.BRING_ONLINE)
-            turn.resource_does(vm_id, provider, ResourceTrigger.REPORT_ONLINE)
+            context.resource_does(vm_id, provider, ResourceTrigger.BRING_ONLINE)
+            context.resource_does(vm_id, provider, ResourceTrigger.REPORT_ONLINE)
 
 
-def _fail_pending_attempt(turn: EventContext, vm_id: str, kind: ResourceKind) -> None:
+def _fail_pending_attempt(context: EventContext, vm_id: str, kind: ResourceKind) -> None:
     """Fail an online attempt that is still pending."""
-    group = turn.group(vm_id)
+    group = context.group(vm_id)
     resource = None if group is None else group.resource(kind)
     if resource is not None and resource.status is ResourceStatus.ONLINE_PENDING:
-        turn.resource_does(vm_id, kind, ResourceTrigger.FAIL)
+        context.resource_does(vm_id, kind, ResourceTrigger.FAIL)
 
 
-def end_tries(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def end_tries(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """End the restart attempts: the group fails over or stays failed."""
     vm_id, kind = procedure.subject, ResourceKind(stage.resource or ResourceKind.DISK)
-    _fail_pending_attempt(turn, vm_id, kind)
-    if _is_left_failed(turn, vm_id, kind):
+    _fail_pending_attempt(context, vm_id, kind)
+    if _is_left_failed(context, vm_id, kind):
         return
-    _take_down(turn, vm_id, failed=None)
-    name = turn.plan.name
+    _take_down(context, vm_id, failed=None)
+    name = context.plan.name
     only_here = all(attempt.node == procedure.source for attempt in procedure.stages if attempt.act is Act.RETRY)
     narration = (
         explain_restarts_over(name(vm_id), name(procedure.source)) if only_here else explain_given_up(name(vm_id))
     )
     if kind is ResourceKind.ENABLER:
-        narration = explain_no_service(name(vm_id), name(turn.vm(vm_id).node))
-    elif _is_served_to_no_node(turn, vm_id):
+        narration = explain_no_service(name(vm_id), name(context.vm(vm_id).node))
+    elif _is_served_to_no_node(context, vm_id):
         narration = explain_no_side_serves(name(vm_id), name(procedure.source))
-    elif only_here and _has_unreachable_disk(turn, vm_id):
+    elif only_here and _has_unreachable_disk(context, vm_id):
         narration = explain_no_copy_reached(name(vm_id), name(procedure.source))
-    turn.record(narration, phase=stage.phase, subject=vm_id, before="failed")
+    context.record(narration, phase=stage.phase, subject=vm_id, before="failed")
 
 
-def _is_served_to_no_node(turn: EventContext, vm_id: str) -> bool:
+def _is_served_to_no_node(context: EventContext, vm_id: str) -> bool:
     """Whether the VM has an active-active volume, and no member of the cluster can use its storage."""
-    plan, state = turn.plan, turn.state
+    plan, state = context.plan, context.state
     if not any(lun.id in plan.vms[vm_id].luns for lun in plan.mediated):
         return False
     return not any(is_up(state, node_id) and has_storage(plan, state, vm_id, node_id) for node_id in plan.nodes)
 
 
-def _has_unreachable_disk(turn: EventContext, vm_id: str) -> bool:
+def _has_unreachable_disk(context: EventContext, vm_id: str) -> bool:
     """Whether no running node reaches an array or pool that holds a copy of one of the VM's disks."""
-    plan, down = turn.plan, turn.down
-    running = (node for node in plan.design.nodes if is_up(turn.state, node.id))
+    plan, down = context.plan, context.down
+    running = (node for node in plan.design.nodes if is_up(context.state, node.id))
     reached = {store for node in running for store in reachable_arrays(plan.design, down, node)}
     return any(plan.luns[lun_id].arrays.isdisjoint(reached) for lun_id in plan.vms[vm_id].luns)
 
 
-def _is_left_failed(turn: EventContext, vm_id: str, kind: ResourceKind) -> bool:
+def _is_left_failed(context: EventContext, vm_id: str, kind: ResourceKind) -> bool:
     """Hold the group and return True if the resource's restart action excludes failover."""
-    group = turn.group(vm_id)
-    settings = None if group is None else turn.plan.chain(vm_id).settings.get(kind)
+    group = context.group(vm_id)
+    settings = None if group is None else context.plan.chain(vm_id).settings.get(kind)
     if group is None or settings is None or settings.restart_action is RestartAction.FAIL_OVER:
         return False
-    hold(turn, group, kind)
-    turn.put_vm(replace(turn.vm(vm_id), waits_for=Waiting.RESTARTS))
+    hold(context, group, kind)
+    context.put_vm(replace(context.vm(vm_id), waits_for=Waiting.RESTARTS))
     narration = explain_left_failed(
-        turn.plan.name(vm_id), turn.plan.resource_name(vm_id, kind), turn.plan.name(group.owner)
+        context.plan.name(vm_id), context.plan.resource_name(vm_id, kind), context.plan.name(group.owner)
     )
-    turn.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed")
+    context.record(narration, phase=Phase.RESTART, subject=vm_id, before="failed")
     return True

@@ -16,68 +16,68 @@ from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.topology.down import Down
 
 
-def check_state(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def check_state(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Check that both nodes are members and the VM is running."""
     vm, target = procedure.subject, procedure.target
-    name = turn.plan.name
+    name = context.plan.name
     problem = None
-    if not is_up(turn.state, target):
+    if not is_up(context.state, target):
         problem = msg("{node} is not currently a cluster member", node=name(target))
-    elif not is_up(turn.state, procedure.source):
+    elif not is_up(context.state, procedure.source):
         problem = msg("{node} is not currently a cluster member", node=name(procedure.source))
-    elif turn.vm(vm).condition is not VmCondition.RUNNING:
+    elif context.vm(vm).condition is not VmCondition.RUNNING:
         problem = msg("{vm} is not in the Running state", vm=name(vm))
     narration = explain_state_check(name(vm), name(procedure.source), name(target))
-    _record_or_cancel(turn, procedure, stage, narration, problem=problem)
+    _record_or_cancel(context, procedure, stage, narration, problem=problem)
 
 
-def check_hosts(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def check_hosts(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Check CPU compatibility and, for a live migration, that a network connects the nodes."""
-    plan, source, target = turn.plan, procedure.source, procedure.target
+    plan, source, target = context.plan, procedure.source, procedure.target
     first, second = plan.nodes[source], plan.nodes[target]
     if procedure.kind not in {ProcedureKind.LIVE, ProcedureKind.QUICK}:
         return
-    problem = cpu_obstacle(boot_node(plan, turn.vm(procedure.subject)), second)
-    group = turn.group(procedure.subject)
+    problem = cpu_obstacle(boot_node(plan, context.vm(procedure.subject)), second)
+    group = context.group(procedure.subject)
     if problem is not None and group is not None and group.is_away and procedure.kind is ProcedureKind.QUICK:
-        turn.put_group(replace(group, is_away=False))  # otherwise automatic failback would retry endlessly
+        context.put_group(replace(group, is_away=False))  # otherwise automatic failback would retry endlessly
     if procedure.kind is ProcedureKind.QUICK and problem is None:
         return
-    way = migration_way(plan, turn.down, procedure.subject, source=source, target=target)
+    way = migration_way(plan, context.down, procedure.subject, source=source, target=target)
     if problem is None and way is None:
         problem = msg("no live migration network connects {source} and {target}", source=first.name, target=second.name)
     narration = explain_host_check(first.name, second.name, "" if way is None else way.network.name)
-    _record_or_cancel(turn, procedure, stage, narration, problem=problem)
+    _record_or_cancel(context, procedure, stage, narration, problem=problem)
 
 
-def check_memory(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def check_memory(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Check that the target has room for the VM's assigned memory."""
-    plan, vm_id, target = turn.plan, procedure.subject, procedure.target
-    held = turn.vm(vm_id).assigned_mib
-    running = vms_on(plan, turn.state, target, without=vm_id)
+    plan, vm_id, target = context.plan, procedure.subject, procedure.target
+    held = context.vm(vm_id).assigned_mib
+    running = vms_on(plan, context.state, target, without=vm_id)
     problem = None
     if not can_receive(plan.nodes[target], running, plan.vms[vm_id], held):
         problem = msg(
             "{node} does not have {memory} available for it", node=plan.name(target), memory=memory_text(held)
         )
     narration = explain_memory_check(plan.name(vm_id), plan.name(target), memory_text(held), is_vm=plan.is_vm(vm_id))
-    _record_or_cancel(turn, procedure, stage, narration, problem=problem)
+    _record_or_cancel(context, procedure, stage, narration, problem=problem)
 
 
-def check_storage(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def check_storage(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Check that the storage can move to the target."""
-    plan, vm_id, target = turn.plan, procedure.subject, procedure.target
-    problem = movement_obstacle(plan, turn.state, vm_id, source=procedure.source, target=target)
+    plan, vm_id, target = context.plan, procedure.subject, procedure.target
+    problem = movement_obstacle(plan, context.state, vm_id, source=procedure.source, target=target)
     narration = wording_for_move(plan.design, plan.vms[vm_id]).explain_check(plan.name(vm_id), plan.name(target))
-    _record_or_cancel(turn, procedure, stage, narration, problem=problem)
+    _record_or_cancel(context, procedure, stage, narration, problem=problem)
 
 
 def _record_or_cancel(
-    turn: EventContext, procedure: Procedure, stage: Stage, narration: Narration, *, problem: Message | None
+    context: EventContext, procedure: Procedure, stage: Stage, narration: Narration, *, problem: Message | None
 ) -> None:
     if problem is not None:
-        cancel(turn, procedure, problem, phase=stage.phase)
+        cancel(context, procedure, problem, phase=stage.phase)
         # Failures during the checks were deferred because the VM was migrating; apply them now.
-        turn.reevaluate(parts=turn.down != Down())
+        context.reevaluate(parts=context.down != Down())
         return
-    turn.record_stage(narration, stage, subject=procedure.subject)
+    context.record_stage(narration, stage, subject=procedure.subject)

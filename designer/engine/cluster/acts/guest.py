@@ -27,26 +27,29 @@ from designer.resilience.cluster.cpu_compatibility import shows_same_cpu
 from designer.resilience.network.migration_options import saving_percent, transport_of
 
 
-def connect(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def connect(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Reserve memory on the target and connect over the chosen network."""
-    plan, held = turn.plan, turn.vm(procedure.subject).assigned_mib
-    way = migration_way(plan, turn.down, procedure.subject, source=procedure.source, target=procedure.target)
+    plan, held = context.plan, context.vm(procedure.subject).assigned_mib
+    way = migration_way(plan, context.down, procedure.subject, source=procedure.source, target=procedure.target)
     if way is None:
         ends = {"source": plan.name(procedure.source), "target": plan.name(procedure.target)}
         cancel(
-            turn, procedure, msg("no live migration network connects {source} and {target}", **ends), phase=stage.phase
+            context,
+            procedure,
+            msg("no live migration network connects {source} and {target}", **ends),
+            phase=stage.phase,
         )
         return
-    turn.put_procedure(replace(procedure, reserved_mib=held, network=way.network.id))
+    context.put_procedure(replace(procedure, reserved_mib=held, network=way.network.id))
     narration = explain_setup(
         plan.name(procedure.subject), plan.name(procedure.source), plan.name(procedure.target), held, way=way
     )
-    turn.record_stage(narration, stage, subject=procedure.subject, before="running")
+    context.record_stage(narration, stage, subject=procedure.subject, before="running")
 
 
-def send(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def send(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record one pre-copy round."""
-    plan = turn.plan
+    plan = context.plan
     narration = explain_round(
         plan.name(procedure.subject),
         plan.name(procedure.source),
@@ -56,120 +59,135 @@ def send(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         transport=transport_of(plan.design),
         saving_percent=saving_percent(plan.design),
     )
-    turn.record_stage(narration, stage, subject=procedure.subject, before="running")
+    context.record_stage(narration, stage, subject=procedure.subject, before="running")
 
 
-def pause(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def pause(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Begin the blackout of a live migration."""
-    turn.vm_does(procedure.subject, VmTrigger.PAUSE)
-    narration = explain_pause(turn.plan.name(procedure.subject), turn.plan.name(procedure.target), stage.volume_kib)
-    turn.record_stage(narration, stage, subject=procedure.subject, before="running", after="paused")
+    context.vm_does(procedure.subject, VmTrigger.PAUSE)
+    narration = explain_pause(
+        context.plan.name(procedure.subject), context.plan.name(procedure.target), stage.volume_kib
+    )
+    context.record_stage(narration, stage, subject=procedure.subject, before="running", after="paused")
 
 
-def save(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def save(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Begin the blackout of a quick migration by saving the VM's memory to disk."""
     vm_id = procedure.subject
-    turn.vm_does(vm_id, VmTrigger.SAVE)
-    turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.TAKE_OFFLINE)
-    narration = explain_save(turn.plan.name(vm_id), turn.vm(vm_id).assigned_mib)
-    turn.record_stage(narration, stage, subject=vm_id, before="running", after="saving")
+    context.vm_does(vm_id, VmTrigger.SAVE)
+    context.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.TAKE_OFFLINE)
+    narration = explain_save(context.plan.name(vm_id), context.vm(vm_id).assigned_mib)
+    context.record_stage(narration, stage, subject=vm_id, before="running", after="saving")
 
 
-def shut_down(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def shut_down(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Begin the blackout of a planned move by shutting the guest down."""
     vm_id = procedure.subject
-    turn.vm_does(vm_id, VmTrigger.SHUT_DOWN)
-    turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.TAKE_OFFLINE)
-    narration = explain_shutdown(turn.plan.name(vm_id), is_vm=turn.plan.is_vm(vm_id))
-    turn.record_stage(narration, stage, subject=vm_id, before="running", after="stopping")
+    context.vm_does(vm_id, VmTrigger.SHUT_DOWN)
+    context.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.TAKE_OFFLINE)
+    narration = explain_shutdown(context.plan.name(vm_id), is_vm=context.plan.is_vm(vm_id))
+    context.record_stage(narration, stage, subject=vm_id, before="running", after="stopping")
 
 
-def switch_off(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def switch_off(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Complete a save or shutdown and report the VM resource offline."""
     vm_id = procedure.subject
-    before = turn.vm(vm_id).condition.value
-    turn.vm_does(vm_id, VmTrigger.SAVED if turn.vm(vm_id).condition is VmCondition.SAVING else VmTrigger.SWITCHED_OFF)
-    turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.REPORT_OFFLINE)
-    narration = explain_change(turn, vm_id, ResourceKind.VM, ResourceTrigger.REPORT_OFFLINE, phase=stage.phase)
-    turn.record_stage(narration, stage, subject=vm_id, before=before, after=turn.vm(vm_id).condition.value)
+    before = context.vm(vm_id).condition.value
+    context.vm_does(
+        vm_id, VmTrigger.SAVED if context.vm(vm_id).condition is VmCondition.SAVING else VmTrigger.SWITCHED_OFF
+    )
+    context.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.REPORT_OFFLINE)
+    narration = explain_change(context, vm_id, ResourceKind.VM, ResourceTrigger.REPORT_OFFLINE, phase=stage.phase)
+    context.record_stage(narration, stage, subject=vm_id, before=before, after=context.vm(vm_id).condition.value)
 
 
-def resume(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def resume(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record that a paused VM is about to resume on the target."""
     vm_id = procedure.subject
-    turn.record_stage(explain_resume(turn.plan.name(vm_id), turn.plan.name(procedure.target)), stage, subject=vm_id)
+    context.record_stage(
+        explain_resume(context.plan.name(vm_id), context.plan.name(procedure.target)), stage, subject=vm_id
+    )
 
 
-def restore(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def restore(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Restore the saved state of a VM."""
     vm_id = procedure.subject
-    turn.vm_does(vm_id, VmTrigger.RESTORE)
-    turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
-    vm = turn.vm(vm_id)
-    narration = explain_restore(turn.plan.name(vm_id), turn.plan.name(vm.node), vm.assigned_mib)
-    turn.record_stage(narration, stage, subject=vm_id, before="saved", after="starting")
+    context.vm_does(vm_id, VmTrigger.RESTORE)
+    context.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
+    vm = context.vm(vm_id)
+    narration = explain_restore(context.plan.name(vm_id), context.plan.name(vm.node), vm.assigned_mib)
+    context.record_stage(narration, stage, subject=vm_id, before="saved", after="starting")
 
 
-def boot(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def boot(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Boot a guest with its startup memory."""
     vm_id = procedure.subject
-    before = turn.vm(vm_id).condition.value
-    _power_on(turn, vm_id)
-    turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
-    memory = turn.plan.vms[vm_id].memory.startup_mib
-    turn.put_vm(replace(turn.vm(vm_id), restarted=True, assigned_mib=memory))
-    narration = explain_boot(turn.plan.name(vm_id), turn.plan.name(turn.vm(vm_id).node), is_vm=turn.plan.is_vm(vm_id))
-    turn.record_stage(narration, stage, subject=vm_id, before=before, after="starting")
+    before = context.vm(vm_id).condition.value
+    _power_on(context, vm_id)
+    context.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
+    memory = context.plan.vms[vm_id].memory.startup_mib
+    context.put_vm(replace(context.vm(vm_id), restarted=True, assigned_mib=memory))
+    narration = explain_boot(
+        context.plan.name(vm_id), context.plan.name(context.vm(vm_id).node), is_vm=context.plan.is_vm(vm_id)
+    )
+    context.record_stage(narration, stage, subject=vm_id, before=before, after="starting")
 
 
-def run_on(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def run_on(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Mark the VM as running, unless its resource is faulty, and rebalance memory on both nodes."""
     vm_id = procedure.subject
-    vm, group = turn.vm(vm_id), turn.group(vm_id)
+    vm, group = context.vm(vm_id), context.group(vm_id)
     if vm.condition is VmCondition.STARTING and group is not None and ResourceKind.VM in group.faults:
-        end_in_failure(turn, procedure, ResourceKind.VM, explain_resource_fault(turn, vm_id, ResourceKind.VM))
+        end_in_failure(context, procedure, ResourceKind.VM, explain_resource_fault(context, vm_id, ResourceKind.VM))
         return
     if group is not None and group.wandered and not group.faults:
-        turn.put_group(replace(group, wandered=0))
+        context.put_group(replace(group, wandered=0))
     if vm.condition is VmCondition.STARTING:
-        turn.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.REPORT_ONLINE)
-        turn.vm_does(vm_id, VmTrigger.RUNNING)
+        context.resource_does(vm_id, ResourceKind.VM, ResourceTrigger.REPORT_ONLINE)
+        context.vm_does(vm_id, VmTrigger.RUNNING)
     else:
-        turn.vm_does(vm_id, VmTrigger.RESUME)
+        context.vm_does(vm_id, VmTrigger.RESUME)
     for node in dict.fromkeys((vm.node, procedure.source)):
-        _balance(turn, node)
-    since = turn.now_us if vm.down_since_us is None else vm.down_since_us
-    kept_us = None if vm.restarted else turn.plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS
-    narration = explain_running(turn.plan.name(vm_id), turn.plan.name(vm.node), turn.now_us - since, kept_us=kept_us)
-    turn.record_stage(narration, stage, subject=vm_id, before=vm.condition.value, after="running")
-
-
-def restart_guest(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
-    """Reboot a crashed guest on the same node."""
-    turn.resource_does(procedure.subject, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
-    _power_on(turn, procedure.subject)
-    turn.put_vm(replace(turn.vm(procedure.subject), restarted=True))
-    narration = explain_boot(
-        turn.plan.name(procedure.subject), turn.plan.name(procedure.source), is_vm=turn.plan.is_vm(procedure.subject)
+        _balance(context, node)
+    since = context.now_us if vm.down_since_us is None else vm.down_since_us
+    kept_us = None if vm.restarted else context.plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS
+    narration = explain_running(
+        context.plan.name(vm_id), context.plan.name(vm.node), context.now_us - since, kept_us=kept_us
     )
-    turn.record_stage(narration, stage, subject=procedure.subject, before="failed", after="starting")
+    context.record_stage(narration, stage, subject=vm_id, before=vm.condition.value, after="running")
 
 
-def _power_on(turn: EventContext, vm_id: str) -> None:
+def restart_guest(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    """Reboot a crashed guest on the same node."""
+    context.resource_does(procedure.subject, ResourceKind.VM, ResourceTrigger.BRING_ONLINE)
+    _power_on(context, procedure.subject)
+    context.put_vm(replace(context.vm(procedure.subject), restarted=True))
+    narration = explain_boot(
+        context.plan.name(procedure.subject),
+        context.plan.name(procedure.source),
+        is_vm=context.plan.is_vm(procedure.subject),
+    )
+    context.record_stage(narration, stage, subject=procedure.subject, before="failed", after="starting")
+
+
+def _power_on(context: EventContext, vm_id: str) -> None:
     """Boot the VM, which takes on the CPU features of its present node."""
-    turn.vm_does(vm_id, VmTrigger.BOOT)
-    vm, nodes = turn.vm(vm_id), turn.plan.nodes
-    as_designed = shows_same_cpu(nodes[vm.node], nodes[turn.plan.vms[vm_id].node])
-    turn.put_vm(replace(vm, booted_on="" if as_designed else vm.node))
+    context.vm_does(vm_id, VmTrigger.BOOT)
+    vm, nodes = context.vm(vm_id), context.plan.nodes
+    as_designed = shows_same_cpu(nodes[vm.node], nodes[context.plan.vms[vm_id].node])
+    context.put_vm(replace(vm, booted_on="" if as_designed else vm.node))
 
 
-def _balance(turn: EventContext, node_id: str) -> None:
+def _balance(context: EventContext, node_id: str) -> None:
     """Rebalance a node's Dynamic Memory among its running VMs that are not migrating."""
-    plan, moving = turn.plan, {procedure.subject for procedure in turn.plan.procedures.of_kind(turn.state, *MOVEMENTS)}
-    residents = plan.residents.on(turn.state, node_id)
+    plan, moving = (
+        context.plan,
+        {procedure.subject for procedure in context.plan.procedures.of_kind(context.state, *MOVEMENTS)},
+    )
+    residents = plan.residents.on(context.state, node_id)
     here = tuple(plan.vms[vm.id] for vm in residents if vm.condition is VmCondition.RUNNING)
     if node_id not in plan.nodes or not any(vm.memory.is_dynamic for vm in here):
         return
     for share in share_out(plan.nodes[node_id], here):
-        if share.vm not in moving and turn.vm(share.vm).assigned_mib != share.assigned_mib:
-            turn.put_vm(replace(turn.vm(share.vm), assigned_mib=share.assigned_mib))
+        if share.vm not in moving and context.vm(share.vm).assigned_mib != share.assigned_mib:
+            context.put_vm(replace(context.vm(share.vm), assigned_mib=share.assigned_mib))

@@ -20,42 +20,42 @@ from designer.storage.access import reachable_arrays
 from designer.storage.pair import R2_WRITABLE
 
 
-def change_if_possible(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def change_if_possible(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Apply the stage's transition to a pair; skip it if another VM already did it or the link has failed."""
     assert stage.pair is not None
     assert stage.trigger is not None
     trigger = PairTrigger(stage.trigger)
-    pair = turn.pair(stage.pair)
-    is_async = turn.plan.luns[pair.id].mode is ReplicationMode.ASYNC
+    pair = context.pair(stage.pair)
+    is_async = context.plan.luns[pair.id].mode is ReplicationMode.ASYNC
     if trigger is PairTrigger.SYNCHRONIZED and pair.state is PairState.SYNC_IN_PROGRESS and is_async:
         trigger = PairTrigger.CAUGHT_UP
     if (pair.state, trigger) not in PAIR.moves:
         return
-    if trigger in _TO_OTHER_SIDE and _is_already_failed_over(turn, procedure, pair.id):
+    if trigger in _TO_OTHER_SIDE and _is_already_failed_over(context, procedure, pair.id):
         stages = (
             Stage(planned.phase, Act.WAIT, planned.duration_us) if planned.pair == pair.id else planned
             for planned in procedure.stages
         )
-        turn.put_procedure(replace(procedure, stages=tuple(stages)))
+        context.put_procedure(replace(procedure, stages=tuple(stages)))
         return
-    if trigger in _NEEDS_LINK and not replicates(turn.plan, turn.down, stage.pair):
+    if trigger in _NEEDS_LINK and not replicates(context.plan, context.down, stage.pair):
         return
-    if trigger is PairTrigger.SWAP and pair.id in turn.state.no_swap:
+    if trigger is PairTrigger.SWAP and pair.id in context.state.no_swap:
         if procedure.kind is ProcedureKind.RESYNC:
-            turn.drop(procedure)  # nothing left to do: R1 is up to date and keeps its role
-        name = turn.plan.name
+            context.drop(procedure)  # nothing left to do: R1 is up to date and keeps its role
+        name = context.plan.name
         narration = explain_swap_failed(name(pair.id), name(pair.target or pair.source), name(pair.source))
-        turn.record_stage(narration, stage, subject=pair.id)
+        context.record_stage(narration, stage, subject=pair.id)
         return
-    change_pair(turn, stage.pair, trigger, stage.phase, duration_us=stage.duration_us)
+    change_pair(context, stage.pair, trigger, stage.phase, duration_us=stage.duration_us)
 
 
-def _is_already_failed_over(turn: EventContext, procedure: Procedure, pair_id: str) -> bool:
+def _is_already_failed_over(context: EventContext, procedure: Procedure, pair_id: str) -> bool:
     """Whether an earlier VM in the queue has already failed their shared LUN over to the target side."""
-    plan = turn.plan
+    plan = context.plan
     if procedure.kind is not ProcedureKind.RESTART or not plan.shares_luns:
         return False
-    return turn.pair(pair_id).writable in reachable_arrays(plan.design, turn.down, plan.nodes[procedure.target])
+    return context.pair(pair_id).writable in reachable_arrays(plan.design, context.down, plan.nodes[procedure.target])
 
 
 _TO_OTHER_SIDE = frozenset(
@@ -80,10 +80,10 @@ _NEEDS_LINK = frozenset(
 )
 
 
-def send_rest(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
+def send_rest(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record that a pair sends its unreplicated data while nothing writes to it."""
     assert stage.pair is not None
-    pair, name = turn.pair(stage.pair), turn.plan.name
+    pair, name = context.pair(stage.pair), context.plan.name
     returns = pair.state in R2_WRITABLE
     if (returns or procedure.kind not in MOVEMENTS) and not stage.duration_us:
         return
@@ -91,20 +91,20 @@ def send_rest(turn: EventContext, procedure: Procedure, stage: Stage) -> None:
         narration = explain_copy_back(name(pair.id), name(pair.source), name(pair.target or pair.source))
     else:
         narration = explain_pending_writes(name(pair.id), name(pair.target or pair.source))
-    turn.record_stage(narration, stage, subject=pair.id)
+    context.record_stage(narration, stage, subject=pair.id)
 
 
-def record_copying(turn: EventContext, stage: Stage) -> None:
+def record_copying(context: EventContext, stage: Stage) -> None:
     """Record that a resync started earlier is still running."""
     assert stage.pair is not None
-    pair, name = turn.pair(stage.pair), turn.plan.name
+    pair, name = context.pair(stage.pair), context.plan.name
     ends = (pair.source, pair.target or pair.source)
     first, second = reversed(ends) if pair.state in R2_WRITABLE else ends
-    turn.record_stage(explain_running_resync(name(pair.id), name(first), name(second)), stage, subject=pair.id)
+    context.record_stage(explain_running_resync(name(pair.id), name(first), name(second)), stage, subject=pair.id)
 
 
 def change_pair(
-    turn: EventContext,
+    context: EventContext,
     pair_id: str,
     trigger: PairTrigger,
     phase: Phase,
@@ -113,21 +113,21 @@ def change_pair(
     saying: Narration | None = None,
 ) -> None:
     """Apply a transition to a pair and record it with any data loss; ``saying`` overrides the explanation."""
-    pair, name, before = turn.pair(pair_id), turn.plan.name, turn.writes(pair_id)
-    turn.pair_does(pair_id, trigger)
-    design, lun = turn.plan.design, turn.plan.luns[pair_id]
+    pair, name, before = context.pair(pair_id), context.plan.name, context.writes(pair_id)
+    context.pair_does(pair_id, trigger)
+    design, lun = context.plan.design, context.plan.luns[pair_id]
     wording = wording_of(design, lun)
-    explanation = wording.cite(design, lun, saying or wording.explain_change(design, turn.down, pair, trigger))
-    account = turn.writes(pair_id)
+    explanation = wording.cite(design, lun, saying or wording.explain_change(design, context.down, pair, trigger))
+    account = context.writes(pair_id)
     if account.lost > before.lost:
         old, within_us = name(pair.writable or pair.source), account.lost_us - before.lost_us
         loss = loss_text(old, account.lost - before.lost, within_us)
         explanation = replace(explanation, text=msg("{what}. {loss}", what=explanation.text, loss=loss))
-    turn.record(
+    context.record(
         explanation,
         phase=phase,
         subject=pair_id,
         before=pair.state.value,
-        after=turn.pair(pair_id).state.value,
+        after=context.pair(pair_id).state.value,
         duration_us=duration_us,
     )
