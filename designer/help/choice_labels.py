@@ -12,7 +12,7 @@ from designer.model.array import (
     ReplicationTechnology,
 )
 from designer.model.era import Era, facts
-from designer.model.link import LinkProtocol, NetworkRole
+from designer.model.link import LinkProtocol, NetworkRole, Rdma
 from designer.model.node import CpuVendor, Edition
 from designer.model.policy import (
     EnablerProduct,
@@ -29,6 +29,7 @@ from designer.model.reference.limits import PORTS
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import HostPaths
+from designer.model.switch import NetworkLayout, Teaming
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, MemoryKind, RestartAction, ServiceRole, StartPriority, WorkloadKind
 
@@ -103,6 +104,18 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (NetworkRole.LIVE_MIGRATION, "Live Migration"),
     (NetworkRole.CSV, "CSV"),
     (NetworkRole.MANAGEMENT, msg_in("role of a network", "Management")),
+    (NetworkRole.VM, msg_in("role of a network", "VMs")),
+    (NetworkRole.STORAGE, msg_in("role of a network", "Storage")),
+    (NetworkRole.REPLICATION, msg_in("role of a network", "Replication")),
+    (NetworkLayout.CONVERGED, msg_in("network layout", "Converged")),
+    (NetworkLayout.SEPARATE_STORAGE, msg_in("network layout", "Separate storage")),
+    (NetworkLayout.SEPARATE_ALL, msg_in("network layout", "All separate")),
+    (Teaming.SET, "SET"),
+    (Teaming.LBFO, "LBFO"),
+    (Teaming.VENDOR, msg_in("teaming", "By the driver")),
+    (Rdma.NONE, msg_in("RDMA", "None")),
+    (Rdma.ROCE, "RoCE"),
+    (Rdma.IWARP, "iWARP"),
     *((use, f"{service}, {port.value}") for use, (service, port) in PORTS.items()),
     (LinkProtocol.FC, "Fibre Channel"),
     (LinkProtocol.FCIP, "FCIP"),

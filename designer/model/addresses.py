@@ -1,5 +1,6 @@
 """Parse and normalise IP address fields and subnets."""
 
+import re
 from collections.abc import Iterator
 from functools import lru_cache
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_interface, ip_network
@@ -40,6 +41,17 @@ AddressText = Annotated[str, Field(max_length=_MAX_LENGTH), AfterValidator(_norm
 
 A prefix length (10.0.0.5/24) is dropped, because it belongs to the network.
 """
+
+
+def _normalise_wwpn(text: str) -> str:
+    digits = re.sub(r"[\s:.-]", "", text).lower().removeprefix("0x")
+    if not re.fullmatch(r"[0-9a-f]{16}", digits):
+        raise PydanticCustomError("wwpn", "no WWPN")
+    return ":".join(re.findall("..", digits))
+
+
+Wwpns = Annotated[tuple[Annotated[str, AfterValidator(_normalise_wwpn)], ...], Field(max_length=64)]
+"""Fibre Channel port names, written as eight pairs of hexadecimal digits."""
 
 
 def extract_addresses(text: str) -> str:

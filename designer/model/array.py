@@ -8,6 +8,7 @@ from pydantic import Field
 
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
+from designer.model.addresses import Wwpns
 
 
 class ArrayFamily(StrEnum):
@@ -60,6 +61,8 @@ class Array(Frozen):
     model: str = Field(default="CX4-240", max_length=80)
     usable_gib: int | None = Field(default=None, ge=0, le=1 << 40)
     storage_processors: int = Field(default=2, ge=1, le=64)
+    host_ports: int = Field(default=4, ge=1, le=64)
+    wwpns: Wwpns = ()
     licences: tuple[ReplicationLicence, ...] = ()
     write_intent_log: bool = True
     preset: str = Field(default="", max_length=80)

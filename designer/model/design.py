@@ -25,6 +25,7 @@ from designer.model.policy import ClusterSettings
 from designer.model.pool import StoragePool
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import BETWEEN_POOLS
+from designer.model.switch import NetworkLayout, Switch
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine
 
@@ -39,6 +40,7 @@ Element = (
     | VirtualMachine
     | ResourceGroup
     | Network
+    | Switch
     | ReplicationLink
     | NetworkLink
     | SanLink
@@ -60,6 +62,7 @@ COLLECTIONS: tuple[str, ...] = (
     "vms",
     "groups",
     "networks",
+    "switches",
     "replication_links",
     "network_links",
     "san_links",
@@ -89,6 +92,7 @@ class Design(Frozen):
     vms: tuple[VirtualMachine, ...] = Field(default=(), fail_fast=True)
     groups: tuple[ResourceGroup, ...] = Field(default=(), fail_fast=True)
     networks: tuple[Network, ...] = Field(default=(), fail_fast=True)
+    switches: tuple[Switch, ...] = Field(default=(), fail_fast=True)
     replication_links: tuple[ReplicationLink, ...] = Field(default=(), fail_fast=True)
     network_links: tuple[NetworkLink, ...] = Field(default=(), fail_fast=True)
     san_links: tuple[SanLink, ...] = Field(default=(), fail_fast=True)
@@ -100,6 +104,8 @@ class Design(Frozen):
     layout: Layout = Layout()
     platform: Platform | None = None
     """What the first nodes and arrays of a design that is drawn by hand will be."""
+    network_layout: NetworkLayout | None = None
+    """How new nodes are cabled; None in a design without switches."""
 
     @model_validator(mode="after")
     def _validate(self) -> Self:
@@ -265,6 +271,18 @@ class Design(Frozen):
         """The cluster network with this id; raises :class:`UnknownElement`."""
         return self._element_of_type(network_id, Network)
 
+    def switch(self, switch_id: str) -> Switch:
+        """The switch with this id; raises :class:`UnknownElement`."""
+        return self._element_of_type(switch_id, Switch)
+
+    @cached_property
+    def peer_links(self) -> tuple[tuple[str, str], ...]:
+        """The pairs of switches that a peer link joins, each once."""
+        pairs = {
+            frozenset((s.id, s.peer)): (s.id, s.peer) for s in reversed(self.switches) if s.peer not in {None, s.id}
+        }
+        return tuple(sorted((first, second) for first, second in pairs.values() if second))
+
     def group_of(self, vm_id: str) -> ResourceGroup | None:
         """Return the VM's resource group, or None if the VM is not clustered."""
         return self._group_by_vm.get(vm_id)
@@ -346,6 +364,7 @@ def _lists_without_repeats(design: Design) -> Iterator[tuple[str, tuple[str, ...
         yield link.id, link.networks
     for node in design.nodes:
         yield node.id, tuple(nic.network for nic in node.nics)
+        yield node.id, tuple(port.name for port in node.ports)
     yield "layout", tuple(place.element for place in design.layout.places)
     yield "layout", tuple(route.link for route in design.layout.routes)
 
@@ -353,6 +372,7 @@ def _lists_without_repeats(design: Design) -> Iterator[tuple[str, tuple[str, ...
 # Created once, because a design has thousands of references and is checked on every edit.
 _ITS_SITE = msg("its site")
 _ITS_NETWORK = msg("its network")
+_ITS_SWITCH = msg("its switch")
 _ITS_ARRAY = msg("its array")
 _ITS_CONSISTENCY_GROUP = msg("its consistency group")
 _ITS_NODE = msg("its node")
@@ -386,6 +406,11 @@ def _place_references(design: Design) -> Iterator[_Reference]:
         yield node.id, _ITS_SITE, node.site, (Site,)
         for nic in node.nics:
             yield node.id, _ITS_NETWORK, nic.network, (Network,)
+        yield from ((node.id, _ITS_SWITCH, port.switch, (Switch,)) for port in node.ports if port.switch)
+    for switch in design.switches:
+        yield switch.id, _ITS_SITE, switch.site, (Site,)
+        if switch.peer is not None:
+            yield switch.id, _ITS_SWITCH, switch.peer, (Switch,)
     for array in design.arrays:
         yield array.id, _ITS_SITE, array.site, (Site,)
     yield from ((pool.id, _ITS_SITE, pool.site, (Site,)) for pool in design.pools if pool.site is not None)
@@ -434,6 +459,7 @@ def _link_references(design: Design) -> Iterator[_Reference]:
             yield link.id, _ITS_END, end, (Site,)
         for network in link.networks:
             yield link.id, _ITS_NETWORK, network, (Network,)
+        yield from ((link.id, _ITS_SWITCH, switch, (Switch,)) for switch in link.switches)
     for san in design.san_links:
         yield san.id, _ITS_END, san.node, (Node,)
         yield san.id, _ITS_END, san.array, (Array,)

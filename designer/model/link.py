@@ -16,10 +16,21 @@ class NetworkRole(StrEnum):
     LIVE_MIGRATION = "live-migration"
     CSV = "csv"
     MANAGEMENT = "management"
+    VM = "vm"
+    STORAGE = "storage"
+    REPLICATION = "replication"
+
+
+class Rdma(StrEnum):
+    """Remote direct memory access for SMB on a network."""
+
+    NONE = "none"
+    ROCE = "roce"
+    IWARP = "iwarp"
 
 
 class Network(Frozen):
-    """A cluster network with its roles. ``stretched`` says one subnet spans both sites."""
+    """A network with its roles. ``stretched`` says one subnet spans both sites; without a ``vlan`` it is untagged."""
 
     id: IdText
     name: str = Field(min_length=1, max_length=120)
@@ -27,6 +38,19 @@ class Network(Frozen):
     subnet: str = Field(default="", max_length=80)
     gateway: bool = False
     stretched: bool = True
+    vlan: int | None = Field(default=None, ge=1, le=4094)
+    mtu: int = Field(default=1500, ge=1280, le=9216)
+    rdma: Rdma = Rdma.NONE
+
+    @property
+    def is_for_vms(self) -> bool:
+        """Whether only guests use the network, so that nodes need no adapter on it."""
+        return set(self.roles) == {NetworkRole.VM}
+
+    @property
+    def is_clustered(self) -> bool:
+        """Whether the cluster uses the network, and so sends heartbeats over it."""
+        return not set(self.roles) <= {NetworkRole.VM, NetworkRole.REPLICATION}
 
 
 class LinkProtocol(StrEnum):
@@ -103,7 +127,8 @@ class ReplicationLink(Frozen):
 class NetworkLink(Frozen):
     """An inter-site IP link and the cluster networks that it carries. ``route`` names a shared cable path.
 
-    ``open_ports`` lists the allowed ports and applies only if ``firewalled`` is set.
+    ``open_ports`` lists the allowed ports and applies only if ``firewalled`` is set. ``switches`` are those at its
+    ends ``a`` and ``b``; a link without them is reached from every switch of its sites.
     """
 
     id: IdText
@@ -117,6 +142,7 @@ class NetworkLink(Frozen):
     route: str = Field(default="", max_length=120)
     firewalled: bool = False
     open_ports: tuple[PortUse, ...] = ()
+    switches: tuple[()] | tuple[IdText, IdText] = ()
     cost: float | None = Field(default=None, ge=0, le=1e12)
     cost_per_year: float | None = Field(default=None, ge=0, le=1e12)
 

@@ -7,8 +7,9 @@ from pydantic import Field
 
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
-from designer.model.addresses import AddressText
+from designer.model.addresses import AddressText, Wwpns
 from designer.model.era import Era
+from designer.model.switch import Port, Teaming
 
 MOST_NODE_MIB = 1 << 42
 """The most memory a node can be given: 4 EiB, beyond every published limit."""
@@ -51,11 +52,16 @@ class CpuVendor(StrEnum):
 
 
 class Nic(Frozen):
-    """A node's network adapter or team on one cluster network; ``rate_mbit`` is the link speed."""
+    """A node's network adapter or team on one cluster network; ``rate_mbit`` is the link speed.
+
+    On a node with ports it is a virtual adapter on the team, unless ``port`` names a port outside the team. A teamed
+    ``port`` is the one that the virtual adapter prefers.
+    """
 
     network: IdText
     rate_mbit: int = Field(default=1000, ge=1, le=1_000_000)
     address: AddressText = ""
+    port: str = Field(default="", max_length=40)
 
 
 class Node(Frozen):
@@ -65,6 +71,7 @@ class Node(Frozen):
     (docs/model/memory.md). ``votes`` is the NodeWeight, 0 or 1. ``cost`` is the entered server price, without licences.
     ``cpu_year`` is the launch year of the CPU generation, which orders generations for live migration; None derives it
     from ``cpu_family``. ``drives`` of ``drive_gib`` each are the node's share of a Storage Spaces Direct pool.
+    ``wwpns`` are those of the host adapters, in order.
     """
 
     id: IdText
@@ -85,6 +92,9 @@ class Node(Frozen):
     drives: int = Field(default=0, ge=0, le=256)
     drive_gib: int = Field(default=3576, ge=1, le=1 << 20)
     nics: tuple[Nic, ...] = ()
+    ports: tuple[Port, ...] = Field(default=(), max_length=32)
+    teaming: Teaming = Teaming.SET
+    wwpns: Wwpns = ()
     votes: int = Field(default=1, ge=0, le=1)
     cluster_enabler_installed: bool = True
     virtual_switch: str = Field(default="External", max_length=80)
@@ -93,8 +103,17 @@ class Node(Frozen):
     cost: float | None = Field(default=None, ge=0, le=1e12)
 
     def without_addresses(self) -> "Node":
-        """Return a copy without IP addresses, as a template for other nodes."""
-        return self.evolve(nics=tuple(nic.evolve(address="") for nic in self.nics))
+        """Return a copy without IP addresses and WWPNs, as a template for other nodes."""
+        return self.evolve(nics=tuple(nic.evolve(address="") for nic in self.nics), wwpns=())
+
+    @property
+    def team(self) -> tuple[Port, ...]:
+        """The ports under the virtual switch."""
+        return tuple(port for port in self.ports if port.teamed)
+
+    def ports_of(self, nic: Nic) -> tuple[Port, ...]:
+        """Return the physical ports that can carry the adapter's traffic: its own, or else the team's."""
+        return tuple(port for port in self.ports if port.name == nic.port and not port.teamed) or self.team
 
     @property
     def kept_by_parent_mib(self) -> int:

@@ -23,9 +23,11 @@ from designer.model.policy import (
     Targets,
 )
 from designer.model.site import Site, SiteRole
+from designer.model.switch import NetworkLayout
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, VmMemory
 from designer.planning.auto_layout import arrange
+from designer.planning.network.layouts import with_network
 from designer.planning.sizing.hardware import NodeSize, hardware_of, node_sizes
 from designer.planning.sizing.packing import (
     USUAL_DISK_GIB,
@@ -79,7 +81,7 @@ class Blueprint:
     ``storage`` None gives each VM a LUN under a Cluster Enabler. With a product or a ``mix``, nodes are
     sized so that either site hosts all VMs, unless ``node_size`` says otherwise. ``mix`` replaces ``vm_memory_mib``.
     ``spread`` starts VMs at both sites. ``sizing.advice`` supplies bandwidth and latency, and checks the product's fit.
-    ``unconfigured`` leaves the Cluster Enabler to be installed.
+    ``unconfigured`` leaves the Cluster Enabler to be installed. ``network`` adds switches, ports and a second route.
     """
 
     primary: int
@@ -102,6 +104,7 @@ class Blueprint:
     node_size: NodeSize | None = None
     mix: VmMix | None = None
     unconfigured: bool = False
+    network: NetworkLayout | None = None
 
     @property
     def label(self) -> str:
@@ -124,6 +127,8 @@ def build(blueprint: Blueprint) -> Design:
     _check(blueprint)
     if blueprint.unconfigured:
         return unconfigured(build(replace(blueprint, unconfigured=False)))
+    if blueprint.network is not None:
+        return with_network(build(replace(blueprint, network=None)), blueprint.network)
     vms, groups = _workload(blueprint)
     nodes = _nodes(blueprint, vms)
     era_facts = facts(blueprint.era)

@@ -68,6 +68,9 @@ NETWORK_ROLE: dict[NetworkRole, Message] = {
     NetworkRole.LIVE_MIGRATION: msg_in("role of a network", "Live Migration"),
     NetworkRole.CSV: msg_in("role of a network", "CSV"),
     NetworkRole.MANAGEMENT: msg_in("role of a network", "management"),
+    NetworkRole.VM: msg_in("role of a network", "VMs"),
+    NetworkRole.STORAGE: msg_in("role of a network", "storage"),
+    NetworkRole.REPLICATION: msg_in("role of a network", "replication"),
 }
 PRIORITY: dict[StartPriority, Message] = {
     StartPriority.NONE: msg_in("start priority", "not started"),

@@ -15,6 +15,7 @@ from designer.model.products import product_named
 from designer.model.project import new_project
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
+from designer.model.switch import NetworkLayout
 from designer.persistence.codec import encode
 from designer.planning.advice import advised, check_fit, usual_choice, usual_witness
 from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_NODES_PER_SITE, MAX_VMS, Blueprint, WitnessPlace, build
@@ -127,6 +128,13 @@ def add_options(options: Options) -> None:
         read=one_of("--copies", "2", "3", "4"),
         about=msg("data copies in a Storage Spaces Direct pool"),
     )
+    layouts = tuple(NetworkLayout)
+    add(
+        "--network",
+        metavar="|".join(layouts),
+        read=one_of("--network", *layouts),
+        about=msg("add switches, teams, VLANs and a second route in this layout"),
+    )
     add("--spread", action="store_true", about=msg("start the VMs at both sites"))
     add("--unconfigured", action="store_true", about=msg("leave the Cluster Enabler to be installed and configured"))
     add("--force", action="store_true", about=msg("overwrite an existing file"))
@@ -180,6 +188,7 @@ def _blueprint(arguments: Namespace, console: Console) -> Blueprint:
         wording=default_names_in(console.translator),
         storage=storage,
         spread=arguments.spread,
+        network=None if arguments.network is None else NetworkLayout(arguments.network),
         mix=next((mix for mix in VM_MIXES if mix.id == arguments.mix), None),
     )
     if arguments.mix is not None and arguments.vm_memory_mib is not None:
