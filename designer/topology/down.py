@@ -10,14 +10,14 @@ _NONE: frozenset[str] = frozenset()
 
 Failure = Literal[
     "nodes", "arrays", "sites", "links", "fabrics", "paths", "nics", "vms",
-    "witness", "mediator", "drives", "unrebuilt", "stale", "pools",
+    "witness", "mediator", "drives", "unrebuilt", "stale", "pools", "switches",
 ]  # fmt: skip
 """The fields of :class:`Down` on which reachability depends."""
 
 
 @record
 class Down:
-    """The failed components: ids of nodes, arrays, sites (their local network), links, fabrics and paths.
+    """The failed components: ids of nodes, arrays, sites (their local network), links, switches, fabrics and paths.
 
     ``nics`` holds adapters as (node, network), and ``enablers`` nodes whose Cluster Enabler service is stopped. ``vms``
     names crashed guests, which are down for an instant only. ``swaps`` names LUNs whose R1/R2 swap fails although the
@@ -52,6 +52,7 @@ class Down:
     unrebuilt: frozenset[str] = _NONE
     stale: frozenset[str] = _NONE
     pools: frozenset[str] = _NONE
+    switches: frozenset[str] = _NONE
 
     def is_up(self, failure: Failure, element: Hashable = None) -> bool:
         """Whether the element is free of this failure. The witness and the mediator need no element."""

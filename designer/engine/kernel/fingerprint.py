@@ -78,6 +78,8 @@ def _digest_of(state: ClusterState, collections: list[_Collection]) -> str:
         whole.update(_canonical(("follows", state.follows)).encode())
     for pool_id in state.pools_offline:
         whole.update(f"{pool_id} offline".encode())
+    for switch_id in state.switches_down:
+        whole.update(f"{switch_id} down".encode())
     if state.first:
         whole.update(_canonical(("first", state.first)).encode())
     arbitration = (state.mediator_down, state.mediator_missed, state.witness_side, state.io_pauses)

@@ -530,7 +530,8 @@ class ClusterState:
 
     ``degraded`` names the degraded links, and ``silent`` those too degraded to carry heartbeats or replication.
     ``no_swap`` names pairs whose R1/R2 swap fails, and ``first`` sites that win a race for the witness.
-    ``pools_offline`` names the storage pools whose volumes the cluster has taken offline.
+    ``pools_offline`` names the storage pools whose volumes the cluster has taken offline, and ``switches_down`` the
+    failed switches.
 
     ``mediator_down``, ``mediator_missed`` and ``witness_side`` are as in ``Down``. ``io_pauses`` names the LUNs whose
     I/O is paused while their arrays arbitrate.
@@ -562,6 +563,7 @@ class ClusterState:
     io_pauses: tuple[str, ...] = ()
     follows: str = ""
     pools_offline: tuple[str, ...] = ()
+    switches_down: tuple[str, ...] = ()
 
     def node(self, node_id: str) -> NodeState:
         return next(node for node in self.nodes if node.id == node_id)

@@ -17,7 +17,7 @@ from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.storage.failover_table import CopyAge
 
-STORAGE_PATHS = frozenset({"nodes", "arrays", "fabrics", "sites", "links", "silent", "pools_offline"})
+STORAGE_PATHS = frozenset({"nodes", "arrays", "fabrics", "sites", "links", "silent", "pools_offline", "switches_down"})
 """The parts of the state that decide which arrays a node reaches."""
 
 _MIRRORED = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT, PairState.SYNC_IN_PROGRESS})

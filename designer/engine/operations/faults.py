@@ -131,6 +131,10 @@ def _change_components(context: EventContext, down: Down, trigger: PartTrigger) 
         sites=_changed(context.state.sites, down.sites, trigger),
         links=_changed(context.state.links, down.links, trigger),
     )
+    if down.switches:
+        before = frozenset(context.state.switches_down)
+        failed = before | down.switches if trigger is PartTrigger.FAIL else before - down.switches
+        context.set(switches_down=tuple(sorted(failed)))
     if down.mediator:
         context.set(mediator_down=trigger is PartTrigger.FAIL)
     witness = context.state.witness

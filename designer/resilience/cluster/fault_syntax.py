@@ -21,6 +21,7 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.products import mediator_of, product_of
 from designer.model.site import Site
+from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
 from designer.resilience.network.link_quality import Quality
@@ -66,6 +67,7 @@ class LossKind(StrEnum):
     RACE = "race"
     MEDIATOR = "mediator"
     DRIVE = "drive"
+    SWITCH = "switch"
 
 
 _WITHOUT_ID = frozenset({LossKind.WITNESS, LossKind.MEDIATOR})
@@ -137,6 +139,7 @@ _SUBJECTS: dict[LossKind, tuple[type, ...]] = {
     LossKind.SWAP: (LunPair,),
     LossKind.RACE: (Site,),
     LossKind.DRIVE: (Node,),
+    LossKind.SWITCH: (Switch,),
 }
 
 
@@ -157,6 +160,7 @@ _KIND_BY_ELEMENT: dict[type[Element], LossKind] = {
     NetworkLink: LossKind.LINK,
     SanLink: LossKind.LINK,
     WitnessPath: LossKind.LINK,
+    Switch: LossKind.SWITCH,
 }
 
 
@@ -289,6 +293,7 @@ _FORMS = (
     "site:ID",
     "link:ID",
     "link:ID~loss=PERCENT,latency=MS",
+    "switch:ID",
     "nic:NODE/NETWORK",
     "drive:NODE",
     "enabler:NODE",
@@ -363,6 +368,8 @@ def _components(design: Design, loss: Loss) -> Down:  # noqa: C901, PLR0911, PLR
             return Down() if loss.quality is not None else Down(links=ids.union(carried))
         case LossKind.NIC:
             return Down(nics=frozenset({_ends_of_adapter(loss)}))
+        case LossKind.SWITCH:
+            return Down(switches=ids)
         case LossKind.DRIVE:
             return Down(drives=ids, unrebuilt=ids)
         case LossKind.ENABLER:
@@ -441,7 +448,7 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
             return msg("node {name}", name=name)
         case LossKind.NODES:
             return msg("all nodes of {name}", name=name)
-        case LossKind.ARRAY | LossKind.SITE:
+        case LossKind.ARRAY | LossKind.SITE | LossKind.SWITCH:
             return msg("{name}", name=name)
         case LossKind.PATH:
             return msg("one host path of {name}", name=name)
