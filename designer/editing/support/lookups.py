@@ -16,6 +16,7 @@ from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.site import Site
+from designer.model.switch import Switch
 from designer.model.workload import ResourceGroup, VirtualMachine
 
 COLLECTION_TYPES: dict[str, type[Frozen]] = {
@@ -29,6 +30,7 @@ COLLECTION_TYPES: dict[str, type[Frozen]] = {
     "vms": VirtualMachine,
     "groups": ResourceGroup,
     "networks": Network,
+    "switches": Switch,
     "replication_links": ReplicationLink,
     "network_links": NetworkLink,
     "san_links": SanLink,

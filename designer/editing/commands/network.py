@@ -1,0 +1,40 @@
+"""The command that sets, changes or removes a design's network layout."""
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.support.lookups import in_design
+from designer.editing.support.removal import without
+from designer.editing.undo.command import MergeKey, refusing
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.switch import NetworkLayout
+from designer.planning.network.layouts import with_network
+
+
+@record
+class SetNetworkLayout:
+    """Cable every node by the layout. None removes the switches and ports, and keeps the networks and links."""
+
+    design_id: str
+    layout: NetworkLayout | None
+    words: DefaultNames = ENGLISH_NAMES
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return None
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Remove network layout") if self.layout is None else msg("Set network layout")
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        return in_design(project, self.design_id, self._changed)
+
+    def _changed(self, design: Design) -> Design:
+        if self.layout is not None:
+            return with_network(design, self.layout)
+        nodes = (node.evolve(ports=(), nics=tuple(nic.evolve(port="") for nic in node.nics)) for node in design.nodes)
+        links = tuple(link.evolve(switches=()) for link in design.network_links)
+        bare = design.evolve(network_layout=None, nodes=tuple(nodes), network_links=links)
+        return without(bare, tuple(switch.id for switch in design.switches))
