@@ -1,0 +1,65 @@
+"""What each switch port must be configured for, in no vendor's syntax."""
+
+from collections import defaultdict
+
+from designer.base.record import record
+from designer.model.design import Design
+from designer.model.link import Rdma
+from designer.planning.network.cables import Cable, CableUse, cables_of
+
+
+@record
+class PortNeeds:
+    """``vlans`` are tagged, and ``untagged`` are the networks without a VLAN. ``mtu`` is that of the IP packets."""
+
+    use: CableUse
+    rate_mbit: int
+    vlans: tuple[int, ...]
+    untagged: tuple[str, ...]
+    mtu: int
+    pfc: bool
+
+
+@record
+class SwitchPorts:
+    """The ports of a switch that have equal needs, in ascending order. ``peers`` are the elements cabled to them."""
+
+    switch: str
+    numbers: tuple[int, ...]
+    peers: tuple[str, ...]
+    needs: PortNeeds
+
+    @property
+    def ranges(self) -> str:
+        """The numbers with each run as a range, such as ``1–3, 7``."""
+        firsts = [number for number in self.numbers if number - 1 not in self.numbers]
+        lasts = [number for number in self.numbers if number + 1 not in self.numbers]
+        return ", ".join(str(a) if a == b else f"{a}–{b}" for a, b in zip(firsts, lasts, strict=True))
+
+
+def switch_ports(design: Design) -> tuple[SwitchPorts, ...]:
+    """Return the ports in use, switch by switch."""
+    found: dict[str, defaultdict[PortNeeds, dict[int, str]]] = {
+        switch.id: defaultdict(dict) for switch in design.switches
+    }
+    for cable in cables_of(design):
+        for near, far in ((cable.a, cable.b), (cable.b, cable.a)):
+            if near.element in found:
+                found[near.element][_needs(design, cable)][int(near.port)] = far.element
+    return tuple(
+        SwitchPorts(switch, tuple(sorted(peers)), tuple(dict.fromkeys(peers.values())), needs)
+        for switch, alike in found.items()
+        for needs, peers in sorted(alike.items(), key=lambda item: min(item[1]))
+    )
+
+
+def _needs(design: Design, cable: Cable) -> PortNeeds:
+    networks = [network for network in design.networks if network.id in cable.networks]
+    return PortNeeds(
+        use=cable.use,
+        rate_mbit=cable.rate_mbit,
+        vlans=tuple(sorted({network.vlan for network in networks if network.vlan is not None})),
+        untagged=tuple(network.id for network in networks if network.vlan is None),
+        mtu=max((network.mtu for network in networks), default=1500),
+        pfc=any(network.rdma is Rdma.ROCE for network in networks),
+    )
