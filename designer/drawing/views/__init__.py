@@ -1,0 +1,1 @@
+"""The network and storage views of a design, which lay themselves out."""

@@ -1,0 +1,127 @@
+"""What the network and storage views share: two site boxes side by side, and one card for equal nodes."""
+
+from collections.abc import Callable, Hashable, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from designer.base.record import record
+from designer.base.texts import Message, msg_n
+from designer.drawing.graphics.geometry import Curve, Point, Rect
+from designer.drawing.graphics.ink import Face, Role, Stroke
+from designer.drawing.graphics.lettering import Lettering, Style
+from designer.drawing.graphics.marks import Mark, card
+from designer.drawing.graphics.scene import SITE_Z, SceneItem, placed
+from designer.drawing.symbols import site as sites
+from designer.drawing.symbols.display_state import Condition, Health
+from designer.model.classes import Grouping
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.site import Site, SiteRole
+
+PAPER_WIDTH = 700.0
+"""The widest compact view whose text is still ``legibility.PAPER_TEXT`` on A4."""
+PADDING = 14.0
+HEAD = 44.0
+"""Height of a site's header."""
+RADIUS = 8.0
+SHEET_STEP = 3.0
+"""A stack of equal nodes has two more sheets, each this far to the right and down."""
+NAME = Style(13, Face.SEMIBOLD)
+PLAIN = Style(11)
+DIM = Style(11, role=Role.DIM)
+SIDE_ROLES = (Role.PRIMARY, Role.THIRD)
+"""The colours of the A and B side: switches, routes and fabrics."""
+_MOST_CARDS = 3
+
+
+@record
+class NodeSet:
+    """One node, or equal nodes that share a card. ``is_run`` means that no other node comes between them."""
+
+    nodes: tuple[Node, ...]
+    is_run: bool = True
+
+    @property
+    def first(self) -> Node:
+        return self.nodes[0]
+
+    @property
+    def name(self) -> str:
+        """``P1``, ``P1, P2``, ``P1–P16``, or ``P1 … P16`` if some between them are left out."""
+        names = [node.name for node in self.nodes]
+        if not names[2:]:
+            return ", ".join(names)
+        return f"{names[0]}{'–' if self.is_run else ' … '}{names[-1]}"
+
+    @property
+    def count(self) -> Message | None:
+        """``16 nodes``; None for a single one."""
+        return msg_n("{n} node", "{n} nodes", len(self.nodes)) if self.nodes[1:] else None
+
+
+@dataclass(frozen=True)
+class Frame:
+    """The input of a view. ``is_compact`` asks for ``PAPER_WIDTH`` or less, with all equal nodes drawn once."""
+
+    design: Design
+    lettering: Lettering
+    condition: Condition
+    is_compact: bool = False
+
+    @cached_property
+    def sites(self) -> tuple[Site, ...]:
+        """The sites that can hold nodes, the primary one first."""
+        own = (site for site in self.design.sites if site.role is not SiteRole.THIRD or self.design.nodes_in(site.id))
+        return tuple(sorted(own, key=lambda site: list(SiteRole).index(site.role)))
+
+    def is_down(self, element_id: str) -> bool:
+        return self.condition.health_of(element_id) is Health.DOWN
+
+    def node_sets(self, site: Site, key: Callable[[Node], Hashable] | None = None) -> tuple[NodeSet, ...]:
+        """Return the site's cards. Nodes share one if their health and ``key`` (by default their class) are equal."""
+        nodes = self.design.nodes_in(site.id)
+        if len(nodes) <= _MOST_CARDS and not self.is_compact:
+            return tuple(NodeSet((node,)) for node in nodes)
+        make = key or (lambda node: self.design.classes.nodes.of[node.id])
+        equal = Grouping.by_key((node.id, (make(node), self.condition.health_of(node.id))) for node in nodes)
+        place = {node.id: at for at, node in enumerate(nodes)}
+        return tuple(
+            NodeSet(tuple(nodes[place[one]] for one in ids), place[ids[-1]] - place[ids[0]] < len(ids))
+            for ids in equal.members.values()
+        )
+
+    def site_item(self, site: Site, rect: Rect) -> SceneItem:
+        """Build a site's box."""
+        nodes = self.design.nodes_in(site.id)
+        is_lost = nodes and all(self.is_down(one.id) for one in (*nodes, *self.design.arrays_in(site.id)))
+        health = Health.DOWN if is_lost else self.condition.health_of(site.id)
+        look = sites.SiteLook(site.name, site.place, site.role, rect.width, rect.height, 0, 0, 0, health)
+        marks, hint = sites.site_container(look, self.lettering), sites.title_text(site.name, site.place)
+        return placed(site.id, marks, rect, sites.RADIUS, z=SITE_Z, hint=hint, title=site.name)
+
+    def panel(self, element_id: str, width: float, height: float, role: Role = Role.LINE) -> Mark:
+        """Draw an element's empty card at the origin; that of a failed one is tinted and dashed."""
+        box = Rect(0, 0, width, height)
+        if self.is_down(element_id):
+            return card(box, RADIUS, Role.FAILED_TINT, Stroke(Role.FAILED, 1.6, (6.0, 3.0)))
+        return card(box, RADIUS, Role.PANEL, Stroke(role))
+
+    def node_item(self, nodes: NodeSet, rect: Rect, content: Sequence[Mark]) -> SceneItem:
+        """Build a card around ``content``, whose origin is its corner. A stack selects its first node."""
+        first = nodes.first
+        steps = (2 * SHEET_STEP, SHEET_STEP) if nodes.count else ()
+        sheets = (card(Rect(at, at, rect.width, rect.height), RADIUS, Role.PANEL, Stroke(Role.LINE)) for at in steps)
+        marks = (*sheets, self.panel(first.id, rect.width, rect.height), *content)
+        item = placed(first.id, marks, rect, RADIUS, hint=", ".join(one.name for one in nodes.nodes), title=nodes.name)
+        return replace(
+            item,
+            bounds=item.bounds.united(item.bounds.moved(*(steps[:1] or (0.0,)) * 2)),
+            members=tuple(node.id for node in nodes.nodes[1:]),
+            is_alarming=self.is_down(first.id),
+        )
+
+
+def cable_curve(start: Point, end: Point) -> Curve:
+    """Return an S-curve that leaves and arrives vertically."""
+    middle = (start.y + end.y) / 2
+    return Curve("MC", (*start, start.x, middle, end.x, middle, *end))

@@ -1,0 +1,41 @@
+"""The views of a design, and the entry point that composes any of them."""
+
+from enum import StrEnum
+
+from designer.base.texts import Translator
+from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions, compose
+from designer.drawing.graphics.lettering import Lettering
+from designer.drawing.graphics.ruler import TextRuler
+from designer.drawing.graphics.scene import Scene, ordered
+from designer.drawing.symbols.display_state import AS_DESIGNED, Condition
+from designer.drawing.views.frame import Frame
+from designer.drawing.views.network import network_items
+from designer.model.design import Design
+
+
+class View(StrEnum):
+    OVERVIEW = "overview"
+    NETWORK = "network"
+    STORAGE = "storage"
+
+
+_ITEMS = {View.NETWORK: network_items}
+
+
+def compose_view(
+    design: Design,
+    view: View,
+    ruler: TextRuler,
+    translator: Translator,
+    *,
+    options: PictureOptions = DEFAULT_OPTIONS,
+    condition: Condition = AS_DESIGNED,
+) -> Scene:
+    """Build the scene of a view. Its items select the same elements as those of the overview.
+
+    The network and storage views do not enlarge their text for ``options.least_text``: they become compact.
+    """
+    if view is View.OVERVIEW:
+        return compose(design, ruler, translator, options=options, condition=condition)
+    lettering = Lettering(ruler, translator, options.least_text)
+    return ordered(_ITEMS[view](Frame(design, lettering.unweighted(), condition, is_compact=lettering.is_brief)))
