@@ -8,7 +8,8 @@ from pathlib import Path
 from designer.model.array import ReplicationTechnology
 from designer.model.storage import catalogue
 from designer.model.storage.product import StorageProduct
-from designer.runbook.products.vendor_commands import ARRAY_COMMANDS, TOOLS
+from designer.runbook.products.vendor_commands import ARRAY_COMMANDS
+from designer.runbook.tools import TOOLS
 
 PACKAGE = Path(__file__).resolve().parents[2] / "designer"
 EXEMPT = (

@@ -17,7 +17,6 @@ from designer.runbook.procedures.volume_owners import is_site_aware, place_volum
 from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.storage import Mirrors
-from designer.runbook.products.vendor_commands import Tool
 from designer.runbook.provisioning import disks, groups, hosts, networks
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.provisioning.migration_options import migration_steps
@@ -28,6 +27,7 @@ from designer.runbook.provisioning.vms import vm_steps
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import EVERY_NODE, AcceptanceTest, Command, Procedure, Role, Step
 from designer.runbook.timing.rehearsal import Moves, SitePair
+from designer.runbook.tools import Tool
 from designer.storage.selection import array_pairs, mirrored_volumes, replica_volumes
 
 PRODUCT_NAMES = {EnablerProduct.SRDF_CE: "SRDF/CE", EnablerProduct.MIRRORVIEW_CE: "MirrorView/CE"}

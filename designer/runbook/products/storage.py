@@ -14,9 +14,10 @@ from designer.model.design import Design
 from designer.model.products import product_for, product_of, words_of
 from designer.runbook.cmdlets import MOST_LINES, for_each
 from designer.runbook.dialect import Dialect
-from designer.runbook.products.vendor_commands import TOOLS, ArrayCommands, Instruction, Tool, commands_of, filled
+from designer.runbook.products.vendor_commands import ArrayCommands, Instruction, commands_of, filled
 from designer.runbook.quoting import comment, is_plain, quoted
 from designer.runbook.steps import ANY_NODE, Command
+from designer.runbook.tools import TOOLS, Tool
 from designer.storage.lookup import kind_of
 
 

@@ -3,23 +3,11 @@
 A command is listed only if the vendor's documentation or source shows it. Everything else is a checklist item.
 """
 
-from enum import Enum, StrEnum, auto
+from enum import Enum, auto
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.runbook.quoting import quoted
-
-
-class Tool(StrEnum):
-    """The command set of a replication product; ``OTHER`` has only what :data:`ARRAY_COMMANDS` lists."""
-
-    MIRRORVIEW = "MirrorView"
-    SRDF = "SRDF"
-    STORAGE_REPLICA = "Storage Replica"
-    OTHER = "other"
-
-
-TOOLS = {"mirrorview-ce": Tool.MIRRORVIEW, "srdf-ce": Tool.SRDF, "storage-replica": Tool.STORAGE_REPLICA}
 
 
 class Side(Enum):

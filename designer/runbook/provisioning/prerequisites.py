@@ -16,9 +16,9 @@ from designer.model.reference.limits import PORTS
 from designer.model.witness import WitnessKind
 from designer.resilience.network.ports import needed_ports, smb_direct_note
 from designer.runbook.dialect import Dialect
-from designer.runbook.products.vendor_commands import TOOLS, Tool
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, Role, Step
+from designer.runbook.tools import TOOLS, Tool
 from designer.storage.lookup import kind_of
 from designer.storage.selection import array_volumes
 

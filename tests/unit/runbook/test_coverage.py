@@ -204,6 +204,10 @@ NO_SETTING: dict[str, str] = {
     "ReplicationLink.safety_percent ReplicationLink.utilisation_percent ReplicationLink.compression",
     "is a state at the start of a simulation, or a result": "LunPair.state LunPair.stale_s ClusterSettings.validation",
     "records a choice that a cluster cannot have, which the rules report": "LunPair.disk_type Witness.disk_csv",
+    "describes a storage product that the catalogue lacks": "ClusterSettings.generic_arrays",
+    "belongs to the physical network, which Build does not set up yet": "Design.switches Design.network_layout "
+    "Node.ports Node.teaming Node.wwpns Nic.port Network.vlan Network.mtu Network.rdma NetworkLink.switches "
+    "Array.host_ports Array.wwpns",
     "is a fact about the CPU model or the clients": "Node.cpu_year AccessPoint.clients_try_all_addresses",
 }
 """Fields by the reason why no cluster has them as a setting. A listed field covers everything below it."""
