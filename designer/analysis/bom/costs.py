@@ -11,6 +11,7 @@ from designer.model.project_data.prices import NO_PRICES, Price, PriceList
 _GROUP_NAMES = {
     PartGroup.SERVERS: msg("servers"),
     PartGroup.ARRAYS: msg("arrays"),
+    PartGroup.SWITCHES: msg("switches"),
     PartGroup.LINKS: msg("links"),
     PartGroup.LICENCES: msg("licences"),
     PartGroup.OTHER: msg("other costs"),

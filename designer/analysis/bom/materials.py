@@ -11,8 +11,9 @@ from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.site import Site
+from designer.model.switch import Switch
 
-_Part = TypeVar("_Part", Node, Array, ReplicationLink | NetworkLink)
+_Part = TypeVar("_Part", Node, Array, Switch, ReplicationLink | NetworkLink)
 
 
 @record
@@ -43,7 +44,7 @@ def servers(design: Design) -> tuple[Lot[Node], ...]:
 
     def made_of(node: Node) -> Hashable:
         processors = node.cpu_vendor, node.cpu_family, node.sockets, node.cores_per_socket, node.threads_per_core
-        adapters = node.hbas, node.hba_rate_mbit, tuple(sorted(nic.rate_mbit for nic in node.nics))
+        adapters = node.hbas, node.hba_rate_mbit, ethernet_rates(node)
         return (
             processors,
             node.memory_mib,
@@ -55,6 +56,16 @@ def servers(design: Design) -> tuple[Lot[Node], ...]:
         )
 
     return _lots(design.nodes, made_of)
+
+
+def ethernet_rates(node: Node) -> tuple[int, ...]:
+    """Return the speeds of the node's physical ports in Mbit/s, ascending. Without ports, each adapter is one."""
+    return tuple(sorted([port.rate_mbit for port in node.ports] or [nic.rate_mbit for nic in node.nics]))
+
+
+def switches(design: Design) -> tuple[Lot[Switch], ...]:
+    """Group the switches by port count and priority flow control."""
+    return _lots(design.switches, lambda switch: (switch.ports, switch.pfc, switch.cost))
 
 
 def arrays(design: Design) -> tuple[Lot[Array], ...]:

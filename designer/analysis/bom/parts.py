@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from enum import StrEnum
 
 from designer.analysis.bom.licences import licence_counts, unit_name
-from designer.analysis.bom.materials import arrays, fabric_sites, lines, servers
+from designer.analysis.bom.materials import arrays, ethernet_rates, fabric_sites, lines, servers, switches
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
@@ -15,6 +15,7 @@ from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.model.project_data.prices import NO_PRICE, Price
 from designer.model.site import SiteRole
+from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
 
 FABRIC, MEDIATOR, OTHER = "fabric", "mediator", "other"
@@ -25,6 +26,7 @@ class PartGroup(StrEnum):
 
     SERVERS = "servers"
     ARRAYS = "arrays"
+    SWITCHES = "switches"
     LINKS = "links"
     LICENCES = "licences"
     OTHER = "other"
@@ -48,20 +50,19 @@ class Part:
 
     @property
     def needs_price(self) -> bool:
-        """Whether a total is incomplete without it. Fabrics, a witness and a mediator often exist already."""
-        return self.group is not PartGroup.OTHER
+        """Whether a total is incomplete without it. Switches, fabrics and the third site often exist already."""
+        return self.group not in {PartGroup.SWITCHES, PartGroup.OTHER}
 
 
 def parts_of(design: Design) -> tuple[Part, ...]:
     """Return the design's parts in the order of their groups."""
-    return (*_servers(design), *_arrays(design), *_links(design), *_licences(design), *_others(design))
+    return tuple(part for group in (_servers, _arrays, _switches, _links, _licences, _others) for part in group(design))
 
 
 def server_text(node: Node) -> Message:
     """Describe a server by its CPUs, memory and adapters."""
     adapters = [msg("{n} × HBA {rate}", n=node.hbas, rate=rate_text(node.hba_rate_mbit))] if node.hbas else []
-    rates = Counter(nic.rate_mbit for nic in node.nics)
-    adapters += [msg("{n} × NIC {rate}", n=rates[rate], rate=rate_text(rate)) for rate in sorted(rates, reverse=True)]
+    adapters += _network_adapters(node)
     return msg(
         "Server with {sockets} × {cores} cores ({family}), {memory}, {adapters}",
         sockets=node.sockets,
@@ -72,16 +73,33 @@ def server_text(node: Node) -> Message:
     )
 
 
+def switch_text(switch: Switch) -> Message:
+    return _listed(
+        msg_n("Ethernet switch with {n} port", "Ethernet switch with {n} ports", switch.ports),
+        msg("with PFC and ETS") if switch.pfc else None,
+    )
+
+
 def witness_text(witness: Witness) -> Message | None:
     """Name what the witness needs; None for a disk, which is part of an array."""
-    return {WitnessKind.CLOUD: msg("Cloud witness"), WitnessKind.FILE_SHARE: msg("File share witness")}.get(
-        witness.kind
-    )
+    return {
+        WitnessKind.CLOUD: msg("Cloud witness: Azure storage account"),
+        WitnessKind.FILE_SHARE: msg("File share witness: share on a file server"),
+    }.get(witness.kind)
 
 
 def licence_sum_kind(design: Design) -> str:
     """Return the kind of the part that stands for all the design's licences."""
     return _kind("all-licences", design.id)
+
+
+def _network_adapters(node: Node) -> Iterator[Message]:
+    """Count the cards by their ports, the fastest first."""
+    cards = Counter((port.card, port.rate_mbit) for port in node.ports)
+    kinds = Counter([(rate, ports) for (_, rate), ports in cards.items()] or [(nic.rate_mbit, 1) for nic in node.nics])
+    for (rate, ports), count in sorted(kinds.items(), reverse=True):
+        card = msg("{n} × NIC {rate}", n=count, rate=rate_text(rate))
+        yield card if ports == 1 else msg_n("{card} with {n} port", "{card} with {n} ports", ports, card=card)
 
 
 def _listed(whole: Message, *details: Message | None) -> Message:
@@ -101,7 +119,7 @@ def _servers(design: Design) -> Iterator[Part]:
         node = lot.example
         processors = node.cpu_family, f"{node.sockets}x{node.cores_per_socket}"
         hbas = f"{node.hbas}x{node.hba_rate_mbit}" if node.hbas else None
-        nics = "+".join(map(str, sorted(nic.rate_mbit for nic in node.nics)))
+        nics = "+".join(map(str, ethernet_rates(node)))
         title, drives = server_text(node), None
         if node.drives and design.pools:
             drives = f"{node.drives}x{node.drive_gib}"
@@ -123,6 +141,13 @@ def _array_text(array: Array) -> Message:
         msg_n("{n} storage processor", "{n} storage processors", array.storage_processors),
         None if array.usable_gib is None else msg("{size} usable", size=memory_text(array.usable_gib * MIB_PER_GIB)),
     )
+
+
+def _switches(design: Design) -> Iterator[Part]:
+    for lot in switches(design):
+        switch = lot.example
+        kind = _kind("switch", switch.ports, "pfc" if switch.pfc else None)
+        yield Part(kind, PartGroup.SWITCHES, switch_text(switch), len(lot.parts), lot.ids, Price(once=switch.cost))
 
 
 def _links(design: Design) -> Iterator[Part]:
@@ -168,4 +193,6 @@ def _others(design: Design) -> Iterator[Part]:
         yield Part(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1)
     if (witness := design.witness) is not None and (title := witness_text(witness)) is not None:
         yield Part(_kind("witness", witness.kind.value), PartGroup.OTHER, title, 1, (witness.id,))
+    if paths := tuple(path.id for path in design.witness_paths):
+        yield Part("witness-link", PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
     yield Part(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")

@@ -106,7 +106,7 @@ def _with_stored(design: Design, place: StoredPrice, amount: float | None) -> De
             cluster=design.cluster.evolve(costs=design.cluster.costs.evolve(**{place.setting: amount}))
         )
     once, both = {"cost": None}, {"cost": None, "cost_per_year": None}
-    cleared = {"nodes": once, "arrays": once, "replication_links": both, "network_links": both}
+    cleared = {"nodes": once, "arrays": once, "switches": once, "replication_links": both, "network_links": both}
     return design.evolve(
         **{
             name: tuple(part.evolve(**fields) if part.id in place.elements else part for part in getattr(design, name))

@@ -5,18 +5,36 @@ from collections.abc import Iterable, Iterator
 
 from designer.analysis.bom.costs import CostFigure, costs, missing_prices, money_text
 from designer.analysis.bom.licences import licence_counts
-from designer.analysis.bom.materials import arrays, drives, fabric_sites, lines, mediator_host, needed_gib, servers
-from designer.analysis.bom.parts import FABRIC, MEDIATOR, OTHER, licence_sum_kind, server_text, witness_text
+from designer.analysis.bom.materials import (
+    arrays,
+    drives,
+    fabric_sites,
+    lines,
+    mediator_host,
+    needed_gib,
+    servers,
+    switches,
+)
+from designer.analysis.bom.parts import (
+    FABRIC,
+    MEDIATOR,
+    OTHER,
+    licence_sum_kind,
+    server_text,
+    switch_text,
+    witness_text,
+)
 from designer.analysis.figures.replication_link import paths_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import memory_text, rate_text
 from designer.model.array import Array, model_name
 from designer.model.design import Design
-from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.model.node import Node
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.site import Site
+from designer.model.switch import Switch
 from designer.model.workload import WorkloadKind
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
@@ -35,7 +53,7 @@ class _Item:
 
 
 def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) -> Section | None:
-    """Servers, arrays, fabrics, links and licences; None if the variant has no nodes and no arrays."""
+    """Servers, arrays, fabrics, switches, links and licences; None if the variant has no nodes and no arrays."""
     design = studied.design
     if not design.nodes and not design.arrays:
         return None
@@ -43,7 +61,8 @@ def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) ->
     groups = (
         (msg("Servers"), (*_servers(design), *_witness(design))),
         (msg("Storage"), (*_arrays(design), *_fabrics(design), *_drives(design), *_mediator(design))),
-        (msg("Links"), tuple(_links(design))),
+        (msg("Switches"), tuple(_switches(design))),
+        (msg("Links"), (*_links(design), *_witness_links(design))),
         (msg("Licences"), tuple(_licences(design))),
         (msg("Other costs"), () if _amount(cost, OTHER) is None else (_Item(0, msg("Lump sum"), "", OTHER),)),
     )
@@ -62,7 +81,9 @@ def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) ->
 
 def _note(design: Design, cost: CostFigure | None) -> Message:
     return sentences(
-        msg("Racks, cabling, network switches and guest licences are not included."),
+        msg("Racks, cables, transceivers, core switches and guest licences are not included.")
+        if design.switches
+        else msg("Racks, cabling, network switches and guest licences are not included."),
         msg("SQL Server licences are not included either; the client provides them.")
         if any(role.kind is WorkloadKind.SQL_SERVER for role in design.vms)
         else None,
@@ -135,6 +156,16 @@ def _fabrics(design: Design) -> Iterator[_Item]:
         yield _Item(sum(site.fabrics for site in sites), msg("Storage fabric"), msg("{places}", places=where), FABRIC)
 
 
+def _switches(design: Design) -> Iterator[_Item]:
+    for lot in switches(design):
+        yield _Item(len(lot.parts), switch_text(lot.example), _places(design, lot.parts), lot.example.id)
+
+
+def _witness_links(design: Design) -> Iterator[_Item]:
+    if paths := design.witness_paths:
+        yield _Item(len(paths), msg("Link to the witness"), _places(design, paths), paths[0].id)
+
+
 def _links(design: Design) -> Iterator[_Item]:
     for lot in lines(design):
         link = lot.example
@@ -166,7 +197,7 @@ def _licences(design: Design) -> Iterator[_Item]:
         yield _Item(0, msg("All licences"), "", licence_sum_kind(design))
 
 
-def _places(design: Design, parts: Iterable[Node | Array]) -> Message:
+def _places(design: Design, parts: Iterable[Node | Array | Switch | WitnessPath]) -> Message:
     sites = Counter(part.site for part in parts)
     places = tuple(msg("{n}\u00a0×\u00a0{site}", n=n, site=_place_of(design, site)) for site, n in sites.items())
     return msg("{places}", places=places)

@@ -2,11 +2,13 @@
 
 from designer.analysis.bom.costs import costs
 from designer.analysis.bom.price_rows import PriceRow, price_rows
+from designer.base.texts import ENGLISH
 from designer.comparison.sweep import evaluate_shape, sweep_of
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.project_data.prices import Price
+from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.reshape import Shape
 from tests.support.designs import changed_all, with_settings
@@ -106,3 +108,27 @@ def test_a_sum_for_all_licences_stands_in_for_the_unit_prices_until_it_is_delete
     project = enter(enter(stored(), "all-licences", None), "licence/Windows", 100.0)
 
     assert totals(project) == [40_000 + 48 * 100, 61_000]
+
+
+def cabled(layout: NetworkLayout) -> Project:
+    return Project(designs=(build(Blueprint(2, 2, era=Era.W2022, network=layout)),))
+
+
+def test_switches_and_the_links_to_the_witness_count_in_the_total():
+    project = enter(enter(cabled(NetworkLayout.CONVERGED), "switch", 5000.0), "witness-link", 300.0)
+
+    assert totals(project) == [4 * 5000 + 2 * 300]
+    assert row(project, "network-link").counts == (2,)
+
+
+def test_a_listed_price_replaces_the_one_stored_on_a_switch():
+    design = changed_all(cabled(NetworkLayout.CONVERGED).designs[0], "switches", cost=1.0)
+
+    assert totals(enter(Project(designs=(design,)), "switch", 5000.0)) == [4 * 5000]
+
+
+def test_a_server_is_bought_with_its_physical_ports_and_not_its_virtual_adapters():
+    converged, separate = (row(cabled(layout), "server") for layout in list(NetworkLayout)[:2])
+
+    assert converged.kind.endswith("/25000+25000/")
+    assert ENGLISH.render(separate.title).endswith("2 × NIC 25\u00a0Gbit/s with 2 ports")
