@@ -9,7 +9,7 @@ from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.project_data.prices import Price
 from designer.model.switch import NetworkLayout
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from tests.support.designs import changed_all, with_settings
 
@@ -111,7 +111,7 @@ def test_a_sum_for_all_licences_stands_in_for_the_unit_prices_until_it_is_delete
 
 
 def cabled(layout: NetworkLayout) -> Project:
-    return Project(designs=(build(Blueprint(2, 2, era=Era.W2022, network=layout)),))
+    return Project(designs=(build(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2022, network=layout)),))
 
 
 def test_switches_and_the_links_to_the_witness_count_in_the_total():
