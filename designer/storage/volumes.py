@@ -1,7 +1,9 @@
 """Questions about several volumes at once, each of which its own kind answers."""
 
+from collections import Counter
 from collections.abc import Iterable
 
+from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.storage.access import replication_up
 from designer.storage.lookup import kind_of
@@ -27,6 +29,22 @@ def leaves_volumes_behind(design: Design, lun_ids: Iterable[str]) -> bool:
 def needs_cluster(design: Design, lun_ids: Iterable[str]) -> bool:
     """Whether one of these volumes lies on the nodes' drives, and so goes offline without cluster quorum."""
     return any(not kind_of(design, lun).has_arrays for lun in map(design.lun, lun_ids))
+
+
+def owner_site(design: Design, lun: LunPair) -> str | None:
+    """Return the site whose nodes normally own a CSV; None in a pool over two racks, where any node may.
+
+    That is the site of its source. If both arrays serve it, it is the site that runs most of its VMs, and in a tie
+    that of the preferred array.
+    """
+    kind = kind_of(design, lun)
+    if kind.spans_racks:
+        return None
+    source = design.site_of(lun.writable_array)
+    if kind.has_one_source:
+        return source
+    vms = Counter(design.node(vm.node).site for vm in design.vms if lun.id in vm.luns)
+    return max((source, *vms), key=lambda site_id: vms[site_id])
 
 
 def is_data_lost(design: Design, down: Down, lun_ids: Iterable[str]) -> bool:

@@ -9,12 +9,12 @@ from designer.cli.console import Console
 from designer.cli.pictures import add_theme_option, unknown_format
 from designer.cli.projects import add_project_options, open_design, refuse_onto_input, write_output
 from designer.cli.scenario import add_scenario_options, has_scenario_options, scenario_from
-from designer.cli.usage import Options, UsageError, number, whole
-from designer.drawing.diagram.compose import compose
+from designer.cli.usage import Options, UsageError, number, one_of, whole
 from designer.drawing.graphics.ink import PALETTES
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.overlay import moment_scene
+from designer.drawing.views.view import View, compose_view
 from designer.engine.run import run as run_scenario
 from designer.film.film import Film
 from designer.report.diagram.files import DIAGRAM_KINDS, diagram
@@ -29,6 +29,13 @@ def add_options(options: Options) -> None:
     add_project_options(options)
     options.option(
         "-o", "--output", metavar="OUT.svg|.png|.pdf|.drawio|.graphml", required=True, about=msg("output file")
+    )
+    options.option(
+        "--view",
+        metavar="|".join(View),
+        default=View.OVERVIEW,
+        read=one_of("--view", *View),
+        about=msg("view to draw (default: overview)"),
     )
     add_theme_option(options)
     options.option(
@@ -55,8 +62,15 @@ def run(arguments: Namespace, console: Console) -> int:
 
 def _content(arguments: Namespace, console: Console, ruler: TextRuler) -> bytes:
     ending = PurePath(arguments.output).suffix.lower().removeprefix(".")
+    is_snapshot = arguments.at is not None or arguments.step is not None or has_scenario_options(arguments)
+    if arguments.view != View.OVERVIEW:
+        if ending in DIAGRAM_KINDS:
+            message = msg("The network and storage views can only be exported as .svg, .png or .pdf.")
+            raise UsageError("view-as-diagram", message)
+        if is_snapshot:
+            raise UsageError("view-and-moment", msg("A simulation snapshot shows the overview; omit --view."))
     if ending in DIAGRAM_KINDS:
-        if arguments.at is not None or arguments.step is not None or has_scenario_options(arguments):
+        if is_snapshot:
             raise UsageError(
                 "moment-as-diagram", msg("A simulation snapshot can only be exported as .svg, .png or .pdf.")
             )
@@ -97,7 +111,7 @@ def _scene(arguments: Namespace, console: Console, ruler: TextRuler) -> tuple[Sc
             msg("A snapshot requires both --at SECONDS (or --step N) and a scenario, such as --migrate VM --to NODE."),
         )
     if not wanted:
-        return compose(design, ruler, console.translator), design.label
+        return compose_view(design, View(arguments.view), ruler, console.translator), design.label
     timeline = run_scenario(design, scenario_from(arguments, project, design))
     time_us = microseconds(arguments.at)
     return moment_scene(design, timeline, time_us, ruler=ruler, translator=console.translator), design.label

@@ -24,7 +24,7 @@ class SceneItem:
     overlapping cards never interleave. ``title`` is the name shown when zoomed out. ``is_alarming`` flags a failure or
     an error, which stays visible at any zoom. ``to_nodes`` are a LAN's marks from the edge of a site to its nodes.
     ``ends`` are the two cards of a line that does not follow from a link's own ends, such as a mediator's path.
-    ``members`` are the ids of the nodes that a group's card stands for.
+    ``members`` are the ids of the elements that a shared card or line stands for.
     """
 
     key: str
@@ -76,7 +76,7 @@ class Scene:
     def _by_element(self) -> dict[str, list[SceneItem]]:
         found: dict[str, list[SceneItem]] = {}
         for item in self.items:
-            for element_id in (item.element_id, *item.members):
+            for element_id in dict.fromkeys((item.element_id, *item.members)):
                 found.setdefault(element_id, []).append(item)
         return found
 

@@ -88,9 +88,8 @@ def _key_of(design: Design, scene: Scene, subject: str) -> str | None:
         return label if item.is_line and label in scene.by_key else subject
     if isinstance(element, ResourceGroup):
         return _key_of(design, scene, element.vm)
-    if isinstance(element, LunPair):
-        return element.r1.array
-    return next((group.key for group in scene.items_of(subject) if group.members), None)
+    store = element.r1.array if isinstance(element, LunPair) else None
+    return next((group.key for group in scene.items_of(subject) if group.members), store)
 
 
 def _badge(key: str, findings: Sequence[FindingLike]) -> Badge:

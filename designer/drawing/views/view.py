@@ -10,6 +10,7 @@ from designer.drawing.graphics.scene import Scene, ordered
 from designer.drawing.symbols.display_state import AS_DESIGNED, Condition
 from designer.drawing.views.frame import Frame
 from designer.drawing.views.network import network_items
+from designer.drawing.views.storage import storage_items
 from designer.model.design import Design
 
 
@@ -19,7 +20,7 @@ class View(StrEnum):
     STORAGE = "storage"
 
 
-_ITEMS = {View.NETWORK: network_items}
+_ITEMS = {View.NETWORK: network_items, View.STORAGE: storage_items}
 
 
 def compose_view(

@@ -3,7 +3,6 @@
 In a site-aware cluster, Windows migrates a VM to the site that owns its CSV, whatever the preferred site (S46, S140).
 """
 
-from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from designer.base.texts import Message, msg
@@ -16,6 +15,7 @@ from designer.runbook.steps import Step
 from designer.runbook.timing.rehearsal import Move
 from designer.storage.lookup import spans_racks
 from designer.storage.selection import mirrored_volumes
+from designer.storage.volumes import owner_site
 
 _SOURCES = ("S46", "S140")
 
@@ -34,7 +34,7 @@ def place_volumes(design: Design, dialect: Dialect) -> Iterator[Step]:
 
 def return_volumes(design: Design, dialect: Dialect, site: Site) -> Iterator[Step]:
     """Yield the step that moves the CSVs that belong at the site there."""
-    volumes = [lun for lun in _volumes(design) if _usual_site(design, lun) == site.id]
+    volumes = [lun for lun in _volumes(design) if owner_site(design, lun) == site.id]
     used = {lun.id for lun in volumes}
     away = tuple(vm.name for vm in design.vms if used.intersection(vm.luns) and design.node(vm.node).site != site.id)
     yield from _step(design, dialect, volumes, site, away=away)
@@ -48,13 +48,6 @@ def evacuate_volumes(design: Design, dialect: Dialect, moves: Iterable[Move], to
 
 def _volumes(design: Design) -> list[LunPair]:
     return [lun for lun in mirrored_volumes(design) if lun.csv]
-
-
-def _usual_site(design: Design, lun: LunPair) -> str:
-    """Return the site that runs most of the volume's VMs; in a tie, that of its preferred array."""
-    preferred = design.site_of(lun.writable_array)
-    vms = Counter(design.node(vm.node).site for vm in design.vms if lun.id in vm.luns)
-    return max((preferred, *vms), key=lambda site_id: vms[site_id])
 
 
 def _step(

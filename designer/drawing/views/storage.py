@@ -1,0 +1,270 @@
+"""The storage view: below each site's nodes and fabrics its stores, with the two copies of a volume side by side."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import zip_longest
+
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import rate_text
+from designer.drawing.diagram.placement import sites_of_pool
+from designer.drawing.diagram.storage_links import path_key
+from designer.drawing.graphics.geometry import Point, Rect, polyline, rectangle, rounded_polyline
+from designer.drawing.graphics.ink import Face, Role, Stroke
+from designer.drawing.graphics.lettering import Style
+from designer.drawing.graphics.marks import Mark, bounds_of, card
+from designer.drawing.graphics.scene import LABEL_Z, SYMBOL_Z, SceneItem, placed
+from designer.drawing.symbols.link import CORNER, LinkKind, directed, stroke_of
+from designer.drawing.symbols.pill import label, label_style
+from designer.drawing.symbols.witness import mediator_card
+from designer.drawing.views.frame import DIM, NAME, PADDING, PAPER_WIDTH, RADIUS, Frame
+from designer.drawing.views.host_paths import HostPaths, line_item
+from designer.drawing.views.volume_sets import VolumeSet, size_text, volume_sets
+from designer.model.array import Array, model_name
+from designer.model.link import ReplicationLink
+from designer.model.pool import StoragePool
+from designer.model.site import Site
+from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
+from designer.storage.capacity.pool_capacity import capacity_of
+
+_SITE_WIDTH, _GAP, _COMPACT_GAP = 410.0, 170.0, 128.0
+_STORE_HEAD, _STORE_GAP = 52.0, 30.0
+_INSET, _ROW_GAP, _LEADING = 8.0, 6.0, 14.0
+_TILE_HEAD = 27.0
+"""The height of a tile without its lines of facts."""
+_VOLUME = Style(12, Face.SEMIBOLD)
+_HEADING = Style(11, Face.SEMIBOLD, Role.REPLICATION)
+
+
+@record
+class _Shelf:
+    """An array or pool in the box of a site; a pool over two racks has one in each."""
+
+    store: Array | StoragePool
+    site: Site
+
+    @property
+    def key(self) -> str:
+        return self.store.id if self.store.site else f"{self.store.id}@{self.site.id}"
+
+
+_Row = dict[_Shelf, VolumeSet]
+
+
+def storage_items(frame: Frame) -> Iterator[SceneItem]:
+    """Yield the items of the storage view."""
+    return _StorageView(frame, HostPaths(frame)).items()
+
+
+@dataclass(frozen=True)
+class _StorageView:
+    """Sites are columns. The first store of every site is in the first band, the second below it, and so on."""
+
+    frame: Frame
+    paths: HostPaths
+
+    def items(self) -> Iterator[SceneItem]:
+        top = self.paths.bottom
+        cards: dict[_Shelf, Rect] = {}
+        for band in zip_longest(*map(self._shelves, self._boxes)):
+            shelves = [shelf for shelf in band if shelf is not None]
+            rows = self._rows(shelves)
+            height = _STORE_HEAD + sum(self._height(row) + _ROW_GAP for row in rows) + _INSET - _ROW_GAP
+            for shelf in shelves:
+                box = self._boxes[shelf.site]
+                cards[shelf] = rect = Rect(box.x + PADDING, top, box.width - 2 * PADDING, height)
+                yield self._store(shelf, rect)
+                yield from self.paths.array_items(shelf.store.id, rect, box)
+            yield from self._volumes(rows, cards, top)
+            top += height + _STORE_GAP
+        bottom = top - _STORE_GAP + PADDING
+        for site, box in self._boxes.items():
+            yield self.frame.site_item(site, replace(box, height=bottom))
+            yield from self.paths.site_items(site, box)
+        if len(self._boxes) > 1:
+            yield from self.paths.crossing_items(*list(self._boxes.values())[:2])
+        yield from self._mediator(cards, bottom)
+
+    # Layout
+
+    @cached_property
+    def _gap(self) -> float:
+        return _COMPACT_GAP if self.frame.is_compact else _GAP
+
+    @cached_property
+    def _boxes(self) -> dict[Site, Rect]:
+        """The sites' columns, without height."""
+        design = self.frame.design
+        usual = (PAPER_WIDTH - 2 - self._gap) / 2 if self.frame.is_compact else _SITE_WIDTH
+        boxes, x = {}, 0.0
+        for site in dict.fromkeys((*self.frame.sites, *(design.site(array.site) for array in design.arrays))):
+            boxes[site] = Rect(x, 0, max(usual, self.paths.least_width(site)), 0)
+            x = boxes[site].right + self._gap
+        return boxes
+
+    @cached_property
+    def _sets(self) -> tuple[VolumeSet, ...]:
+        return volume_sets(self.frame)
+
+    def _shelves(self, site: Site) -> list[_Shelf]:
+        design = self.frame.design
+        pools = [pool for pool in design.pools if site in sites_of_pool(design, pool)]
+        stores: list[Array | StoragePool] = [*pools, *design.arrays_in(site.id)]
+        return [_Shelf(store, site) for store in stores]
+
+    def _rows(self, shelves: Sequence[_Shelf]) -> list[_Row]:
+        """Give a row to each volume with two copies in the band; the others follow, packed, and the logs come last."""
+        rows: list[_Row] = []
+        single: dict[_Shelf, list[VolumeSet]] = {shelf: [] for shelf in shelves}
+        for volumes in sorted(self._sets, key=lambda volumes: volumes.is_log):
+            holders = [shelf for shelf in shelves if shelf.store.id in volumes.first.arrays]
+            if len(holders) == 1:
+                single[holders[0]].append(volumes)
+            elif holders:
+                rows.append(dict.fromkeys(holders, volumes))
+        packed = (zip(shelves, row, strict=True) for row in zip_longest(*single.values()))
+        return rows + [{shelf: volumes for shelf, volumes in row if volumes} for row in packed]
+
+    def _height(self, row: _Row) -> float:
+        return _TILE_HEAD + _LEADING * max(len(self._fact_lines(volumes, shelf)) for shelf, volumes in row.items())
+
+    def _fact_lines(self, volumes: VolumeSet, shelf: _Shelf) -> list[str]:
+        """Join a tile's facts into as few lines as hold them."""
+        lettering, room = self.frame.lettering, self._boxes[shelf.site].width - 2 * PADDING - 4 * _INSET
+        lines: list[str] = []
+        for fact in map(lettering.shown, volumes.facts_at(shelf.store.id, shelf.site.id)):
+            if lines and lettering.width(longer := f"{lines[-1]} · {fact}", DIM) <= room:
+                lines[-1] = longer
+            else:
+                lines.append(fact)
+        return lines
+
+    # Stores and volumes
+
+    def _store(self, shelf: _Shelf, rect: Rect) -> SceneItem:
+        design, lettering, store = self.frame.design, self.frame.lettering, shelf.store
+        total = sum(copy.size_gib for lun in design.luns_on(store.id) for copy in lun.copies if copy.array == store.id)
+        if isinstance(store, Array):
+            facts: Message | str = model_name(store)
+            usable = store.usable_gib
+        else:
+            drives = msg_n("{n} drive", "{n} drives", sum(node.drives for node in design.nodes_in(shelf.site.id)))
+            facts = msg("{name} · {facts}", name=msg_n("{n} copy", "{n} copies", store.site_copies), facts=drives)
+            usable = capacity_of(design, store).usable_gib
+        used = msg("{size} in volumes", size=size_text(total))
+        if usable is not None:
+            used = msg("{size} of {usable}", size=size_text(total), usable=size_text(usable))
+        left, right = _INSET + 4, rect.width - _INSET - 4
+        size = lettering.line(used, Point(right, 27), DIM, anchor="end")
+        marks = (
+            self.frame.panel(store.id, rect.width, rect.height),
+            lettering.line(store.name, Point(left, 27), NAME, room=right - left - size.width - _INSET),
+            size,
+            lettering.line(facts, Point(left, 43), DIM, room=right - left),
+        )
+        item = placed(shelf.key, marks, rect, RADIUS, element_id=store.id, title=store.name)
+        return replace(item, members=() if store.site else (store.id,), is_alarming=self.frame.is_down(store.id))
+
+    def _volumes(self, rows: Sequence[_Row], cards: dict[_Shelf, Rect], top: float) -> Iterator[SceneItem]:
+        y, has_heading = top + _STORE_HEAD, False
+        for row in rows:
+            height = self._height(row)
+            tiles = {shelf: Rect(cards[shelf].x + _INSET, y, cards[shelf].width - 2 * _INSET, height) for shelf in row}
+            for shelf, volumes in row.items():
+                yield self._tile(volumes, shelf, tiles[shelf])
+            (near, volumes), *others = row.items()
+            if others and others[0][1] is volumes and self._are_neighbours(near, far := others[0][0]):
+                middle = self._boxes[near.site].right + self._gap / 2
+                if not has_heading:
+                    has_heading = True
+                    yield self._heading(volumes, Point(middle, y - 6))
+                yield from self._arrow(volumes, (near, far), (tiles[near], tiles[far]), middle)
+            y += height + _ROW_GAP
+
+    def _are_neighbours(self, near: _Shelf, far: _Shelf) -> bool:
+        return self._boxes[far.site].x == self._boxes[near.site].right + self._gap
+
+    def _tile(self, volumes: VolumeSet, shelf: _Shelf, rect: Rect) -> SceneItem:
+        lettering, store_id = self.frame.lettering, shelf.store.id
+        is_protected = volumes.first.r2 is not None or volumes.spans_racks
+        box, room = Rect(0, 0, rect.width, rect.height), rect.width - 2 * _INSET
+        if not is_protected:
+            role, ground = Role.DIM, card(box, 5, Role.PANEL, Stroke(Role.DIM, 0.8, (3.0, 2.0)))
+        elif volumes.is_written_at(store_id):
+            role, ground = Role.REPLICATION, card(box, 5, Role.REPLICATION_TINT, Stroke(Role.REPLICATION, 1.2))
+        else:
+            role, ground = Role.DIM, card(box, 5, Role.BACKGROUND, Stroke(Role.LINE))
+        corner = Point(rect.width - _INSET, 17)
+        side = lettering.line(volumes.role_at(store_id), corner, Style(11, Face.SEMIBOLD, role), anchor="end")
+        marks: list[Mark] = [
+            ground,
+            lettering.line(volumes.name, Point(_INSET, 17), _VOLUME, room=room - side.width - _INSET),
+            side,
+        ]
+        for at, text in enumerate(self._fact_lines(volumes, shelf)):
+            marks.append(lettering.line(text, Point(_INSET, 33 + at * _LEADING), DIM, room=room))
+        lun_id = volumes.first.id
+        item = placed(f"{lun_id}@{shelf.key}", tuple(marks), rect, 5, element_id=lun_id, part_of=shelf.key)
+        return replace(item, members=tuple(lun.id for lun in volumes.luns), hint=volumes.name)
+
+    # Between the sites
+
+    def _link_of(self, volumes: VolumeSet) -> ReplicationLink | None:
+        links = self.frame.design.replication_links
+        return next((link for link in links if {link.a, link.b} == volumes.first.arrays), None)
+
+    def _heading(self, volumes: VolumeSet, foot: Point) -> SceneItem:
+        """Name what replicates, and over which link, in lines that end at ``foot``."""
+        lettering, link, room = self.frame.lettering, self._link_of(volumes), self._gap - 10
+        name = msg("Mirror between racks") if volumes.spans_racks else volumes.look.replicator
+        block = lettering.block(name, Point(0, 0), _HEADING, room=room, leading=_LEADING, lines=3)
+        lines: list[tuple[Message | str, Style]] = [(text.text, _HEADING) for text in block]
+        if volumes.look.is_between_hosts or volumes.spans_racks:
+            lines.append((msg("by the nodes"), DIM))
+        if link is not None:
+            lines.append(
+                (msg("{name} · {facts}", name=link.protocol.value.upper(), facts=rate_text(link.rate_mbit)), DIM)
+            )
+        elif not volumes.spans_racks:
+            lines.append((msg("no link"), replace(DIM, role=Role.FAILED)))
+        marks = tuple(
+            lettering.line(text, Point(foot.x, foot.y - at * _LEADING), style, anchor="middle", room=room)
+            for at, (text, style) in enumerate(reversed(lines))
+        )
+        box, element_id = bounds_of(marks).grown(3), "" if link is None else link.id
+        return SceneItem(element_id or f"{volumes.first.id}:heading", element_id, SYMBOL_Z, marks, rectangle(box), box)
+
+    def _arrow(
+        self, volumes: VolumeSet, shelves: tuple[_Shelf, _Shelf], tiles: tuple[Rect, Rect], middle: float
+    ) -> Iterator[SceneItem]:
+        lettering, link, y = self.frame.lettering, self._link_of(volumes), tiles[0].centre.y
+        element_id = volumes.first.r1.array if link is None else link.id
+        is_replicating = volumes.spans_racks or (link is not None and volumes.pair.is_replicating)
+        stroke = stroke_of(LinkKind.REPLICATION, self.frame.condition.health_of(element_id), replicating=is_replicating)
+        forward, backward = (volumes.is_written_at(shelf.store.id) for shelf in shelves)
+        points = Point(tiles[0].right, y), Point(tiles[1].x, y)
+        marks = directed(points, replace(stroke, width=2.2), forward=forward, backward=backward)
+        key = f"{volumes.first.id}:arrow"
+        yield SceneItem(key, element_id, SYMBOL_Z + 1, marks, polyline(points), bounds_of(marks), is_line=True)
+        text = lettering.fitting(volumes.arrow_texts(), label_style(stroke.role), self._gap - 26)
+        pill = label(lettering, text, Point(middle, y), role=stroke.role)
+        yield SceneItem(f"{key}:label", element_id, LABEL_Z, pill.marks, rectangle(pill.rect), pill.rect.grown(1))
+
+    def _mediator(self, cards: dict[_Shelf, Rect], bottom: float) -> Iterator[SceneItem]:
+        """Yield the mediator below the gap, with a path to the lowest array of each of the first two sites."""
+        mediator = self.frame.design.mediator
+        if mediator is None or not self._boxes:
+            return
+        middle = next(iter(self._boxes.values())).right + self._gap / 2
+        rect = Rect(middle - WITNESS_WIDTH / 2, bottom + PADDING, WITNESS_WIDTH, WITNESS_HEIGHT)
+        health = self.frame.condition.health_of(mediator.id)
+        marks = mediator_card(mediator.name, health, self.frame.lettering, in_cloud=mediator.site is None)
+        yield placed(mediator.id, marks, rect, RADIUS, title=mediator.name)
+        lowest = {shelf.site: shelf for shelf in cards if isinstance(shelf.store, Array)}
+        for shelf in list(lowest.values())[:2]:
+            end = Point(cards[shelf].centre.x, cards[shelf].bottom)
+            start = Point(rect.x if end.x < middle else rect.right, rect.centre.y)
+            curve = rounded_polyline((start, Point(end.x, start.y), end), CORNER)
+            key = path_key(mediator.id, shelf.store.id)
+            yield line_item(key, mediator.id, curve, stroke_of(LinkKind.MEDIATOR, self.frame.condition.health_of(key)))

@@ -1,0 +1,161 @@
+"""The volumes of the storage view: which of them share a row, and what their tiles and arrows say."""
+
+from collections.abc import Hashable, Iterator
+from dataclasses import dataclass
+from functools import cached_property
+
+from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
+from designer.drawing.symbols.display_state import PairLook
+from designer.drawing.symbols.volume_look import VolumeLook, look_of
+from designer.drawing.views.frame import Frame, NodeSet
+from designer.model.array import LunPair, ReplicationMode
+from designer.model.classes import Grouping
+from designer.model.products import words_of
+from designer.model.workload import VirtualMachine
+from designer.storage.arbitration import lacks_preference
+from designer.storage.capacity.logs import log_volumes
+from designer.storage.lookup import kind_of
+from designer.storage.volumes import owner_site
+
+_MOST_ROWS = 6
+_GIB_PER_TIB = 1024
+
+
+@dataclass(frozen=True)
+class VolumeSet:
+    """One volume, or several with the same settings, stores and direction, and the roles that use them."""
+
+    frame: Frame
+    luns: tuple[LunPair, ...]
+    vms: tuple[VirtualMachine, ...]
+    is_log: bool
+
+    @property
+    def first(self) -> LunPair:
+        return self.luns[0]
+
+    @property
+    def name(self) -> str:
+        names = [lun.name for lun in self.luns]
+        return f"{names[0]} … {names[-1]}" if names[2:] else ", ".join(names)
+
+    @cached_property
+    def look(self) -> VolumeLook:
+        return look_of(self.frame.design, self.first)
+
+    @property
+    def pair(self) -> PairLook:
+        return self.frame.condition.pair_of(self.first)
+
+    @property
+    def spans_racks(self) -> bool:
+        return kind_of(self.frame.design, self.first).spans_racks
+
+    def is_written_at(self, store_id: str) -> bool:
+        return self.first.r2 is None or store_id in self.look.written_at(self.pair)
+
+    def role_at(self, store_id: str) -> Message | str:
+        """Return the role of the store's copy in the product's words."""
+        if self.is_log:
+            return msg_in("role of a volume", "Log")
+        if self.spans_racks or (self.first.r2 is not None and lacks_preference(self.first)):
+            return msg_in("role of a volume", "Active")
+        if self.first.r2 is None:
+            return msg_in("role of a volume", "Not replicated")
+        words = words_of(self.frame.design, self.first)
+        return words.source if self.look.leading_store(self.pair) == store_id else words.target
+
+    def facts_at(self, store_id: str, site_id: str) -> Iterator[Message]:
+        """Yield the size of the copy and, where the volume is in use, its VMs and owner."""
+        sizes = [copy.size_gib for lun in self.luns for copy in lun.copies if copy.array == store_id]
+        yield _sizes_text(sizes)
+        design = self.frame.design
+        home = owner_site(design, self.first) if self.first.csv else None
+        if not self.vms or not self.is_written_at(store_id):
+            return
+        is_shared = self.spans_racks or self.look.is_two_way
+        vms = [vm for vm in self.vms if not is_shared or design.node(vm.node).site == site_id]
+        if vms:
+            yield vms_text(vms)
+        if home == site_id:
+            yield msg("owner at this site")
+        elif vms and not self.first.csv:
+            owners = self._owners({vm.node for vm in vms})
+            yield msg("owners {nodes}", nodes=owners.name) if owners.count else msg("owner {node}", node=owners.name)
+
+    def arrow_texts(self) -> tuple[Message | str, ...]:
+        """Return the labels of the arrow, longest first: the state unless it replicates, else mode and entered rate."""
+        if self.first.r2 is not None and not self.pair.is_replicating:
+            return (words_of(self.frame.design, self.first).state(self.pair.state),)
+        is_sync = self.first.mode is ReplicationMode.SYNC
+        mode = msg_in("replication mode", "sync") if is_sync else msg_in("replication mode", "async")
+        rates = [lun.write_mib_s for lun in self.luns if lun.write_mib_s is not None]
+        if len(rates) < len(self.luns):
+            return (mode,)
+        rate = msg("{value}\u00a0MiB/s", value=Decimal(sum(rates), 1, keep_zeros=False))
+        return msg("{name} · {facts}", name=mode, facts=rate), mode
+
+    def _owners(self, node_ids: set[str]) -> NodeSet:
+        nodes = self.frame.design.nodes
+        places = [at for at, node in enumerate(nodes) if node.id in node_ids]
+        return NodeSet(tuple(nodes[at] for at in places), places[-1] - places[0] < len(places))
+
+
+def volume_sets(frame: Frame) -> tuple[VolumeSet, ...]:
+    """Return a set for each volume if they are few; else for those of equal size, or at last for those of any size."""
+    design, logs = frame.design, log_volumes(frame.design)
+    users: dict[str, list[VirtualMachine]] = {}
+    for vm in design.vms:
+        for lun_id in vm.luns:
+            users.setdefault(lun_id, []).append(vm)
+
+    def make(lun: LunPair) -> Hashable:
+        home = owner_site(design, lun) if lun.csv else None
+        return lun.make, lun.id in logs, frame.condition.pair_of(lun), home
+
+    for details in (_identity, _sizes, _nothing):
+        sets = Grouping.by_key((lun.id, (make(lun), None if lun.id in logs else details(lun))) for lun in design.luns)
+        if len(sets.members.keys() - logs) <= _MOST_ROWS:
+            break
+    return tuple(
+        VolumeSet(
+            frame,
+            tuple(map(design.lun, ids)),
+            tuple({vm.id: vm for lun_id in ids for vm in users.get(lun_id, ())}.values()),
+            first in logs,
+        )
+        for first, ids in sets.members.items()
+    )
+
+
+def size_text(gib: int) -> Message:
+    """Format a capacity: exact GiB below 10 TiB, then TiB with one decimal."""
+    if gib < 10 * _GIB_PER_TIB:
+        return msg("{value}\u00a0GiB", value=gib)
+    return msg("{value}\u00a0TiB", value=Decimal(gib / _GIB_PER_TIB, 1, keep_zeros=False))
+
+
+def vms_text(vms: list[VirtualMachine]) -> Message:
+    if all(vm.is_vm for vm in vms):
+        return msg_n("{n} VM", "{n} VMs", len(vms))
+    return msg_n("{n} role", "{n} roles", len(vms))
+
+
+def _sizes_text(sizes: list[int]) -> Message:
+    if len(sizes) == 1:
+        return size_text(sizes[0])
+    if len(set(sizes)) == 1:
+        return msg("{n}\u00a0× {facts}", n=len(sizes), facts=size_text(sizes[0]))
+    return msg("{name} · {facts}", name=msg_n("{n} volume", "{n} volumes", len(sizes)), facts=size_text(sum(sizes)))
+
+
+def _identity(lun: LunPair) -> Hashable:
+    return lun.id
+
+
+def _sizes(lun: LunPair) -> Hashable:
+    return tuple(copy.size_gib for copy in lun.copies)
+
+
+def _nothing(_: LunPair) -> Hashable:
+    return None
