@@ -1,13 +1,137 @@
-"""The network view."""
+"""The network view: the sites with their switches and nodes, the routes between them, and the table of networks."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from functools import cached_property
 
-from designer.drawing.graphics.geometry import Rect
-from designer.drawing.graphics.scene import SceneItem
-from designer.drawing.views.frame import Frame
+from designer.base.texts import Message, msg, msg_in
+from designer.base.units import rate_text
+from designer.drawing.graphics.geometry import Point, Rect, around, rounded_polyline, rounded_rectangle
+from designer.drawing.graphics.ink import Role, Stroke
+from designer.drawing.graphics.marks import Path, bounds_of
+from designer.drawing.graphics.ruler import elided
+from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
+from designer.drawing.symbols.display_state import Health
+from designer.drawing.symbols.link import CORNER, LinkKind, stroke_of
+from designer.drawing.symbols.pill import LABEL_HEIGHT, label, label_style, label_width
+from designer.drawing.views.frame import HEAD, PADDING, PAPER_WIDTH, Frame
+from designer.drawing.views.network_site import SitePlan
+from designer.drawing.views.network_table import table_items
+from designer.model.link import NetworkLink
+
+_WIDEST = 1400.0
+"""A view that would be wider draws equal nodes once, however few they are."""
+_LANE, _GUTTER_STEP, _PIN_STEP, _WIDEST_NAME = 26.0, 12.0, 14.0, 120.0
 
 
 def network_items(frame: Frame) -> Iterator[SceneItem]:
     """Yield the items of the network view."""
-    for at, site in enumerate(frame.sites):
-        yield frame.site_item(site, Rect(400 * at, 0, 300, 300))
+    layout = _Layout(frame)
+    if layout.row_width > _WIDEST:
+        layout = _Layout(replace(frame, is_compact=True))
+    for site_id, plan in layout.plans.items():
+        yield frame.site_item(plan.site, layout.sites[site_id])
+        yield from plan.items(layout.content(site_id))
+    for lane, link in enumerate(layout.routes):
+        yield from layout.route_items(link, lane)
+    whole = around(layout.sites.values())
+    yield from table_items(frame, whole.bottom + PADDING, max(whole.width, PAPER_WIDTH - 2 * _LANE))
+
+
+@dataclass(frozen=True)
+class _Layout:
+    """Places the sites side by side or, if a compact view is then too wide for a page, one below the other."""
+
+    frame: Frame
+
+    @cached_property
+    def plans(self) -> Mapping[str, SitePlan]:
+        return {site.id: SitePlan(self.frame, site) for site in self.frame.sites}
+
+    @cached_property
+    def routes(self) -> tuple[NetworkLink, ...]:
+        """The links between the sites; each has a lane above the switches, the first one the lowest."""
+        return tuple(link for link in self.frame.design.network_links if {link.a, link.b} <= self.plans.keys())
+
+    @property
+    def row_width(self) -> float:
+        return sum(plan.width + self._gap for plan in self.plans.values()) - self._gap
+
+    @cached_property
+    def sites(self) -> Mapping[str, Rect]:
+        plans, found = self.plans.values(), {}
+        rect = Rect(-self._gap, -PADDING, 0, 0)
+        spare = max(PAPER_WIDTH - 2 - self.row_width, 0) / max(len(plans), 1)
+        for plan in plans:
+            if self._is_stacked:
+                width = max(PAPER_WIDTH - 2 * _LANE, *(other.width for other in plans))
+                rect = Rect(0, rect.bottom + PADDING, width, self._head + plan.height)
+            else:
+                height = self._head + max(other.height for other in plans)
+                rect = Rect(rect.right + self._gap, 0, plan.width + spare, height)
+            found[plan.site.id] = rect
+        return found
+
+    def content(self, site_id: str) -> Rect:
+        site = self.sites[site_id]
+        return Rect(site.x, site.y + self._head, site.width, site.height - self._head)
+
+    def route_items(self, link: NetworkLink, lane: int) -> Iterator[SceneItem]:
+        """Yield a route's line and its label."""
+        (pin, start), (other_pin, end) = sorted(self._end(link, side, lane) for side in (0, 1))
+        first = min(self.sites[link.a], self.sites[link.b], key=lambda rect: (rect.x, rect.y))
+        text = self._text(link)
+        if self._is_stacked:
+            gutter = first.right + (len(self.routes) - lane) * _GUTTER_STEP
+            points = [pin, start, Point(gutter, start.y), Point(gutter, end.y), end, other_pin]
+            left = first.right - label_width(self.frame.lettering, text) / 2
+            centre = Point(left - PADDING, min(start.y, end.y))
+        else:
+            points, centre = [pin, start, end, other_pin], Point(first.right + self._gap / 2, start.y)
+        stroke, curve = self._stroke(link), rounded_polyline(points, CORNER)
+        marks, hint = (Path(curve, None, stroke),), msg("{name} – {facts}", name=link.name, facts=self._facts(link))
+        is_cut = self.frame.is_down(link.id)
+        yield SceneItem(
+            link.id, link.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True, hint=hint, is_alarming=is_cut
+        )
+        pill = label(self.frame.lettering, text, centre, role=stroke.role)
+        outline = rounded_rectangle(pill.rect, LABEL_HEIGHT / 2)
+        yield SceneItem(f"{link.id}:label", link.id, LABEL_Z, pill.marks, outline, bounds_of(pill.marks), hint=hint)
+
+    @cached_property
+    def _gap(self) -> float:
+        widths = (label_width(self.frame.lettering, self._text(link)) for link in self.routes)
+        return max(widths, default=_LANE) + 2 * CORNER
+
+    @property
+    def _head(self) -> float:
+        return HEAD + _LANE * len(self.routes) - CORNER * bool(self.routes)
+
+    @property
+    def _is_stacked(self) -> bool:
+        return self.frame.is_compact and self.row_width > PAPER_WIDTH
+
+    def _end(self, link: NetworkLink, side: int, lane: int) -> tuple[Point, Point]:
+        """Return where a route leaves its switch, and the point above in its lane. Without one, the site's middle."""
+        site_id, switch = (link.a, link.b)[side], link.switches[side] if link.switches else None
+        box = self.content(site_id)
+        twins = [other for other in self.routes if (switch in other.switches if switch else not other.switches)]
+        x = self.plans[site_id].switch_rects(box).get(switch or site_id, box).centre.x
+        x += ((len(twins) - 1) / 2 - twins.index(link)) * _PIN_STEP * (1 if box.x == 0 else -1)
+        return Point(x, box.y), Point(x, box.y - (lane + 0.6) * _LANE)
+
+    def _is_dead(self, link: NetworkLink) -> bool:
+        return any(map(self.frame.is_down, (link.id, *link.switches)))
+
+    def _stroke(self, link: NetworkLink) -> Stroke:
+        if self._is_dead(link):
+            return stroke_of(LinkKind.LAN, Health.DOWN)
+        return Stroke(self.plans[link.a].roles.get(next(iter(link.switches), ""), Role.PRIMARY), 2.4)
+
+    def _facts(self, link: NetworkLink) -> Message:
+        return msg_in("state of a line", "cut") if self._is_dead(link) else rate_text(link.rate_mbit)
+
+    def _text(self, link: NetworkLink) -> Message:
+        lettering, style = self.frame.lettering, label_style(Role.TEXT)
+        name = elided(lettering.ruler, link.name, _WIDEST_NAME, size=style.size, face=style.face)
+        return msg("{name} · {facts}", name=name, facts=self._facts(link))

@@ -1,0 +1,176 @@
+"""A node's card in the network view: its ports on the upper edge, the team, and the adapters with their VLANs."""
+
+from collections import Counter
+from collections.abc import Hashable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.base.units import rate_text
+from designer.drawing.graphics.geometry import Point, Rect, polyline
+from designer.drawing.graphics.ink import Face, Role, Stroke
+from designer.drawing.graphics.lettering import Style, baseline
+from designer.drawing.graphics.marks import Mark, card, line
+from designer.drawing.graphics.scene import SceneItem
+from designer.drawing.views.frame import DIM, NAME, PLAIN, Frame, NodeSet
+from designer.model.link import Network
+from designer.model.node import Node
+from designer.model.switch import Port, Teaming
+
+TAB_RISE = 9.0
+"""How far a port stands above its card."""
+
+_INSET, _GAP, _ROW, _BAR, _FOOT = 10.0, 10.0, 17.0, 21.0, 44.0
+_TAB_GAP, _WIDEST_TAB, _WIDEST_NAME, _LEAST_WIDTH = 4.0, 72.0, 130.0, 132.0
+_STRONG = Style(11, Face.MEDIUM)
+_TEAM_NAMES: Mapping[Teaming, Message | str] = {
+    Teaming.SET: "vSwitch (SET)",
+    Teaming.LBFO: "vSwitch (LBFO)",
+    Teaming.VENDOR: msg("vSwitch (driver's team)"),
+}
+
+
+@record
+class _Row:
+    """An adapter. ``port`` is empty for one on the team."""
+
+    port: str
+    network: str
+    fact: Message | str
+
+
+def cabling_of(node: Node) -> Hashable:
+    """Return what the card shows of a node besides its name."""
+    return node.ports, node.teaming, node.without_addresses().nics
+
+
+def vlan_text(network: Network) -> Message | str:
+    return msg("untagged") if network.vlan is None else f"VLAN {network.vlan}"
+
+
+@dataclass(frozen=True)
+class NodeCard:
+    """Measures and draws the card of a node, or of equally cabled ones."""
+
+    frame: Frame
+    nodes: NodeSet
+
+    @cached_property
+    def width(self) -> float:
+        measure = self.frame.lettering.width
+        tabs = len(self._ports) * (self._tab_width + _TAB_GAP) - _TAB_GAP
+        rows = (
+            self._indent(row) + min(measure(row.network, PLAIN), _WIDEST_NAME) + _GAP + measure(row.fact, DIM)
+            for row in (*self._shared, *self._dedicated)
+        )
+        team = measure(self._team_name, _STRONG) + _GAP if self.nodes.first.team else 0.0
+        name = min(measure(self.nodes.name, NAME), 1.5 * _WIDEST_NAME)
+        return max(_LEAST_WIDTH, 2 * _INSET + max(tabs, team, name, measure(self._facts, DIM), *rows))
+
+    @property
+    def height(self) -> float:
+        return self._dedicated_top + _ROW * len(self._dedicated) + _FOOT
+
+    def tabs(self, rect: Rect) -> Iterator[tuple[Port, Rect]]:
+        """Yield the ports on a card at this place, those of the team first."""
+        step = min((rect.width - 2 * _INSET + _TAB_GAP) / max(len(self._ports), 1), self._tab_width + 16)
+        left = rect.centre.x - (step * (len(self._ports) - 1) + self._tab_width) / 2
+        for at, port in enumerate(self._ports):
+            yield port, Rect(left + at * step, rect.y - TAB_RISE, self._tab_width, 2 * TAB_RISE)
+
+    def item(self, rect: Rect, roles: Mapping[str, Role]) -> SceneItem:
+        """Build the card; ``roles`` are the colours of the switches."""
+        box, write, room = Rect(0, 0, rect.width, rect.height), self.frame.lettering.line, rect.width - 2 * _INSET
+        marks = [*self._team(box), *self._rows(self._shared, self._shared_top, box)]
+        if self._dedicated:
+            marks += [_rule(self._dedicated_top - 3, box), *self._rows(self._dedicated, self._dedicated_top, box)]
+        for port, tab in self.tabs(box):
+            stroke = Stroke(roles[port.switch], 1.2) if port.switch in roles else Stroke(Role.DIM, 1.0, (2.0, 2.0))
+            at = Point(tab.centre.x, baseline(0, _STRONG.size))
+            marks += [card(tab, 4, Role.PANEL, stroke), write(port.name, at, _STRONG, anchor="middle", room=tab.width)]
+        marks += [
+            _rule(box.bottom - _FOOT + 4, box),
+            write(self.nodes.name, Point(_INSET, box.bottom - 23), NAME, room=room),
+            write(self._facts, Point(_INSET, box.bottom - 8), DIM, room=room),
+        ]
+        return self.frame.node_item(self.nodes, rect, marks)
+
+    def _team(self, box: Rect) -> Iterator[Mark]:
+        if not self.nodes.first.team:
+            return
+        bar = Rect(_INSET, TAB_RISE + 9, box.width - 2 * _INSET, _BAR)
+        for port, tab in self.tabs(box):
+            if port.teamed:
+                yield line(polyline((Point(tab.centre.x, tab.bottom), Point(tab.centre.x, bar.y))), Role.DIM, 1.6)
+        yield card(bar, 5, Role.BACKGROUND, Stroke(Role.DIM))
+        at = Point(bar.centre.x, baseline(bar.centre.y, _STRONG.size))
+        yield self.frame.lettering.line(self._team_name, at, _STRONG, anchor="middle")
+
+    def _rows(self, rows: tuple[_Row, ...], top: float, box: Rect) -> Iterator[Mark]:
+        write = self.frame.lettering.line
+        for at, row in enumerate(rows):
+            y, left = baseline(top + (at + 0.5) * _ROW, PLAIN.size), _INSET + self._indent(row)
+            fact = write(row.fact, Point(box.right - _INSET, y), DIM, anchor="end")
+            if row.port:
+                yield write(row.port, Point(_INSET, y), _STRONG, room=self._tab_width)
+            yield write(row.network, Point(left, y), PLAIN, room=fact.origin.x - left - _GAP / 2)
+            yield fact
+
+    def _indent(self, row: _Row) -> float:
+        return self._tab_width if row.port else 0.0
+
+    @cached_property
+    def _ports(self) -> list[Port]:
+        return sorted(self.nodes.first.ports, key=lambda port: not port.teamed)
+
+    @cached_property
+    def _tab_width(self) -> float:
+        widest = max((self.frame.lettering.width(port.name, _STRONG) for port in self._ports), default=0.0)
+        return min(widest + 8, _WIDEST_TAB)
+
+    @property
+    def _team_name(self) -> Message | str:
+        node = self.nodes.first
+        return _TEAM_NAMES[node.teaming] if node.team[1:] else "vSwitch"
+
+    @cached_property
+    def _shared(self) -> tuple[_Row, ...]:
+        """The virtual adapters and the guests' networks; on a node without ports, its adapters with their rates."""
+        node, design = self.nodes.first, self.frame.design
+        if not node.ports:
+            return tuple(_Row("", design.name_of(nic.network), rate_text(nic.rate_mbit)) for nic in node.nics)
+        own = [design.network(nic.network) for nic in node.nics if node.ports_of(nic) == node.team]
+        guests = [network for network in design.networks if network.is_for_vms and node.team and network not in own]
+        return tuple(_Row("", network.name, vlan_text(network)) for network in (*own, *guests))
+
+    @cached_property
+    def _dedicated(self) -> tuple[_Row, ...]:
+        node, design = self.nodes.first, self.frame.design
+        return tuple(
+            _Row(port.name, design.name_of(nic.network), vlan_text(design.network(nic.network)))
+            for port in node.ports
+            for nic in node.nics
+            if not port.teamed and port in node.ports_of(nic)
+        )
+
+    @property
+    def _shared_top(self) -> float:
+        node = self.nodes.first
+        return 7.0 + TAB_RISE * bool(node.ports) + (_BAR + 6) * bool(node.team)
+
+    @property
+    def _dedicated_top(self) -> float:
+        return self._shared_top + _ROW * len(self._shared) + 6 * bool(self._dedicated)
+
+    @cached_property
+    def _facts(self) -> Message:
+        """``16 nodes · 2 × 25 Gbit/s``."""
+        rates = Counter(port.rate_mbit for port in self._ports)
+        parts = [msg("{n}\u00a0× {facts}", n=count, facts=rate_text(rate)) for rate, count in rates.items()]
+        ports = msg("{items}", items=tuple(parts)) if parts else msg("no ports designed")
+        return msg("{name} · {facts}", name=self.nodes.count, facts=ports) if self.nodes.count else ports
+
+
+def _rule(y: float, box: Rect) -> Mark:
+    return line(polyline((Point(_INSET, y), Point(box.right - _INSET, y))), Role.LINE)

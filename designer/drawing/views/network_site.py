@@ -1,0 +1,146 @@
+"""A site in the network view: its switches with their peer link, its nodes, and the cables between them."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.drawing.graphics.geometry import Curve, Point, Rect, joined, polyline
+from designer.drawing.graphics.ink import Role, Stroke
+from designer.drawing.graphics.marks import Mark, Path, bounds_of, card
+from designer.drawing.graphics.scene import LINE_Z, SceneItem, placed
+from designer.drawing.symbols.display_state import Health
+from designer.drawing.symbols.link import LinkKind, cross, stroke_of
+from designer.drawing.views.frame import DIM, NAME, PADDING, RADIUS, SHEET_STEP, SIDE_ROLES, Frame, cable_curve
+from designer.drawing.views.network_node import NodeCard, cabling_of
+from designer.model.site import Site
+from designer.model.switch import Switch
+from designer.planning.network.cables import PEER_CABLES, ports_used
+
+_SWITCH_HEIGHT, _SWITCH_WIDTHS, _PEER_GAP = 44.0, (108.0, 168.0), 24.0
+_CABLE_DROP, _CARD_GAP = 62.0, 12.0
+_PEER_STEP = 7.0
+
+
+@dataclass(frozen=True)
+class SitePlan:
+    """Measures a site's content, and draws it into a ``box`` below the site's header and the routes."""
+
+    frame: Frame
+    site: Site
+
+    @cached_property
+    def switches(self) -> tuple[Switch, ...]:
+        return tuple(switch for switch in self.frame.design.switches if switch.site == self.site.id)
+
+    @cached_property
+    def roles(self) -> Mapping[str, Role]:
+        """The colour of each switch's cables."""
+        return {switch.id: SIDE_ROLES[at % len(SIDE_ROLES)] for at, switch in enumerate(self.switches)}
+
+    @cached_property
+    def width(self) -> float:
+        switches = max(len(self.switches), 2) * (_SWITCH_WIDTHS[0] + _PEER_GAP) - _PEER_GAP
+        return max(switches, self._cards_width) + 2 * PADDING
+
+    @property
+    def height(self) -> float:
+        return _SWITCH_HEIGHT + _CABLE_DROP + max((one.height for one in self._cards), default=0.0) + PADDING + 2
+
+    def switch_rects(self, box: Rect) -> dict[str, Rect]:
+        """Return the places of the switches by id; without switches, that of the LAN by the site's id."""
+        room = box.width - 2 * PADDING
+        if not self.switches:
+            return {self.site.id: Rect(box.x + PADDING, box.y, room, _SWITCH_HEIGHT)}
+        count = len(self.switches)
+        step = min((room + _PEER_GAP) / count, _SWITCH_WIDTHS[1] + _PEER_GAP)
+        left = box.centre.x - (count * step - _PEER_GAP) / 2
+        return {
+            switch.id: Rect(left + at * step, box.y, step - _PEER_GAP, _SWITCH_HEIGHT)
+            for at, switch in enumerate(self.switches)
+        }
+
+    def items(self, box: Rect) -> Iterator[SceneItem]:
+        switches, cards = self.switch_rects(box), list(self._card_rects(box))
+        yield from (one.item(rect, self.roles) for one, rect in cards)
+        if not self.switches:
+            yield from self._plain_lan(switches[self.site.id], cards)
+            return
+        used = ports_used(self.frame.design)
+        for switch in self.switches:
+            yield self._switch(switch, switches[switch.id], used[switch.id])
+            yield from self._cables(switch, switches[switch.id], cards)
+        for first, second in self.frame.design.peer_links:
+            if first in switches and second in switches:
+                yield self._peer_link(first, second, switches)
+
+    @cached_property
+    def _cards(self) -> tuple[NodeCard, ...]:
+        return tuple(NodeCard(self.frame, nodes) for nodes in self.frame.node_sets(self.site, cabling_of))
+
+    @property
+    def _cards_width(self) -> float:
+        return sum(one.width + _CARD_GAP + SHEET_STEP * bool(one.nodes.count) for one in self._cards) - _CARD_GAP
+
+    def _card_rects(self, box: Rect) -> Iterator[tuple[NodeCard, Rect]]:
+        """Centre the cards in a row; each takes some of the spare width."""
+        extra = min((box.width - 2 * PADDING - self._cards_width) / max(len(self._cards), 1), 36.0)
+        left = box.centre.x - (self._cards_width + extra * len(self._cards)) / 2
+        for one in self._cards:
+            yield one, Rect(left, box.y + _SWITCH_HEIGHT + _CABLE_DROP, one.width + extra, one.height)
+            left += one.width + extra + _CARD_GAP + SHEET_STEP * bool(one.nodes.count)
+
+    def _switch(self, switch: Switch, rect: Rect, used: int) -> SceneItem:
+        is_down = self.frame.is_down(switch.id)
+        facts = msg_n("{used} of {n} port", "{used} of {n} ports", switch.ports, used=used)
+        shown = msg_in("state of an element", "failed") if is_down else facts
+        marks = (
+            self.frame.panel(switch.id, rect.width, rect.height, self.roles[switch.id]),
+            *self._two_lines(switch.name, shown, rect, is_wrong=is_down or used > switch.ports),
+            *(cross(Point(rect.width - 13, 30)) if is_down else ()),
+        )
+        hint = msg("{name} – {facts}", name=switch.name, facts=facts)
+        return replace(placed(switch.id, marks, rect, RADIUS, hint=hint, title=switch.name), is_alarming=is_down)
+
+    def _two_lines(self, name: str, facts: Message, rect: Rect, *, is_wrong: bool = False) -> tuple[Mark, ...]:
+        write, room = self.frame.lettering.line, rect.width - 18
+        style = replace(DIM, role=Role.FAILED) if is_wrong else DIM
+        return write(name, Point(10, 19), NAME, room=room), write(facts, Point(10, 34), style, room=room)
+
+    def _cables(self, switch: Switch, rect: Rect, cards: list[tuple[NodeCard, Rect]]) -> Iterator[SceneItem]:
+        """Yield a switch's cables to the nodes. One to a stack stands for a cable of each node, and is thicker."""
+        ends = [(one.nodes, *tab) for one, place in cards for tab in one.tabs(place) if tab[0].switch == switch.id]
+        step = min(24.0, (rect.width - 2 * RADIUS) / max(len(ends), 1))
+        for at, (nodes, port, tab) in enumerate(ends):
+            start = Point(rect.centre.x + (at - (len(ends) - 1) / 2) * step, rect.bottom)
+            stroke = self._stroke(Stroke(self.roles[switch.id], 2.4 if nodes.count else 1.4), switch.id, nodes.first.id)
+            curve = cable_curve(start, Point(tab.centre.x, tab.y))
+            hint = f"{nodes.name} {port.name} – {switch.name}"
+            yield _line_item(f"{switch.id}:cable:{at}", nodes.first.id, curve, stroke, hint=hint)
+
+    def _peer_link(self, first: str, second: str, switches: Mapping[str, Rect]) -> SceneItem:
+        left, right = sorted((switches[first], switches[second]), key=lambda rect: rect.x)
+        levels = (left.centre.y + (at - (PEER_CABLES - 1) / 2) * _PEER_STEP for at in range(PEER_CABLES))
+        curve = joined(polyline((Point(left.right, y), Point(right.x, y))) for y in levels)
+        stroke = self._stroke(Stroke(Role.DIM, 1.6), first, second)
+        return _line_item(f"{first}:peer:{second}", first, curve, stroke, hint=msg("Peer link"))
+
+    def _plain_lan(self, rect: Rect, cards: list[tuple[NodeCard, Rect]]) -> Iterator[SceneItem]:
+        """Yield what stands for the switches of a site that has none, with a line to each node."""
+        outline = card(Rect(0, 0, rect.width, rect.height), RADIUS, Role.PANEL, Stroke(Role.DIM, 1.0, (3.0, 3.0)))
+        marks = (outline, *self._two_lines("LAN", msg("no switches designed"), rect))
+        yield placed(f"{self.site.id}:lan", marks, rect, RADIUS, element_id=self.site.id)
+        for one, place in cards:
+            node = one.nodes.first
+            if node.nics:
+                curve = polyline((Point(place.centre.x, rect.bottom), Point(place.centre.x, place.y)))
+                stroke = self._stroke(Stroke(Role.DIM, 1.4), node.id)
+                yield _line_item(f"{node.id}:lan", node.id, curve, stroke, hint=one.nodes.name)
+
+    def _stroke(self, usual: Stroke, *ends: str) -> Stroke:
+        return stroke_of(LinkKind.LAN, Health.DOWN) if any(map(self.frame.is_down, ends)) else usual
+
+
+def _line_item(key: str, element_id: str, curve: Curve, stroke: Stroke, *, hint: Message | str) -> SceneItem:
+    marks = (Path(curve, None, stroke),)
+    return SceneItem(key, element_id, LINE_Z, marks, curve, bounds_of(marks), is_line=True, hint=hint)
