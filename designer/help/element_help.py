@@ -2,6 +2,7 @@
 
 from designer.base.texts import msg
 from designer.help.field_help import Meaning
+from designer.help.network_help import NETWORK_MEANINGS
 from designer.model.reference.limits import Standing
 
 JUDGEMENT = Standing.JUDGEMENT
@@ -12,6 +13,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "name": Meaning(
         msg("The element's name in the diagram, findings and documents. Names must be unique within a design.")
     ),
+    **NETWORK_MEANINGS,
     "Site.place": Meaning(msg("The town or building, shown beside the site name in the diagram.")),
     "Site.fabrics": Meaning(
         msg("Independent SAN fabrics at the site. With two, storage stays accessible if one fails."),
@@ -82,7 +84,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The Cluster Enabler must be installed on every node that can own a group with replicated disks."),
         standing=JUDGEMENT,
     ),
-    "Nic.address": Meaning(msg("The node's IP address on this network, listed in the address plan.")),
+    "Nic.address": Meaning(msg("The node's IP address on this network. Empty: the address plan proposes one.")),
     "Node.virtual_switch": Meaning(
         msg(
             "The virtual switch that VMs connect to. A VM stays connected after a move only if the target node uses "
@@ -405,7 +407,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The traffic that the network carries. Keep heartbeat and Live Migration traffic off client networks."),
         ("S15",),
     ),
-    "Network.subnet": Meaning(msg("The address range, listed in the documents.")),
+    "Network.subnet": Meaning(msg("The address range, such as 10.0.20.0/24. Empty: the address plan proposes one.")),
     "Network.gateway": Meaning(
         msg("Whether the network has a default gateway. Live migrations prefer networks without one."), ("S14",)
     ),

@@ -6,6 +6,7 @@ from designer.help.cluster_help import CLUSTER_MEANINGS
 from designer.help.element_help import ELEMENT_MEANINGS
 from designer.model.era import Era
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS
+from designer.model.switch import NetworkLayout
 from designer.model.workload import MemoryKind, WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_change import StorageChoice
@@ -14,14 +15,19 @@ from tests.support.builders import full_project
 pytest.importorskip("PySide6.QtWidgets", exc_type=ImportError)
 
 from designer.analysis.sources import SOURCES
-from designer.app.panels.fields.field_table import EditorKind, cluster_sections, holder_of, sections_of
+from designer.app.panels.fields.field_spec import EditorKind
+from designer.app.panels.fields.field_table import cluster_sections, holder_of, sections_of
 from designer.app.panels.properties.field_help import meaning_of
 
 
 def _fields():
     """Every owner with the path of each of its fields that can be set."""
     current = (
-        build(Blueprint(1, 1, witness=witness, era=Era.W2025, storage=StorageChoice(product)))
+        build(
+            Blueprint(
+                1, 1, witness=witness, era=Era.W2025, storage=StorageChoice(product), network=NetworkLayout.CONVERGED
+            )
+        )
         for product, witness in ((ACTIVECLUSTER, WitnessPlace.DISK), (S2D_CAMPUS, WitnessPlace.CLOUD))
     )
     for design in (*full_project().designs, *current):

@@ -10,9 +10,11 @@ from PySide6.QtWidgets import QApplication, QMenu, QToolBar, QToolButton
 from designer.app.canvas.placer import MIME_TYPE, PLACEABLES, Placeable, preset_placeable
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import shown
+from designer.app.panels.fields.product_fields import uses_arrays
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.support.new_elements import ElementKind
+from designer.model.design import Design
 
 LINK_ID = "link"
 _RAIL = {
@@ -75,6 +77,7 @@ class PaletteRail(QToolBar):
         super().__init__(context.text(msg_in("panel", "Palette")))
         self._context = context
         self._actions = actions
+        self._has_arrays = True
         self.setObjectName("palette")
         self.setAccessibleName(self.windowTitle())
         self.setMovable(False)
@@ -89,6 +92,12 @@ class PaletteRail(QToolBar):
         button.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
         button.setMenu(self.more)
         self.addWidget(button)
+
+    def show_design(self, design: Design | None) -> None:
+        """Offer no array to a design that keeps its volumes in pools."""
+        self._has_arrays = design is None or uses_arrays(design)
+        slot = next(action for action in self.actions() if self.widgetForAction(action) is self.buttons["array"])
+        slot.setVisible(self._has_arrays)
 
     def mark_tool(self) -> None:
         """Release the pressed button after the canvas has changed its tool."""
@@ -126,6 +135,8 @@ class PaletteRail(QToolBar):
             self._offer(self.more, placeable)
         self.more.addSeparator()
         for kind, title in _PRESETS.items():
+            if kind is ElementKind.ARRAY and not self._has_arrays:
+                continue
             menu = self.more.addMenu(self._context.text(title))
             menu.setToolTipsVisible(True)
             for preset in self._context.presets.of(kind):

@@ -18,6 +18,7 @@ from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site, SiteRole
+from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind
 from designer.storage.lookup import kind_for
@@ -53,6 +54,7 @@ def count_of(elements: Sequence[Element]) -> Message:
         ConsistencyGroup: msg_n("{n} consistency group", "{n} consistency groups", n),
         ResourceGroup: msg_n("{n} resource group", "{n} resource groups", n),
         Network: msg_n("{n} network", "{n} networks", n),
+        Switch: msg_n("{n} switch", "{n} switches", n),
         ReplicationLink: msg_n("{n} replication link", "{n} replication links", n),
         NetworkLink: msg_n("{n} LAN link", "{n} LAN links", n),
         SanLink: msg_n("{n} SAN link", "{n} SAN links", n),
@@ -77,6 +79,7 @@ _KINDS: dict[type, Message] = {
     ConsistencyGroup: msg_in("kind", "consistency group"),
     ResourceGroup: msg_in("kind", "resource group"),
     Network: msg_in("kind", "network"),
+    Switch: msg_in("kind", "switch"),
     ReplicationLink: msg_in("kind", "replication link"),
     NetworkLink: msg_in("kind", "LAN link"),
     SanLink: msg_in("kind", "SAN link"),
@@ -94,6 +97,7 @@ _ICONS: dict[type, str] = {
     ConsistencyGroup: "folder",
     ResourceGroup: "package",
     Network: "network",
+    Switch: "sitemap",
     ReplicationLink: "arrows-left-right",
     NetworkLink: "network",
     SanLink: "route",
@@ -112,7 +116,13 @@ def icon_of(element: Element) -> str:
 def place_of(design: Design, element: Element) -> Message | str:
     """Return the element's location or endpoints; empty if it has neither."""
     match element:
-        case Node(site=site) | Array(site=site) | WitnessPath(site=site) | Witness(site=str() as site):
+        case (
+            Node(site=site)
+            | Array(site=site)
+            | Switch(site=site)
+            | WitnessPath(site=site)
+            | Witness(site=str() as site)
+        ):
             return design.name_of(site)
         case Mediator(site=at):
             return msg("Cloud") if at is None else design.name_of(at)

@@ -6,11 +6,12 @@ from designer.help.choice_labels import name_of_choice
 from designer.help.role_texts import role_counts
 from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design, Element
-from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
+from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.pool import StoragePool
 from designer.model.products import words_of
 from designer.model.site import Site
+from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.storage.capacity.usage import volume_usage
@@ -20,7 +21,7 @@ _Facts = tuple[Message | str, ...]
 
 
 def key_facts(design: Design, element: Element) -> _Facts:
-    """Return at most three facts, most important first; none for notes, networks and groups.
+    """Return at most three facts, most important first; none for notes, untagged networks and groups.
 
     Only the facts of a site, node, array, pool or CSV depend on other elements.
     """
@@ -40,7 +41,7 @@ def key_facts(design: Design, element: Element) -> _Facts:
             volumes = msg_n("{n} volume", "{n} volumes", len(design.luns_on(element.id)))
             return name_of_choice(element.platform), _copies(element), volumes
         case _:
-            return (name_of_choice(element.kind),) if isinstance(element, Witness) else _of_link(element)
+            return (name_of_choice(element.kind),) if isinstance(element, Witness) else _of_connectivity(element)
 
 
 def _copies(pool: StoragePool) -> Message:
@@ -84,17 +85,21 @@ def _of_array(design: Design, array: Array) -> _Facts:
     return tuple(fact for fact in (model_name(array), msg_n("{n} LUN", "{n} LUNs", len(luns)), taken) if fact)
 
 
-def _of_link(link: Element) -> _Facts:
-    match link:
+def _of_connectivity(element: Element) -> _Facts:
+    match element:
         case ReplicationLink():
-            return name_of_choice(link.protocol), rate_text(link.rate_mbit), _round_trip(link.rtt_us)
+            return name_of_choice(element.protocol), rate_text(element.rate_mbit), _round_trip(element.rtt_us)
         case NetworkLink():
-            networks = msg_n("{n} network", "{n} networks", len(link.networks))
-            return rate_text(link.rate_mbit), _round_trip(link.rtt_us), networks
+            networks = msg_n("{n} network", "{n} networks", len(element.networks))
+            return rate_text(element.rate_mbit), _round_trip(element.rtt_us), networks
+        case Switch():
+            return msg_n("{n} port", "{n} ports", element.ports), f"MTU {element.mtu}"
+        case Network(vlan=int(vlan)):
+            return f"VLAN {vlan}", f"MTU {element.mtu}"
         case SanLink():
-            return msg_n("{n} path", "{n} paths", link.paths), rate_text(link.rate_mbit)
+            return msg_n("{n} path", "{n} paths", element.paths), rate_text(element.rate_mbit)
         case WitnessPath():
-            return (_round_trip(link.rtt_us),)
+            return (_round_trip(element.rtt_us),)
         case _:
             return ()
 

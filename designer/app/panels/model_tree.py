@@ -31,6 +31,7 @@ _SECTIONS = {
     "section:witness": msg("Witness"),
     "section:lines": msg("Links"),
     "section:networks": msg("Networks"),
+    "section:switches": msg("Switches"),
     "section:groups": msg("Resource groups"),
     "section:sets": msg("Consistency groups"),
     "section:notes": msg("Notes"),
@@ -40,7 +41,7 @@ _Branches = dict[str, list[str]]
 
 
 class ModelTree(QWidget):
-    """Sites with their nodes, VMs, arrays and LUNs; then the witness, links, networks, groups and notes."""
+    """Sites with their nodes, VMs, arrays and LUNs; then the witness, links, networks, switches, groups and notes."""
 
     rename_asked = Signal(str)
     revealed = Signal(object)
@@ -261,6 +262,7 @@ def _branches(design: Design) -> _Branches:
         witness,
         design.links(),
         design.networks,
+        design.switches,
         design.groups,
         design.consistency_groups,
         design.notes,

@@ -160,6 +160,7 @@ class MainWindow(QMainWindow):
 
     def _enable_actions(self) -> None:
         self.actions_set.refresh(action_state_of(self._controller, plays_jointly=self._pages.plays_jointly))
+        self.rail.show_design(self._controller.design)
 
     def _update_empty_hint(self) -> None:
         """Show the getting-started hint while the variant is empty and no element is being placed."""

@@ -6,12 +6,12 @@ from enum import Enum
 
 from designer.app.formatting import quantities as q
 from designer.app.formatting.quantities import Quantity
-from designer.app.panels.fields import product_fields
-from designer.base.record import record
+from designer.app.panels.fields import network_fields, product_fields
+from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, Options, SectionSpec
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
+from designer.editing.commands.switches import SetPeer
 from designer.editing.undo.command import Command
-from designer.help.field_labels import field_label
 from designer.help.role_texts import role_kind_name
 from designer.model.array import (
     Array,
@@ -37,7 +37,7 @@ from designer.model.link import (
     WitnessPath,
 )
 from designer.model.mediator import Mediator
-from designer.model.node import CpuVendor, Edition, Nic, Node
+from designer.model.node import CpuVendor, Edition, Node
 from designer.model.note import Note
 from designer.model.policy import (
     ClusterSettings,
@@ -53,6 +53,7 @@ from designer.model.policy import (
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site
+from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import (
     MemoryKind,
@@ -69,38 +70,6 @@ from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import pool_of
 
-_SHORT: dict[str, Message] = {
-    "dirty_mib_s": msg_in("field", "Dirty rate"),
-    "peak_write_mib_s": msg_in("field", "Peak throughput"),
-    "cycle_s": msg_in("field", "Async cycle"),
-    "link_limbo_ms": msg_in("field", "Link limbo"),
-    "stale_s": msg_in("field", "Out of sync for"),
-    "utilisation_percent": msg_in("field", "Max. utilisation"),
-    "targets.write_ms": msg_in("field", "Write latency"),
-    "targets.availability_percent": msg("Availability"),
-    "targets.headroom_percent": msg_in("field", "Memory headroom"),
-    "migration.compression_saving_percent": msg_in("field", "Compression saving"),
-    "migration.smb_saving_percent": msg_in("field", "SMB saving"),
-    "resiliency.storage_timeout_s": msg_in("field", "Storage timeout"),
-    "quorum.core_group_site": msg_in("field", "Core group site"),
-    "resiliency.isolation": msg_in("field", "Node isolation"),
-    "resiliency.period_s": msg_in("field", "Resiliency period"),
-    "migration.parallel": msg_in("field", "Concurrent"),
-    "migration.tcp_tolerance_ms": msg_in("field", "TCP tolerance"),
-    "migration.tcp_window_kib": msg_in("field", "TCP window"),
-    "timings.role_change_per_device_ms": msg_in("field", "Swap per device"),
-    "timings.local_restart_ms": msg_in("field", "Local restart"),
-    "timings.takeover_link_up_ms": msg_in("field", "Failover, link up"),
-    "timings.takeover_link_down_ms": msg_in("field", "Failover, link down"),
-    "timings.manual_storage_ms": msg_in("field", "Manual failover"),
-    "timings.save_rate_mib_s": msg_in("field", "Memory save rate"),
-    "timings.lateral_try_ms": msg_in("field", "Local attempt"),
-    "timings.disk_online_ms": msg_in("field", "Disk online, restart"),
-    "timings.parallel_starts": msg_in("field", "Concurrent starts"),
-    "timings.storage_per_group_ms": msg_in("field", "Storage per group"),
-}
-"""Short labels, keyed by path or its last part. Help and screen readers use the full label."""
-
 _DYNAMIC = frozenset(
     f"memory.{name}" for name in ("minimum_mib", "maximum_mib", "demand_mib", "buffer_percent", "weight")
 )
@@ -113,7 +82,7 @@ _USUAL: dict[type, str] = {
     LunPair: "name r1.size_gib r2.size_gib used used_percent mode writable",
     ResourceGroup: "name preferred_owners possible_owners auto_failback",
     ReplicationLink: "name protocol rate_mbit rtt_us distance_km paths",
-    NetworkLink: "name networks rate_mbit rtt_us distance_km",
+    NetworkLink: "name networks switches rate_mbit rtt_us distance_km",
     ClusterSettings: "name targets.data_loss_s targets.recovery_s quorum.mode quorum.preferred_site",
 }
 """The paths of the fields that are shown first. The other types have only a few fields, and show them all."""
@@ -127,62 +96,6 @@ _GENERIC_ARRAYS = frozenset(
     }
 )
 """The description of another maker's arrays, which is also shown first if the design has them."""
-
-Options = Callable[[Design], tuple[tuple[str, str], ...]]
-"""Returns the (id, name) pairs that a reference field offers."""
-
-
-class EditorKind(Enum):
-    """The editor type of a field."""
-
-    TEXT = "text"
-    LONG_TEXT = "long-text"
-    QUANTITY = "quantity"
-    CHOICE = "choice"
-    SEVERAL = "several"
-    REFERENCE = "reference"
-    SEVERAL_REFERENCES = "several-references"
-    YES_NO = "yes-no"
-    COMPUTED = "computed"
-
-
-@record
-class FieldSpec:
-    """One inspector row. ``path`` is the field's dotted path; ``computed`` supplies the value of an empty field."""
-
-    path: str
-    look: EditorKind
-    quantity: Quantity = q.COUNT
-    choices: type[Enum] | None = None
-    options: Options | None = None
-    label: Message | None = None
-    is_optional: bool = False
-    computed: Callable[[Design, Element], int] | None = None
-    brief: Message | str = ""
-    """A short label that overrides the table of short labels."""
-    entries: tuple[tuple[object, Message | str], ...] = ()
-    """The values and names that a choice offers instead of all of ``choices``."""
-    unset: Message | None = None
-    """What an optional choice calls its empty value, if not "none"."""
-
-    @property
-    def text(self) -> Message | str:
-        """The full label."""
-        return self.label or field_label(self.path.rpartition(".")[2])
-
-    @property
-    def short(self) -> Message | str:
-        """The short label, shown under a section heading."""
-        return self.brief or _SHORT.get(self.path) or _SHORT.get(self.path.rpartition(".")[2]) or self.text
-
-
-@record
-class SectionSpec:
-    """An inspector section; it starts collapsed if ``is_open`` is false."""
-
-    title: Message
-    fields: tuple[FieldSpec, ...]
-    is_open: bool = True
 
 
 _ROLE_KIND = FieldSpec("kind", EditorKind.CHOICE, choices=WorkloadKind, label=msg("Role type"))
@@ -209,19 +122,31 @@ def _reduced(sections: tuple[SectionSpec, ...], unused: frozenset[str]) -> tuple
 
 
 def _all_sections(design: Design, element: Element) -> tuple[SectionSpec, ...]:
-    if isinstance(element, Node):
-        return _node_sections(design, element)
-    if isinstance(element, LunPair):
-        return _lun_sections(design, element)
-    if isinstance(element, VirtualMachine) and not element.is_vm:
-        return _role_sections(element)
-    if isinstance(element, ResourceGroup):
-        return _group_sections(design.vm(element.vm))
-    if isinstance(element, VirtualMachine) and not element.memory.is_dynamic:
-        return tuple(_without(section, _DYNAMIC) for section in _SECTIONS[VirtualMachine])
-    if isinstance(element, Witness):
-        return _witness_sections(element)
-    return _pool_sections(design) if isinstance(element, StoragePool) else _SECTIONS[type(element)]
+    sections = _SECTIONS.get(type(element), ())
+    match element:
+        case Node():
+            sections = _node_sections(design, element)
+        case LunPair():
+            sections = _lun_sections(design, element)
+        case VirtualMachine():
+            unused = frozenset() if element.memory.is_dynamic else _DYNAMIC
+            sections = _reduced(sections, unused) if element.is_vm else _role_sections(element)
+        case ResourceGroup():
+            sections = _group_sections(design.vm(element.vm))
+        case Witness():
+            sections = _witness_sections(element)
+        case StoragePool():
+            sections = _pool_sections(design)
+        case Switch():
+            sections = network_fields.switch_sections(design, element)
+        case NetworkLink():
+            identity, *others = sections
+            fields = (*identity.fields, *network_fields.route_fields(design, element))
+            sections = (replace(identity, fields=fields), *others)
+        case Array():
+            fields = (_amount("host_ports"), network_fields.wwpn_field(element))
+            sections = (*sections, SectionSpec(msg("Ports"), fields, is_open=False))
+    return sections
 
 
 def _pool_sections(design: Design) -> tuple[SectionSpec, ...]:
@@ -296,6 +221,8 @@ def command_for(design: Design, element: Element | None, path: str, value: objec
         return SetVote(design.id, element.id, value)
     if isinstance(element, VirtualMachine) and path == "node" and isinstance(value, str):
         return MoveVms(design.id, (element.id,), value)
+    if isinstance(element, Switch) and path == "peer":
+        return SetPeer(design.id, element.id, value if isinstance(value, str) else None)
     return SetProperty(design.id, element.id, path, value)
 
 
@@ -416,7 +343,6 @@ _USAGE = SectionSpec(
 
 
 def _node_sections(design: Design, node: Node) -> tuple[SectionSpec, ...]:
-    adapters = tuple(spec for index, nic in enumerate(node.nics) for spec in _adapter(design, index, nic))
     return (
         SectionSpec(
             _IDENTITY, (_text("name"), _reference("site", _sites), _choice("os", Era), _choice("edition", Edition))
@@ -447,20 +373,18 @@ def _node_sections(design: Design, node: Node) -> tuple[SectionSpec, ...]:
                 _flag("cluster_enabler_installed"),
             ),
         ),
-        SectionSpec(_NETWORK, (*adapters, _text("virtual_switch"))),
+        *network_fields.node_network_sections(design, node),
         SectionSpec(
             _STORAGE,
-            (_amount("hbas"), _amount("hba_rate_mbit", q.RATE), _amount("drives"), _amount("drive_gib", q.SPACE)),
+            (
+                _amount("hbas"),
+                _amount("hba_rate_mbit", q.RATE),
+                network_fields.wwpn_field(node),
+                _amount("drives"),
+                _amount("drive_gib", q.SPACE),
+            ),
         ),
     )
-
-
-def _adapter(design: Design, index: int, nic: Nic) -> tuple[FieldSpec, FieldSpec]:
-    """Return an adapter's bandwidth and IP address fields, labelled with the network's name."""
-    network = design.name_of(nic.network)
-    rate = _amount(f"nics.{index}.rate_mbit", q.RATE, label=msg("Adapter: {network}", network=network))
-    address = replace(_text(f"nics.{index}.address"), label=msg("IP address: {network}", network=network))
-    return replace(rate, brief=network), address
 
 
 def _writable_side(design: Design, lun: LunPair) -> FieldSpec:
@@ -636,10 +560,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
         _resource_section("disk_resource", msg("Physical Disk")),
         _resource_section("enabler_resource", msg("Cluster Enabler")),
     ),
-    Network: (
-        SectionSpec(_IDENTITY, (_text("name"), FieldSpec("roles", EditorKind.SEVERAL, choices=NetworkRole))),
-        SectionSpec(_NETWORK, (_text("subnet"), _flag("gateway"), _flag("stretched"))),
-    ),
+    Network: network_fields.network_sections(),
     ReplicationLink: (
         SectionSpec(_IDENTITY, (_text("name"), _choice("protocol", LinkProtocol))),
         SectionSpec(

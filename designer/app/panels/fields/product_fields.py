@@ -7,7 +7,9 @@ from designer.model.design import Design, Element
 from designer.model.link import ReplicationLink, SanLink
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct, GenericArrays
+from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import is_generic, product_for, product_of, products_of
+from designer.model.site import Site
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
@@ -46,7 +48,7 @@ def unused_fields(design: Design, element: Element) -> frozenset[str]:
         case Array() | ReplicationLink() | SanLink() | Witness():
             return _of_storage(design, element)
         case _:
-            return frozenset()
+            return _of_place(design, element)
 
 
 def unused_settings(design: Design) -> frozenset[str]:
@@ -66,6 +68,11 @@ def unused_settings(design: Design) -> frozenset[str]:
 def setting_labels(design: Design) -> dict[str, Message]:
     """Return the labels, by path, that replace those in SRDF's words."""
     return {} if has_r1_and_r2(design) else _ROLE_CHANGE
+
+
+def uses_arrays(design: Design) -> bool:
+    """Whether the design has arrays, or no storage yet."""
+    return bool(design.arrays) or not design.pools
 
 
 def uses_enabler(design: Design) -> bool:
@@ -140,9 +147,18 @@ def _of_node(design: Design, node: Node) -> frozenset[str]:
     unused = set() if uses_enabler(design) else {"cluster_enabler_installed"}
     if not design.pools and not node.drives:
         unused |= {"drives", "drive_gib"}
-    if design.pools and not design.arrays:
-        unused |= {"hbas", "hba_rate_mbit"}
+    if not uses_arrays(design):
+        unused |= {"hbas", "hba_rate_mbit", "wwpns"}
     return frozenset(unused)
+
+
+def _of_place(design: Design, element: Element) -> frozenset[str]:
+    """Only arrays need fabrics, and only a pool across both sites has a choice of platform."""
+    if isinstance(element, Site) and not uses_arrays(design):
+        return frozenset({"fabrics"})
+    if isinstance(element, StoragePool) and element.site and element.platform is PoolPlatform.WINDOWS_SERVER:
+        return frozenset({"platform"})
+    return frozenset()
 
 
 def _of_storage(design: Design, element: Array | ReplicationLink | SanLink | Witness) -> frozenset[str]:

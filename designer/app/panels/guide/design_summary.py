@@ -3,15 +3,22 @@
 from PySide6.QtWidgets import QFormLayout, QPushButton, QSizePolicy, QWidget
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import UNIT, plain_label, section_head
+from designer.app.widgets.parts import UNIT, plain_label, push_button, section_head
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text, memory_text, microseconds
 from designer.drawing.graphics.ink import Role
+from designer.help.network_help import LAYOUT_MEANINGS, layout_name
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
+from designer.planning.network.layouts import suitable_layout
 
-_TITLES = {"workload": msg("Workload"), "distance": msg("Distance"), "targets": msg("Targets")}
+_TITLES = {
+    "workload": msg("Workload"),
+    "distance": msg("Distance"),
+    "network": msg("Network"),
+    "targets": msg("Targets"),
+}
 
 
 class DesignSummary(QWidget):
@@ -29,8 +36,14 @@ class DesignSummary(QWidget):
             button.setStyleSheet("QPushButton { text-align: left; padding: 3px 8px; }")
             button.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
             form.addRow(plain_label(context, _TITLES[name], role=Role.DIM), button)
+        self.add_network = push_button(context, msg("Add switches and VLANs"))
+        self.add_network.setProperty("kind", "link")
+        self.add_network.setStyleSheet("QPushButton { text-align: left; }")
+        form.addRow(self.add_network)
 
     def show_design(self, design: Design) -> None:
+        self.add_network.setVisible(bool(design.nodes) and design.network_layout is None)
+        self.add_network.setToolTip(self._context.text(LAYOUT_MEANINGS[suitable_layout(design)]))
         for name, facts in _facts(design).items():
             value = " · ".join(map(self._context.text, facts or (msg("not set"),)))
             self.buttons[name].setText(value)
@@ -43,7 +56,7 @@ def longest_link(design: Design) -> NetworkLink | ReplicationLink | None:
     return max(links, key=lambda link: link.distance_km, default=None)
 
 
-def _facts(design: Design) -> dict[str, tuple[Message, ...]]:
+def _facts(design: Design) -> dict[str, tuple[Message | str, ...]]:
     targets = design.cluster.targets
     memory_mib = sum(vm.memory.startup_mib for vm in design.vms if vm.is_vm)
     link = longest_link(design)
@@ -51,6 +64,7 @@ def _facts(design: Design) -> dict[str, tuple[Message, ...]]:
     return {
         "workload": (role_counts(design.vms), memory_text(memory_mib)),
         "distance": (msg("{value}\u00a0km", value=distance_km),) if distance_km else (),
+        "network": (layout_name(design.network_layout),),
         "targets": tuple(
             msg("{name} {time}", name=name, time=duration_text(microseconds(time_s)) if time_s else "0")
             for name, time_s in (("RTO", targets.recovery_s), ("RPO", targets.data_loss_s))

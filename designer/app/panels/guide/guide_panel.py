@@ -15,7 +15,9 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
 from designer.base.texts import msg
+from designer.editing.commands.network import SetNetworkLayout
 from designer.editing.next_steps import next_steps
+from designer.planning.network.layouts import suitable_layout
 
 
 class GuidePanel(QStackedWidget):
@@ -61,6 +63,8 @@ class GuidePanel(QStackedWidget):
         self.summary.buttons["workload"].clicked.connect(partial(actions.trigger, "panel.tables"))
         self.summary.buttons["distance"].clicked.connect(self._select_link)
         self.summary.buttons["targets"].clicked.connect(self._show_cluster_settings)
+        self.summary.buttons["network"].clicked.connect(self._show_layout)
+        self.summary.add_network.clicked.connect(self._add_network)
         controller.document_changed.connect(self._follow_change)
         controller.selection_changed.connect(self._follow_selection)
         controller.design_shown.connect(self._start_over)
@@ -121,6 +125,15 @@ class GuidePanel(QStackedWidget):
         self._controller.select(())
         self.show_inspector()
         self._inspector.focus_default()
+
+    def _show_layout(self) -> None:
+        self._show_cluster_settings()
+        if (form := self._inspector.form) is not None and form.layout_choice is not None:
+            form.layout_choice.box.setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def _add_network(self) -> None:
+        if (design := self._controller.design) is not None:
+            self._controller.run(SetNetworkLayout(design.id, suitable_layout(design), self._context.wording))
 
     def _select_link(self) -> None:
         if (design := self._controller.design) is not None and (link := longest_link(design)) is not None:

@@ -7,7 +7,8 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QVBoxLayout, QWidget
 
 from designer.analysis.sources import titled
-from designer.app.panels.fields.field_table import EditorKind, FieldSpec, default_at, holder_of
+from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
+from designer.app.panels.fields.field_table import default_at, holder_of
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
 from designer.app.services.presets import GRADES, Preset

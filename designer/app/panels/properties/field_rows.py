@@ -4,6 +4,7 @@ A row commits on Enter or focus loss, and during typing as soon as the text is v
 field had before the edit. Validation errors appear under the field.
 """
 
+import re
 from abc import abstractmethod
 from collections.abc import Callable, Sequence
 from enum import Enum
@@ -25,7 +26,7 @@ from PySide6.QtWidgets import (
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.panels.fields.commit_fields import CommitArea, CommitLine
-from designer.app.panels.fields.field_table import EditorKind, FieldSpec
+from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
@@ -197,8 +198,17 @@ class TextRow(FieldRow):
             text = self.spec.quantity.rounded(computed, self._context.translator)
         elif same:
             text = self._text(self._value)
-        self._line.setPlaceholderText(self._context.text(msg("not set")) if self.spec.is_optional else "")
         self._line.show_text(text, dim=computed is not None)
+
+    def show_values(
+        self, design: Design, values: Sequence[object], elements: Sequence[Element], origin: Message | str
+    ) -> None:
+        super().show_values(design, values, elements, origin)
+        empty: Message | str = (self.spec.unset or msg("not set")) if self.spec.is_optional else ""
+        propose = self.spec.proposal
+        if propose and len(elements) == 1 and not values[0] and (proposal := propose(design, elements[0])):
+            empty = msg("proposed: {value}", value=proposal)
+        self._line.setPlaceholderText(self._context.text(empty))
 
     @property
     def is_being_typed(self) -> bool:
@@ -216,9 +226,11 @@ class TextRow(FieldRow):
             return ""
         if self.spec.look in {EditorKind.QUANTITY, EditorKind.COMPUTED} and isinstance(value, int | float):
             return self.spec.quantity.shown(value, self._context.translator)
-        return str(value)
+        return ", ".join(value) if isinstance(value, tuple) else str(value)
 
     def _parsed(self, text: str) -> object:
+        if self.spec.look is EditorKind.TEXT_LIST:
+            return tuple(re.findall(r"[^,;\s]+", text))
         if self.spec.look is not EditorKind.QUANTITY:
             return text
         if not text.strip() and self.spec.is_optional:
@@ -242,7 +254,7 @@ class TextRow(FieldRow):
             value = None if text == MIXED else self._parsed(text)
         except ValueError:
             value = None
-        if value is None or value == "":
+        if value in {None, "", ()}:
             self._revert()
         else:
             self._commit(value)
@@ -291,10 +303,7 @@ class ChoiceRow(FieldRow):
             for text, value in entries:
                 self._box.addItem(text, value)
         wanted = self._value.value if isinstance(self._value, Enum) else self._value
-        index = self._box.findData(wanted) if same else -1
-        if wanted is None and same:
-            index = 0 if entries and entries[0][1] is None else -1
-        self._box.setCurrentIndex(index)
+        self._box.setCurrentIndex(next((at for at, (_, value) in enumerate(entries) if value == wanted), -1))
         self._box.setPlaceholderText("" if same else MIXED)
         self._box.setToolTip(self._box.currentText())
         self._box.blockSignals(False)
@@ -307,7 +316,7 @@ class ChoiceRow(FieldRow):
         return list(self.spec.options(design)) if self.spec.options is not None else []
 
     def _accept(self, index: int) -> None:
-        self._commit(self._box.itemData(index))
+        self._commit(self._entries[index][1])
         self.left.emit()
 
 
@@ -387,6 +396,7 @@ class SeveralRow(FieldRow):
 
 ROWS: dict[EditorKind, Callable[[FieldSpec, AppContext, QWidget | None], FieldRow]] = {
     EditorKind.TEXT: TextRow,
+    EditorKind.TEXT_LIST: TextRow,
     EditorKind.QUANTITY: TextRow,
     EditorKind.COMPUTED: TextRow,
     EditorKind.LONG_TEXT: LongTextRow,

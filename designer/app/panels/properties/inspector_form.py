@@ -12,10 +12,8 @@ from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QScrollArea, QVBoxLay
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import count_of, kind_of, place_of, title_of, titles_of
+from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
 from designer.app.panels.fields.field_table import (
-    EditorKind,
-    FieldSpec,
-    SectionSpec,
     cluster_sections,
     command_for,
     default_at,
@@ -27,6 +25,7 @@ from designer.app.panels.properties.field_help import FieldCard, help_for, meani
 from designer.app.panels.properties.field_rows import LINE_CHARACTERS, ROWS, FieldRow, add_rows
 from designer.app.panels.properties.fold import Fold
 from designer.app.panels.properties.kind_choice import KindChoice
+from designer.app.panels.properties.layout_choice import LayoutChoice
 from designer.app.panels.properties.preset_bar import PresetBar
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
@@ -83,6 +82,7 @@ class InspectorForm(QScrollArea):
         """The project before and after the provisional commits of text that is still being typed."""
         controller.open_field.wanted.connect(self._commit_pending)
         self.preset_bar: PresetBar | None = None
+        self.layout_choice: LayoutChoice | None = None
         self.setAccessibleName(context.text(msg("Inspector")))
         self.setWidgetResizable(True)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -193,6 +193,9 @@ class InspectorForm(QScrollArea):
             column.addWidget(kinds)
         usual, others = split_usual(type(elements[0]) if elements else ClusterSettings, sections_for(design, elements))
         self._add_fields(usual, column)
+        if not elements:
+            self.layout_choice = LayoutChoice(self._controller, self._context)
+            column.addWidget(self.layout_choice)
         self._add_preset_bar(elements, column)
         if len(elements) == 1 and isinstance(elements[0], Node):
             from designer.app.panels.properties.after_loss import AfterLoss  # noqa: PLC0415 - not needed at startup
@@ -316,6 +319,8 @@ class InspectorForm(QScrollArea):
         self._heading.setText(self._title(design, elements))
         if self._names is not None:
             self._names.setText(self._names_of(design, elements))
+        if self.layout_choice is not None:
+            self.layout_choice.show_design(design)
         if self.preset_bar is not None:
             self.preset_bar.show_elements(elements)
         self._show_rows(self._built, design, elements)
@@ -425,8 +430,11 @@ def sections_for(design: Design, elements: tuple[Element, ...]) -> tuple[Section
         return ()
     if len(elements) == 1:
         return sections_of(design, elements[0])
-    paths = [{spec.path for part in sections_of(design, element) for spec in part.fields} for element in elements]
-    shared = set.intersection(*paths) - {"name"}
+    keys = [
+        {(spec.path, spec.scope) for part in sections_of(design, element) for spec in part.fields}
+        for element in elements
+    ]
+    shared = {path for path, _ in set.intersection(*keys)} - {"name"}
     parts = (
         SectionSpec(part.title, tuple(spec for spec in part.fields if spec.path in shared), part.is_open)
         for part in sections_of(design, elements[0])

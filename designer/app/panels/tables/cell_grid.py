@@ -174,7 +174,7 @@ class _CellDelegate(QStyledItemDelegate):
         self.closeEditor.connect(self._clear_draft)
 
     def createEditor(self, parent: QWidget, option: QStyleOptionViewItem, index: Index) -> QWidget:
-        choices = self._cells.choices(index.column()) if index.row() < len(self._cells.elements) else ()
+        choices = self._cells.choices(index.column(), index.row()) if index.row() < len(self._cells.elements) else ()
         if choices:
             box = QComboBox(parent)
             box.setEditable(True)

@@ -1,4 +1,4 @@
-"""The table model of the shown variant's nodes, VMs or LUNs."""
+"""The table model of the shown variant's nodes, VMs, LUNs, networks or ports."""
 
 from contextlib import suppress
 from itertools import groupby
@@ -6,8 +6,17 @@ from itertools import groupby
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelIndex, Qt
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.panels.fields.field_table import EditorKind, FieldSpec
-from designer.app.panels.tables.table_cells import Rows, columns_of, edit, elements_of, heading, shown, state_names
+from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
+from designer.app.panels.tables.table_cells import (
+    Rows,
+    edit,
+    elements_of,
+    heading,
+    narrowed,
+    shown,
+    state_names,
+    used_columns,
+)
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.base.errors import DesignerError
@@ -48,7 +57,7 @@ class CellModel(QAbstractTableModel):
         self.beginResetModel()
         self._design = design
         self.elements = () if design is None else elements_of(design, self.rows)
-        self.columns = () if design is None else columns_of(self.rows)
+        self.columns = () if design is None else used_columns(design, self.rows)
         self.endResetModel()
 
     def change(self, design: Design) -> None:
@@ -84,9 +93,9 @@ class CellModel(QAbstractTableModel):
             return ""
         return shown(self._design, self.elements[row], self.columns[column], self._context.translator)
 
-    def choices(self, column: int) -> tuple[str, ...]:
-        """Return the values that a column offers; empty for free text."""
-        spec = self.columns[column]
+    def choices(self, column: int, row: int = 0) -> tuple[str, ...]:
+        """Return the values that a cell offers; empty for free text."""
+        spec = narrowed(self.elements[row], self.columns[column])
         if spec.choices is PairState and self._design is not None and (names := state_names(self._design)):
             return names
         if spec.look is EditorKind.CHOICE and spec.choices is not None:
@@ -180,7 +189,7 @@ class CellModel(QAbstractTableModel):
     def _command(self, row: int, column: int, text: str) -> Command:
         assert self._design is not None
         if row >= len(self.elements):
-            return AddElement(self._design.id, self.rows.value, name=text.strip(), wired=True)
+            return AddElement(self._design.id, self.rows.kind, name=text.strip(), wired=True)
         language = self._context.translator.language
         return edit(self._design, self.elements[row], self.columns[column], text, language=language)
 

@@ -7,7 +7,7 @@ from functools import cache
 
 from designer.app.formatting import quantities as q
 from designer.app.formatting.quantities import Quantity
-from designer.app.panels.fields.field_table import EditorKind, FieldSpec
+from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.tables.table_cells import Rows, columns_of, heading, spec_of
 from designer.assets.translations import translator
 from designer.base.record import record
@@ -167,5 +167,5 @@ def _own_names(rows: Rows) -> dict[str, frozenset[str]]:
 
 @cache
 def _names(rows: Rows) -> Names:
-    vocabulary = _VOCABULARY[rows]
+    vocabulary = _VOCABULARY.get(rows, {})
     return {path: (*sorted(own), *vocabulary.get(path, ())) for path, own in _own_names(rows).items()}

@@ -9,7 +9,7 @@ import io
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from designer.app.panels.fields.field_table import EditorKind, FieldSpec
+from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.tables.batched_edits import CollectedEdits
 from designer.app.panels.tables.sheet_columns import (
     Columns,
@@ -21,13 +21,13 @@ from designer.app.panels.tables.sheet_columns import (
 )
 from designer.app.panels.tables.table_cells import (
     Rows,
-    columns_of,
     edit,
     elements_of,
     parsed,
     reference_in,
     shown,
     spec_of,
+    used_columns,
     value_in,
     without_apostrophe,
 )
@@ -192,7 +192,7 @@ class _Paste:
         headed = headed_columns(self._rows, cells[titles:])
         if headed is not None:
             return self.plan_sheet(Sheet(cells, headed, first=onto.row, titles=titles))
-        columns = tuple(SheetColumn(spec) for spec in columns_of(self._rows)[onto.column :])
+        columns = tuple(SheetColumn(spec) for spec in used_columns(self._design, self._rows)[onto.column :])
         for offset, row in enumerate(_tile(cells, onto)):
             self._report_extra_cells(offset, row, len(columns))
             self._read_row(offset, self._element_at(onto.row + offset), columns, row)
@@ -203,7 +203,7 @@ class _Paste:
         return replace(plan, errors=tuple(errors), is_unclear=_is_unclear(cells, columns, tuple(errors)))
 
     def plan_clearing(self, cells: Sequence[tuple[int, int]]) -> PastePlan:
-        columns = columns_of(self._rows)
+        columns = used_columns(self._design, self._rows)
         for row, column in cells:
             element, spec = self._element_at(row), columns[column]
             if element is None or not may_be_empty(spec) or value_in(element, spec.path) in {None, "", ()}:
@@ -401,7 +401,7 @@ class _Paste:
 
     def _add_element(self, filled: _Filled) -> Element | None:
         by_path = {column.spec.path: cell for cell, column in filled}
-        host_path = {Rows.NODES: "site", Rows.VMS: "node", Rows.LUNS: "r1.array"}[self._rows]
+        host_path = {Rows.NODES: "site", Rows.VMS: "node", Rows.LUNS: "r1.array"}.get(self._rows, "")
         host = by_path.get(host_path)
         inside: str | None = None
         if host is not None and host.text:
@@ -411,7 +411,7 @@ class _Paste:
                 self._errors.append(_with_reason(host, error.args[0]))
         cell = by_path.get("name", filled[0][0])
         name = cell.text if "name" in by_path else ""
-        add = AddElement(self._design_id, self._rows.value, inside=inside, name=name, wired=True)
+        add = AddElement(self._design_id, self._rows.kind, inside=inside, name=name, wired=True)
         before = self._design.by_id
         if not self._edits.make(add, cell):
             return None

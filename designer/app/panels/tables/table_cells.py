@@ -1,11 +1,14 @@
-"""Formats and parses the table cells of nodes, VMs and LUNs."""
+"""Formats and parses the table cells of nodes, VMs, LUNs, networks and ports."""
 
 import re
 from collections.abc import Collection, Iterable
+from dataclasses import replace
 from enum import Enum
-from functools import cache
+from functools import cache, partial
 
-from designer.app.panels.fields.field_table import EditorKind, FieldSpec, command_for, sections_of, value_at
+from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
+from designer.app.panels.fields.field_table import command_for, sections_of, value_at
+from designer.app.panels.fields.network_fields import port_fields, switch_options
 from designer.app.panels.fields.product_fields import has_r1_and_r2, state_entries
 from designer.app.search.command_palette import folded
 from designer.assets.translations import translator
@@ -15,6 +18,7 @@ from designer.editing.undo.command import Command
 from designer.help.choice_labels import name_of_choice
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design, Element
+from designer.model.node import Node
 from designer.model.products import product_of, products_of, words_of
 from designer.model.workload import MemoryKind, VirtualMachine, WorkloadKind
 from designer.planning.blueprint import Blueprint, build
@@ -30,6 +34,18 @@ class Rows(Enum):
     NODES = ElementKind.NODE
     VMS = ElementKind.VM
     LUNS = ElementKind.LUN
+    NETWORKS = ElementKind.NETWORK
+    PORTS = "ports"
+    """A row for each node, with columns for each of its ports."""
+
+    @property
+    def kind(self) -> ElementKind:
+        """What a new row adds."""
+        return ElementKind.NODE if self is Rows.PORTS else ElementKind(self.value)
+
+
+_MOST_PORTS = 32
+_PORT_COLUMNS = tuple(port_fields(at, msg("Port {n}", n=at + 1)) for at in range(_MOST_PORTS))
 
 
 _PATHS: dict[Rows, tuple[str, ...]] = {
@@ -67,6 +83,8 @@ _PATHS: dict[Rows, tuple[str, ...]] = {
         "disk_gib",
     ),
     Rows.LUNS: ("name", "r1.array", "r1.size_gib", "r2.array", "r2.size_gib", "mode", "state", "disk_type", "csv"),
+    Rows.NETWORKS: ("name", "vlan", "subnet", "mtu", "rdma", "roles", "gateway", "stretched"),
+    Rows.PORTS: ("name", *(spec.path for port in _PORT_COLUMNS for spec in port)),
 }
 _VM_ONLY = frozenset({"dirty_mib_s", "guest_os", "vcpus"})
 """Columns that stay empty for other roles."""
@@ -74,17 +92,34 @@ _VM_ONLY = frozenset({"dirty_mib_s", "guest_os", "vcpus"})
 
 def elements_of(design: Design, rows: Rows) -> tuple[Element, ...]:
     match rows:
-        case Rows.NODES:
+        case Rows.NODES | Rows.PORTS:
             return design.nodes
         case Rows.VMS:
             return design.vms
         case Rows.LUNS:
             return design.luns
+        case Rows.NETWORKS:
+            return design.networks
 
 
 def columns_of(rows: Rows) -> tuple[FieldSpec, ...]:
     """Return a table's columns. They reuse the inspector's field specs, so both format and parse alike."""
     return tuple(spec_of(rows, path) for path in _PATHS[rows])
+
+
+def used_columns(design: Design, rows: Rows) -> tuple[FieldSpec, ...]:
+    """Return a table's columns without those of ports that no node has."""
+    if rows is not Rows.PORTS:
+        return columns_of(rows)
+    count = max((len(node.ports) for node in design.nodes), default=0)
+    return spec_of(rows, "name"), *(spec for port in _PORT_COLUMNS[:count] for spec in port)
+
+
+def narrowed(element: Element, spec: FieldSpec) -> FieldSpec:
+    """Return the column as it applies to the element: a port is cabled to a switch of its node's site."""
+    if isinstance(element, Node) and spec.options is switch_options:
+        return replace(spec, options=partial(switch_options, site_id=element.site))
+    return spec
 
 
 def heading(spec: FieldSpec, design: Design | None = None) -> Message | str:
@@ -111,6 +146,8 @@ def shown(design: Design, element: Element, spec: FieldSpec, words: Translator) 
         return words.render(dict(words_of(design, element).states).get(value) or name_of_choice(value))
     if spec.look is EditorKind.CHOICE and isinstance(value, Enum):
         return words.render(name_of_choice(value))
+    if spec.look is EditorKind.SEVERAL and isinstance(value, tuple):
+        return ", ".join(words.render(name_of_choice(member)) for member in value)
     if spec.look in {EditorKind.REFERENCE, EditorKind.SEVERAL_REFERENCES}:
         ids = value if isinstance(value, tuple) else (value,)
         return ", ".join(design.name_of(str(element_id)) for element_id in ids)
@@ -124,7 +161,7 @@ def shown(design: Design, element: Element, spec: FieldSpec, words: Translator) 
 def table_text(design: Design, ids: Collection[str], words: Translator) -> str:
     """Return the nodes, VMs and LUNs among ``ids`` as tab-separated text: one table per type, with headings."""
     tables = []
-    for rows in Rows:
+    for rows in (Rows.NODES, Rows.VMS, Rows.LUNS):
         chosen, columns = [element for element in elements_of(design, rows) if element.id in ids], columns_of(rows)
         if chosen:
             lines = ([shown(design, element, spec, words) for spec in columns] for element in chosen)
@@ -163,9 +200,10 @@ def parsed(design: Design, spec: FieldSpec, text: str, language: Language = "en"
         return _yes_or_no(typed)
     if spec.look is EditorKind.REFERENCE:
         return None if not typed and spec.is_optional else reference_in(design, spec, typed)
-    if spec.look is EditorKind.SEVERAL_REFERENCES:
-        parts = [part.strip() for part in typed.replace(";", ",").split(",")]
-        return tuple(reference_in(design, spec, part) for part in parts if part)
+    if spec.look in {EditorKind.SEVERAL, EditorKind.SEVERAL_REFERENCES}:
+        parts = filter(None, (part.strip() for part in typed.replace(";", ",").split(",")))
+        choices = spec.choices
+        return tuple(_member(choices, part) if choices else reference_in(design, spec, part) for part in parts)
     return text.strip()
 
 
@@ -174,13 +212,15 @@ def edit(design: Design, element: Element, spec: FieldSpec, text: str, *, langua
     if isinstance(element, LunPair) and spec.choices is PairState:
         entries = state_entries(product_of(design, element), element.state)
         text = next((str(state) for state, name in entries if folded(name) == folded(text.strip())), text)
-    return command_for(design, element, spec.path, parsed(design, spec, text, language))
+    return command_for(design, element, spec.path, parsed(design, narrowed(element, spec), text, language))
 
 
 def value_in(element: Element, path: str) -> object:
     """Return the value at a column's path; None if the nested object is missing."""
     head, dot, rest = path.partition(".")
     inner = value_at(element, head)
+    if dot and isinstance(inner, tuple) and int(rest.partition(".")[0]) >= len(inner):
+        return None
     return value_at(inner, rest) if dot and inner is not None else inner
 
 
@@ -191,6 +231,8 @@ def spec_of(rows: Rows, path: str) -> FieldSpec:
 @cache
 def _specs(rows: Rows) -> dict[str, FieldSpec]:
     """Return the field specs of an element type, including both LUN copies, Dynamic Memory and other roles."""
+    if rows is Rows.PORTS:
+        return {"name": spec_of(Rows.NODES, "name")} | {spec.path: spec for port in _PORT_COLUMNS for spec in port}
     design = build(Blueprint(1, 1, vms=1))
     element = elements_of(design, rows)[0]
     samples: tuple[Element, ...] = (element,)

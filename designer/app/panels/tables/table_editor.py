@@ -1,4 +1,4 @@
-"""Editable tables of nodes, VMs and LUNs, with copy and paste to and from spreadsheets."""
+"""Editable tables of nodes, VMs, LUNs, networks and ports, with copy and paste to and from spreadsheets."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -40,7 +40,7 @@ from designer.app.panels.tables.sheet_paste import (
     plan_sheet,
     read_cells,
 )
-from designer.app.panels.tables.table_cells import Rows, clipboard_text, elements_of, heading
+from designer.app.panels.tables.table_cells import Rows, clipboard_text, elements_of, heading, used_columns
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.widgets.elided_label import ElidedLabel
@@ -60,6 +60,8 @@ _TITLES: dict[Rows, Message] = {
     Rows.NODES: msg("Nodes"),
     Rows.VMS: msg("Virtual machines"),
     Rows.LUNS: msg("LUN pairs"),
+    Rows.NETWORKS: msg("Networks"),
+    Rows.PORTS: msg("Node ports"),
 }
 
 
@@ -272,7 +274,7 @@ class TableEditor(QWidget):
     def add_row(self) -> None:
         """Add an element and focus its name cell."""
         if self._controller.design_id and self._controller.run(
-            AddElement(self._controller.design_id, self.model.rows.value, wired=True)
+            AddElement(self._controller.design_id, self.model.rows.kind, wired=True)
         ):
             self._controller.select((self.model.elements[-1].id,))
             self.table.choose(len(self.model.elements) - 1)
@@ -326,7 +328,15 @@ class TableEditor(QWidget):
         self.model.rows = list(Rows)[place]
         self._fill()
 
+    def _offer_ports(self) -> None:
+        design = self._controller.design
+        has_ports = design is not None and any(node.ports for node in design.nodes)
+        if not has_ports and self.model.rows is Rows.PORTS:
+            self.show_rows(Rows.NODES)
+        self.kinds.setTabVisible(list(Rows).index(Rows.PORTS), has_ports)
+
     def _fill(self) -> None:
+        self._offer_ports()
         self._is_filling = True
         self.model.take(self._controller.design)
         title = self._context.text(_TITLES[self.model.rows])
@@ -339,7 +349,11 @@ class TableEditor(QWidget):
     def _on_document_changed(self, change: Change) -> None:
         if not change.alters(self._controller.design_id):
             return
+        self._offer_ports()
         design = self._controller.design
+        if design is not None and len(used_columns(design, self.model.rows)) != len(self.model.columns):
+            self._fill()
+            return
         known = [element.id for element in self.model.elements]
         wanted = [] if design is None else [element.id for element in elements_of(design, self.model.rows)]
         if design is not None and known == wanted:

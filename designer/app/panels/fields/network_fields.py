@@ -1,0 +1,125 @@
+"""The fields of switches, ports, adapters, networks and routes (docs/networks.md)."""
+
+from dataclasses import replace
+from functools import partial
+
+from designer.app.formatting import quantities as q
+from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
+from designer.base.texts import Message, msg
+from designer.model.design import Design, Element
+from designer.model.link import NetworkLink, NetworkRole, Rdma
+from designer.model.node import Nic, Node
+from designer.model.switch import Switch, Teaming
+from designer.planning.network.addresses import address_plan
+
+_NAME = FieldSpec("name", EditorKind.TEXT)
+_MTU = FieldSpec("mtu", EditorKind.QUANTITY, q.MTU)
+_SWITCH_FIELDS = (FieldSpec("ports", EditorKind.QUANTITY), _MTU, FieldSpec("pfc", EditorKind.YES_NO))
+
+
+def switch_options(design: Design, site_id: str | None = None) -> tuple[tuple[str, str], ...]:
+    """Return the ids and names of the site's switches, or of all."""
+    return tuple((switch.id, switch.name) for switch in design.switches if site_id in {None, switch.site})
+
+
+def switch_sections(design: Design, switch: Switch) -> tuple[SectionSpec, ...]:
+    others = tuple(option for option in switch_options(design, switch.site) if option[0] != switch.id)
+    peer = FieldSpec("peer", EditorKind.REFERENCE, entries=others, is_optional=True, scope=switch.id)
+    return SectionSpec(msg("Identity"), (_NAME,)), SectionSpec(msg("Network"), (*_SWITCH_FIELDS, peer))
+
+
+def network_sections() -> tuple[SectionSpec, ...]:
+    return (
+        SectionSpec(msg("Identity"), (_NAME, FieldSpec("roles", EditorKind.SEVERAL, choices=NetworkRole))),
+        SectionSpec(
+            msg("Network"),
+            (
+                FieldSpec("vlan", EditorKind.QUANTITY, q.VLAN, is_optional=True, unset=msg("untagged")),
+                _MTU,
+                FieldSpec("rdma", EditorKind.CHOICE, choices=Rdma),
+                FieldSpec("subnet", EditorKind.TEXT, proposal=_proposed_subnets),
+                FieldSpec("gateway", EditorKind.YES_NO),
+                FieldSpec("stretched", EditorKind.YES_NO),
+            ),
+        ),
+    )
+
+
+def route_fields(design: Design, link: NetworkLink) -> tuple[FieldSpec, ...]:
+    """Return the choice of the switches at the link's two ends; nothing unless both sites have switches."""
+    pairs = tuple(
+        ((first, second), f"{first_name} – {second_name}")
+        for first, first_name in switch_options(design, link.a)
+        for second, second_name in switch_options(design, link.b)
+    )
+    entries = (((), msg("Any switch")), *pairs)
+    return (FieldSpec("switches", EditorKind.CHOICE, entries=entries, scope=f"{link.a} {link.b}"),) if pairs else ()
+
+
+def node_network_sections(design: Design, node: Node) -> tuple[SectionSpec, ...]:
+    """Return the section of the node's adapters, and that of its ports if it has any."""
+    adapters = (spec for index, nic in enumerate(node.nics) for spec in _adapter_fields(design, node, index, nic))
+    network = SectionSpec(msg("Network"), (*adapters, FieldSpec("virtual_switch", EditorKind.TEXT)))
+    if not node.ports:
+        return (network,)
+    ports = (
+        replace(spec, entries=switch_options(design, node.site), scope=node.site) if spec.options else spec
+        for index, port in enumerate(node.ports)
+        for spec in port_fields(index, port.name)
+    )
+    teaming = FieldSpec("teaming", EditorKind.CHOICE, choices=Teaming)
+    return network, SectionSpec(msg("Ports"), (teaming, *ports), is_open=False)
+
+
+def port_fields(index: int, name: Message | str) -> tuple[FieldSpec, ...]:
+    """Return the fields of a node's port, labelled with ``name``."""
+    path = f"ports.{index}"
+    return (
+        FieldSpec(
+            f"{path}.switch",
+            EditorKind.REFERENCE,
+            options=switch_options,
+            label=msg("{port} switch", port=name),
+            is_optional=True,
+            unset=msg("no cable"),
+        ),
+        FieldSpec(f"{path}.rate_mbit", EditorKind.QUANTITY, q.RATE, label=msg("{port} speed", port=name)),
+        FieldSpec(f"{path}.card", EditorKind.QUANTITY, label=msg("{port} card", port=name)),
+        FieldSpec(f"{path}.teamed", EditorKind.YES_NO, label=msg("{port} in the team", port=name)),
+    )
+
+
+def wwpn_field(element: Element) -> FieldSpec:
+    return FieldSpec("wwpns", EditorKind.TEXT_LIST, is_optional=True, scope=element.id)
+
+
+def _adapter_fields(design: Design, node: Node, index: int, nic: Nic) -> tuple[FieldSpec, ...]:
+    """Return an adapter's port, or its speed on a node without ports, and its address."""
+    path, network = f"nics.{index}", design.name_of(nic.network)
+    label = msg("Adapter: {network}", network=network)
+    first = FieldSpec(f"{path}.rate_mbit", EditorKind.QUANTITY, q.RATE, label=label, brief=network, scope=nic.network)
+    if node.ports:
+        ports = (
+            (port.name, msg("Team, preferring {port}", port=port.name) if port.teamed else port.name)
+            for port in node.ports
+        )
+        entries = (("", msg("Team")), *ports)
+        first = FieldSpec(f"{path}.port", EditorKind.CHOICE, label=label, entries=entries, scope=nic.network)
+    address = FieldSpec(
+        f"{path}.address",
+        EditorKind.TEXT,
+        label=msg("IP address: {network}", network=network),
+        proposal=partial(_proposed_address, nic.network),
+        scope=nic.network,
+    )
+    return first, address
+
+
+def _proposed_address(network_id: str, design: Design, node: Element) -> str:
+    planned = address_plan(design).addresses.get((network_id, node.id))
+    return str(planned.address) if planned and planned.is_proposed and planned.address else ""
+
+
+def _proposed_subnets(design: Design, network: Element) -> str:
+    subnets = (planned for (owner, _), planned in address_plan(design).subnets.items() if owner == network.id)
+    return ", ".join(dict.fromkeys(str(planned.subnet) for planned in subnets if planned.is_proposed))

@@ -1,0 +1,225 @@
+"""Switches, ports, VLANs and the layout in the inspector, the tables, the tree and the guide."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtTest import QTest
+
+from designer.app.document.document_controller import DocumentController
+from designer.app.formatting.descriptions import spoken
+from designer.app.panels.fields.field_table import sections_of
+from designer.app.panels.guide.guide_panel import GuidePanel
+from designer.app.panels.properties.inspector import Inspector
+from designer.app.panels.tables.sheet_paste import plan_paste
+from designer.app.panels.tables.table_cells import Rows
+from designer.app.panels.tables.table_editor import TableEditor
+from designer.editing.commands.network import SetNetworkLayout
+from designer.model.era import Era
+from designer.model.link import NetworkRole, Rdma
+from designer.model.products import product_named
+from designer.model.project import Project
+from designer.model.switch import NetworkLayout
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.storage_change import StorageChoice
+
+
+def _project(product="storage-replica", network=NetworkLayout.CONVERGED, era=Era.W2022) -> Project:
+    storage = StorageChoice(product_named(product))
+    return Project(designs=(build(Blueprint(2, 2, era=era, storage=storage, network=network)),))
+
+
+@pytest.fixture
+def controller(qapp) -> DocumentController:
+    return DocumentController(_project())
+
+
+@pytest.fixture
+def inspector(qtbot, controller, context) -> Inspector:
+    made = Inspector(controller, context)
+    qtbot.addWidget(made)
+    made.resize(340, 900)
+    made.show()
+    return made
+
+
+@pytest.fixture
+def tables(qtbot, controller, context) -> TableEditor:
+    made = TableEditor(controller, context)
+    qtbot.addWidget(made)
+    made.show()
+    return made
+
+
+def _type(inspector, path, text) -> None:
+    editor = inspector.row(path).editor
+    editor.selectAll()
+    QTest.keyClicks(editor, text)
+    QTest.keyClick(editor, Qt.Key.Key_Return)
+
+
+def _choose(box, text) -> None:
+    assert box.findText(text) >= 0
+    box.setCurrentIndex(box.findText(text))
+    box.activated.emit(box.currentIndex())
+
+
+def _paths(inspector) -> set[str]:
+    return {row.spec.path for row in inspector.rows}
+
+
+def test_a_switch_is_described_like_any_element(controller, context):
+    design = controller.design
+
+    told = spoken(context, design, design.switch("switch-p-a"), controller.judgement)
+
+    assert told.startswith("Switch P-A, switch, Primary site, 48 ports, MTU 9216")
+
+
+def test_several_switches_are_set_in_one_step(inspector, controller):
+    controller.select(("switch-p-a", "switch-s-a"))
+    assert _paths(inspector) == {"ports", "mtu", "pfc"}
+
+    _type(inspector, "mtu", "1500")
+
+    assert [switch.mtu for switch in controller.design.switches] == [1500, 9216, 1500, 9216]
+    controller.undo()
+    assert {switch.mtu for switch in controller.design.switches} == {9216}
+
+
+def test_a_peer_link_is_removed_and_made_at_both_ends(inspector, controller):
+    controller.select(("switch-p-a",))
+
+    _choose(inspector.row("peer").editor, "none")
+    assert controller.design.peer_links == (("switch-s-a", "switch-s-b"),)
+
+    _choose(inspector.row("peer").editor, "Switch P-B")
+    assert controller.design.switch("switch-p-b").peer == "switch-p-a"
+
+
+def test_nodes_are_recabled_together_only_within_a_site(inspector, controller):
+    controller.select(("p1", "p2"))
+    _choose(inspector.row("ports.1.switch").editor, "Switch P-A")
+    assert [node.ports[1].switch for node in controller.design.nodes] == ["switch-p-a"] * 2 + ["switch-s-b"] * 2
+
+    controller.select(("p1", "s1"))
+    assert "ports.1.rate_mbit" in _paths(inspector)
+    assert _paths(inspector).isdisjoint({"ports.1.switch", "wwpns"})
+
+
+def test_an_empty_address_shows_the_proposal_of_its_node(inspector, controller):
+    for node, address in (("p1", "10.0.10.11"), ("p2", "10.0.10.12")):
+        controller.select((node,))
+        editor = inspector.row("nics.0.address").editor
+        assert (editor.text(), editor.placeholderText()) == ("", f"proposed: {address}")
+
+
+def test_a_route_is_moved_to_other_switches(inspector, controller):
+    route = next(link for link in controller.design.network_links if link.switches == ("switch-p-a", "switch-s-a"))
+    controller.select((route.id,))
+    box = inspector.row("switches").editor
+    assert box.currentText() == "Switch P-A – Switch S-A"
+
+    _choose(box, "Switch P-B – Switch S-A")
+
+    assert controller.design.by_id[route.id].switches == ("switch-p-b", "switch-s-a")
+
+
+def test_wwpns_are_entered_as_a_list(inspector, controller):
+    controller.select(("p1",))
+
+    _type(inspector, "wwpns", "10000000C9123456, 10:00:00:00:c9:12:34:57")
+
+    assert controller.design.node("p1").wwpns == ("10:00:00:00:c9:12:34:56", "10:00:00:00:c9:12:34:57")
+
+
+@pytest.mark.parametrize(
+    ("element", "path", "text", "reason"),
+    [
+        ("p1", "wwpns", "10:00", "16 hexadecimal digits"),
+        ("net-client", "vlan", "4095", "VLAN must be at most 4"),
+        ("net-client", "subnet", "10.0.300.0/24", "such as 10.0.20.0/24"),
+        ("net-client", "mtu", "jumbo", "such as 9000"),
+        ("switch-p-a", "ports", "0", "Ports must be at least 1"),
+    ],
+)
+def test_bad_input_is_explained_and_changes_nothing(inspector, controller, element, path, text, reason):
+    before = controller.project
+    controller.select((element,))
+
+    _type(inspector, path, text)
+
+    assert reason in inspector.row(path).refusal.text()
+    assert controller.project == before
+
+
+def test_the_layout_is_a_setting_of_the_cluster(inspector, controller):
+    choice = inspector.form.layout_choice
+
+    _choose(choice.box, "Separate storage")
+    assert {len(node.ports) for node in controller.design.nodes} == {4}
+
+    _choose(choice.box, "No switches")
+    assert controller.design.switches == ()
+    assert "not part of the design" in choice.meaning.text()
+
+    controller.undo()
+    assert choice.box.currentText() == "Separate storage"
+
+
+def test_networks_are_pasted_from_a_sheet(controller):
+    sheet = "Name\tVLAN\tMTU\tRDMA\tRoles\nCluster\t2020\t1500\tiWARP\tHeartbeat\nBackup\t50\t9000\tNone\tVMs, CSV\n"
+
+    plan = plan_paste(controller.project, controller.design_id, Rows.NETWORKS, sheet)
+
+    networks = {network.name: network for network in plan.command.apply(controller.project).designs[0].networks}
+    assert (networks["Cluster"].vlan, networks["Cluster"].mtu, networks["Cluster"].rdma) == (2020, 1500, Rdma.IWARP)
+    assert (networks["Backup"].vlan, networks["Backup"].roles) == (50, (NetworkRole.VM, NetworkRole.CSV))
+
+
+def test_the_ports_of_all_nodes_are_edited_in_a_table(tables, controller):
+    tables.show_rows(Rows.PORTS)
+    assert [tables.model.text_at(2, column) for column in (0, 1, 5)] == ["S1", "Switch S-A", "Switch S-B"]
+    assert tables.model.choices(1, 2) == ("Switch S-A", "Switch S-B")
+    assert not tables.model.setData(tables.model.index(2, 1), "Switch P-A")
+
+    QGuiApplication.clipboard().setText("Name\tPort 2 speed\nP2\t100 Gbit/s\n")
+    tables.paste()
+
+    assert controller.design.node("p2").ports[1].rate_mbit == 100_000
+
+
+def test_the_table_of_ports_follows_the_layout(tables, controller):
+    tables.show_rows(Rows.PORTS)
+    assert tables.model.columnCount() == 1 + 2 * 4
+
+    controller.run(SetNetworkLayout(controller.design_id, NetworkLayout.SEPARATE_STORAGE))
+    assert tables.model.columnCount() == 1 + 4 * 4
+
+    controller.run(SetNetworkLayout(controller.design_id, None))
+    assert tables.model.rows is Rows.NODES
+    assert not tables.kinds.isTabVisible(list(Rows).index(Rows.PORTS))
+
+
+def test_the_guide_offers_a_layout_to_a_design_without_switches(show):
+    window = show(_project(network=None))
+    offer = window.findChild(GuidePanel).summary.add_network
+    assert offer.isVisible()
+
+    offer.click()
+
+    assert window._controller.design.network_layout is NetworkLayout.SEPARATE_STORAGE
+    window._controller.undo()
+    assert window._controller.design.switches == ()
+
+
+def test_a_design_on_pools_shows_nothing_about_arrays(show):
+    project = _project("s2d-stretch")
+    design = project.designs[0]
+
+    window = show(project)
+
+    elements = (design.sites[0], design.pools[0], design.nodes[0])
+    paths = {spec.path for element in elements for part in sections_of(design, element) for spec in part.fields}
+    assert paths.isdisjoint({"fabrics", "platform", "wwpns"})
+    assert window.rail.buttons["node"].isVisible()
+    assert not window.rail.buttons["array"].isVisible()
