@@ -81,6 +81,8 @@ class FieldSpec:
     """What an optional choice calls its empty value, if not "none"."""
     proposal: Callable[[Design, Element], str] | None = None
     """Returns what the program uses while a text field is empty; shown as its placeholder."""
+    check: Callable[[str], Message | None] | None = None
+    """Returns why a typed text is refused, for a field in which the model accepts any text."""
     scope: str = ""
     """Selected elements share the field only if their scopes are equal, such as the site whose switches it offers."""
 

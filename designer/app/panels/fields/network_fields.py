@@ -3,6 +3,7 @@
 from dataclasses import replace
 from functools import partial
 
+from designer.model.addresses import subnets_in
 from designer.app.formatting import quantities as q
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, SectionSpec
 from designer.base.texts import Message, msg
@@ -37,7 +38,7 @@ def network_sections() -> tuple[SectionSpec, ...]:
                 FieldSpec("vlan", EditorKind.QUANTITY, q.VLAN, is_optional=True, unset=msg("untagged")),
                 _MTU,
                 FieldSpec("rdma", EditorKind.CHOICE, choices=Rdma),
-                FieldSpec("subnet", EditorKind.TEXT, proposal=_proposed_subnets),
+                FieldSpec("subnet", EditorKind.TEXT, proposal=_proposed_subnets, check=_check_subnets),
                 FieldSpec("gateway", EditorKind.YES_NO),
                 FieldSpec("stretched", EditorKind.YES_NO),
             ),
@@ -113,6 +114,12 @@ def _adapter_fields(design: Design, node: Node, index: int, nic: Nic) -> tuple[F
         scope=nic.network,
     )
     return first, address
+
+
+def _check_subnets(text: str) -> Message | None:
+    if not text.strip() or len(subnets_in(text)) == max(1, text.count("/")):
+        return None
+    return msg("Enter a value such as {example}.", example="10.0.20.0/24")
 
 
 def _proposed_address(network_id: str, design: Design, node: Element) -> str:

@@ -231,6 +231,8 @@ class TextRow(FieldRow):
     def _parsed(self, text: str) -> object:
         if self.spec.look is EditorKind.TEXT_LIST:
             return tuple(re.findall(r"[^,;\s]+", text))
+        if self.spec.check and (reason := self.spec.check(text)):
+            raise ValueError(reason)
         if self.spec.look is not EditorKind.QUANTITY:
             return text
         if not text.strip() and self.spec.is_optional:
@@ -244,7 +246,7 @@ class TextRow(FieldRow):
         try:
             value = self._parsed(text)
         except ValueError:
-            self.refuse(self.spec.quantity.refusal())
+            self.refuse(self.spec.check(text) if self.spec.check else self.spec.quantity.refusal())
             return
         self._commit(value)
 

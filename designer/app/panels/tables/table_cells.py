@@ -187,6 +187,8 @@ def without_apostrophe(cell: str) -> str:
 def parsed(design: Design, spec: FieldSpec, text: str, language: Language = "en") -> object:
     """Parse a cell's text. Raises ``ValueError`` with a :class:`Message` as its argument."""
     typed = text.strip()
+    if spec.check and (reason := spec.check(typed)):
+        raise ValueError(reason)
     if spec.look is EditorKind.QUANTITY:
         if not typed and spec.is_optional:
             return None
