@@ -21,7 +21,8 @@ OF_PANELS: dict[str, Message] = {
     "votes": msg("Quorum votes, and whether the cluster retains quorum after each failure."),
     "capacity": msg("Memory available to VMs on each node, and its usage before and after a failure."),
     "tables": msg(
-        "Nodes, VMs and LUNs as tables. Edit the cells or paste rows from a spreadsheet; each paste is one undo step."
+        "Nodes, VMs, LUNs, networks and ports as tables. Edit the cells or paste rows from a spreadsheet; each "
+        "paste is one undo step."
     ),
     "connections": msg("All connections between elements. Add and remove links here without using the canvas."),
     "history": msg("Every edit since the project was opened. Select one to undo or redo up to it."),

@@ -200,10 +200,10 @@ def test_the_table_of_ports_follows_the_layout(tables, controller):
     assert not tables.kinds.isTabVisible(list(Rows).index(Rows.PORTS))
 
 
-def test_the_guide_offers_a_layout_to_a_design_without_switches(show):
-    window = show(_project(network=None))
+def test_the_guide_offers_a_layout_to_a_design_without_switches(open_window, qtbot):
+    window = open_window(_project(network=None))
     offer = window.findChild(GuidePanel).summary.add_network
-    assert offer.isVisible()
+    qtbot.waitUntil(offer.isVisible)
 
     offer.click()
 
@@ -212,11 +212,11 @@ def test_the_guide_offers_a_layout_to_a_design_without_switches(show):
     assert window._controller.design.switches == ()
 
 
-def test_a_design_on_pools_shows_nothing_about_arrays(show):
+def test_a_design_on_pools_shows_nothing_about_arrays(open_window):
     project = _project("s2d-stretch")
     design = project.designs[0]
 
-    window = show(project)
+    window = open_window(project)
 
     elements = (design.sites[0], design.pools[0], design.nodes[0])
     paths = {spec.path for element in elements for part in sections_of(design, element) for spec in part.fields}
