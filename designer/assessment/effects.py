@@ -17,6 +17,7 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
+from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Condition
@@ -38,7 +39,7 @@ from designer.storage.pool_repair import lost_stores
 
 
 class FailureKind(StrEnum):
-    """What fails. ``LINK`` joins the cluster's two sites; ``PATH`` leads to storage or to the third site.
+    """What fails. ``LINK`` joins the two sites, or is a switch; ``PATH`` leads to storage or to the third site.
 
     ``ARRAY`` is also a drive of the pool. ``ARBITER`` is the witness, the mediator or the third site that holds them.
     """
@@ -238,6 +239,6 @@ def _kind(element: Element) -> FailureKind:
             return FailureKind.SITE
         case Array():
             return FailureKind.ARRAY
-        case NetworkLink() | ReplicationLink():
+        case NetworkLink() | ReplicationLink() | Switch():
             return FailureKind.LINK
     return FailureKind.PATH

@@ -283,6 +283,12 @@ class Design(Frozen):
         }
         return tuple(sorted((first, second) for first, second in pairs.values() if second))
 
+    @property
+    def routes(self) -> tuple[NetworkLink, ...]:
+        """The IP links that end on switches, if there are several."""
+        found = tuple(link for link in self.network_links if link.switches)
+        return found if len(found) > 1 else ()
+
     def group_of(self, vm_id: str) -> ResourceGroup | None:
         """Return the VM's resource group, or None if the VM is not clustered."""
         return self._group_by_vm.get(vm_id)

@@ -6,6 +6,7 @@ from typing import Generic
 from designer.base.memoize import memoize_recent
 from designer.model.array import LunPair, ReplicationTechnology
 from designer.model.design import Design
+from designer.model.link import NetworkRole
 from designer.model.node import Node
 from designer.model.witness import Witness, WitnessKind
 from designer.storage.arbitration import Mediation, is_remote, mediation_in, mediator_site
@@ -66,7 +67,7 @@ class Access(Generic[Truth]):
         if mediator and is_remote(design, mediator_site(design, mediator)) and not is_remote(design, witness.site):
             way = logic.false
         routed = self.reach.sites_connected(site_id, witness.site)
-        return logic.both(self._up("sites", witness.site), logic.either(way, routed))
+        return logic.both(self.reach.is_online(witness.site), logic.either(way, routed))
 
     def replication_up(self, pair: LunPair) -> Truth:
         """Whether the two stores are connected and, where the nodes replicate, those are able to."""
@@ -87,11 +88,17 @@ class Access(Generic[Truth]):
         sites = {copy.array: self._design.site_of(copy.array) for copy in pair.copies}
         served = (
             logic.some(
-                logic.both(reach.connected[node.id], self.reaches(node, store)) for node in self._design.nodes_in(site)
+                logic.every((reach.connected[node.id], self.reaches(node, store), self._has_replication_adapter(node)))
+                for node in self._design.nodes_in(site)
             )
             for store, site in sites.items()
         )
         return logic.both(logic.every(served), reach.sites_connected(*sites.values()))
+
+    def _has_replication_adapter(self, node: Node) -> Truth:
+        """Whether one of the node's replication adapters works. A node without any uses the cluster networks."""
+        own = [nic.network for nic in node.nics if NetworkRole.REPLICATION in self._design.network(nic.network).roles]
+        return self._logic.some(self.reach.adapter_works(node, one) for one in own) if own else self._logic.true
 
 
 @memoize_recent

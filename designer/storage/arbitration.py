@@ -126,7 +126,7 @@ class Mediation(Generic[Truth]):
         path = links.has_witness_path(here) if is_remote(self._design, there) else logic.false
         if there is None:
             return path
-        return logic.both(self._up("sites", there), logic.either(path, links.sites_connected(here, there)))
+        return logic.both(links.is_online(there), logic.either(path, links.sites_connected(here, there)))
 
     @cached_property
     def witness_arrays(self) -> dict[str, Truth]:

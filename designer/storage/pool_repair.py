@@ -11,6 +11,7 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.storage.pool_quorum import PoolLayout, complete_racks, racks_of, serves_pool
 from designer.topology.down import Down
+from designer.topology.links import links_in
 from designer.topology.reach import partitions
 
 
@@ -80,7 +81,8 @@ def missed_kib(design: Design, node: Node, written_kib_s: int, *, absent_us: int
 def repair_kib_s(design: Design, down: Down, node: Node, living: Collection[str]) -> int:
     """Return the rate of a repair: the pool's, limited by the links if the data must come from the other rack."""
     rate = design.pool_by_node[node.id].repair_mib_s
-    links = [link for link in design.network_links if node.site in {link.a, link.b} and link.id not in down.links]
+    works = links_in(design, down).ip_link_works
+    links = [link for link in design.network_links if node.site in {link.a, link.b} and works(link)]
     links = [link for link in links if {link.a, link.b} <= racks_of(design).keys()] or links
     if links and node.site not in complete_racks(design, down, living):
         rate = min(rate, int(sum(mib_per_second(link.rate_mbit) for link in links)))

@@ -5,10 +5,11 @@ from typing import Generic, Protocol, TypeVar
 
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.link import NetworkLink
+from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
 from designer.topology.algebra import BOOLEANS, Algebra, Truth, reachable_from
 from designer.topology.down import Down, Failure
+from designer.topology.segments import segments_of
 
 _Truth_co = TypeVar("_Truth_co", covariant=True)
 
@@ -27,13 +28,40 @@ class Links(Generic[Truth]):
         self.logic = logic
         self.up = up
 
+    def is_online(self, site_id: str) -> Truth:
+        """Whether the site is up and, if it has switches, one of them works."""
+        return self.logic.both(self.up("sites", site_id), self._has_switch(site_id))
+
+    def _has_switch(self, site_id: str) -> Truth:
+        switches = [self.up("switches", switch.id) for switch in self.design.switches if switch.site == site_id]
+        return self.logic.some(switches) if switches else self.logic.true
+
+    def adapter_works(self, node: Node, network_id: str) -> Truth:
+        """Whether the node's adapter on the network works and has a cable to a working switch."""
+        segments = segments_of(self.design, node, network_id)
+        cabled = self.logic.some(self.up("switches", segment) for segment in segments)
+        return self.logic.both(self.up("nics", (node.id, network_id)), cabled)
+
     def ip_link_works(self, link: NetworkLink) -> Truth:
-        return self.logic.every((self.up("links", link.id), self.up("sites", link.a), self.up("sites", link.b)))
+        """Whether the link, its sites and the switches at its ends work."""
+        up = self.up
+        return self.logic.every((up("links", link.id), up("sites", link.a), up("sites", link.b), self._has_ends(link)))
+
+    def _has_ends(self, link: NetworkLink) -> Truth:
+        if link.switches:
+            return self.logic.every(self.up("switches", switch_id) for switch_id in link.switches)
+        return self.logic.both(self._has_switch(link.a), self._has_switch(link.b))
+
+    def replication_link_works(self, link_id: str) -> Truth:
+        """Whether the link works and, if an IP link carries it, so do the switches at the ends of that."""
+        works, link = self.up("links", link_id), self.design.find(link_id)
+        carrier = self.design.find(link.carrier or "") if isinstance(link, ReplicationLink) else None
+        return self.logic.both(works, self._has_ends(carrier)) if isinstance(carrier, NetworkLink) else works
 
     def sites_connected(self, first: str, second: str) -> Truth:
         """Whether working IP links connect two working sites, directly or through other sites."""
         if first == second:
-            return self.up("sites", first)
+            return self.is_online(first)
         edges: dict[str, list[tuple[str, Truth]]] = {}
         for link in self.design.network_links:
             works = self.ip_link_works(link)
@@ -44,15 +72,17 @@ class Links(Generic[Truth]):
         return reachable_from(self.logic, first, edges).get(second, self.logic.false)
 
     def has_witness_path(self, site_id: str) -> Truth:
-        """Whether the site has a working path of its own to the third site and the cloud."""
-        return self.logic.some(self.up("links", path.id) for path in self.design.witness_paths if path.site == site_id)
+        """Whether the site has a working path of its own to the third site and the cloud, from any of its switches."""
+        paths = (self.up("links", path.id) for path in self.design.witness_paths if path.site == site_id)
+        return self.logic.both(self.logic.some(paths), self._has_switch(site_id))
 
     def arrays_connected(self, pair: LunPair) -> Truth:
         """Whether both arrays of the pair are up and a replication link between them works."""
         logic, up = self.logic, self.up
         if pair.r2 is None:
             return logic.false
-        links = (up("links", link.id) for link in self.design.replication_links if {link.a, link.b} == pair.arrays)
+        between = (link.id for link in self.design.replication_links if {link.a, link.b} == pair.arrays)
+        links = map(self.replication_link_works, between)
         return logic.every((up("arrays", pair.r1.array), up("arrays", pair.r2.array), logic.some(links)))
 
     def host_paths(self, node: Node) -> dict[str, Truth]:
@@ -61,7 +91,7 @@ class Links(Generic[Truth]):
         for link in self.design.san_links_of(node.id):
             needs = [up("fabrics", node.site), up("arrays", link.array), up("links", link.id)]
             if link.carried_by is not None:
-                needs.append(up("links", link.carried_by))
+                needs.append(self.replication_link_works(link.carried_by))
             # If one fabric or storage processor of the site has failed, assume that a single path depended on it.
             if link.paths < 2 or node.hbas < 2:
                 needs.append(up("paths", node.site))
@@ -69,11 +99,16 @@ class Links(Generic[Truth]):
         return found
 
 
+def links_in(design: Design, down: Down) -> Links[bool]:
+    """Return the links for one set of failures."""
+    return Links(design, BOOLEANS, down.is_up)
+
+
 def arrays_connected(design: Design, down: Down, pair: LunPair) -> bool:
     """:meth:`Links.arrays_connected` for one set of failures."""
-    return Links(design, BOOLEANS, down.is_up).arrays_connected(pair)
+    return links_in(design, down).arrays_connected(pair)
 
 
 def connected_sites(design: Design, down: Down, first: str, second: str) -> bool:
     """:meth:`Links.sites_connected` for one set of failures."""
-    return Links(design, BOOLEANS, down.is_up).sites_connected(first, second)
+    return links_in(design, down).sites_connected(first, second)

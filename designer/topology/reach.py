@@ -1,7 +1,8 @@
 """Which nodes exchange heartbeats. Every cluster network carries them (docs/model/quorum.md)."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
+from itertools import product
 from operator import and_
 from typing import Generic
 
@@ -12,37 +13,46 @@ from designer.model.node import Node
 from designer.topology.algebra import BOOLEANS, Algebra, Truth, reachable_from
 from designer.topology.down import Down
 from designer.topology.links import IsUp, Links
+from designer.topology.segments import segments_at, segments_of
 
-_Vertex = int | tuple[str, str]
-"""A node class by its index, or the segment of a cluster network inside one site as (network id, site id)."""
+_Segment = tuple[str, str]
+"""A cluster network on one segment, as (network id, segment id)."""
+
+_Vertex = int | _Segment
+"""A node class by its index, or a segment."""
 
 
 @record
 class NodeClass:
-    """Nodes of one site on the same networks. Those that are connected exchange heartbeats."""
+    """Nodes of one site on the same networks and switches. Those that are connected exchange heartbeats."""
 
     site: str
     networks: tuple[str, ...]
     nodes: tuple[Node, ...]
+    segments: tuple[_Segment, ...] = ()
 
 
 class Adapters(Generic[Truth]):
-    """The nodes' network adapters, and the node classes that follow from them. A node with none is on every network.
+    """The nodes' adapters on cluster networks, and the node classes that follow. A node with none is on every network.
 
-    An adapter that is certainly down puts its node into another class. Those that may be up must fail together.
+    An adapter that is certainly down puts its node into another class. Those that may be up must fail together, so
+    switches are left to the edges of the graph.
     """
 
     def __init__(self, design: Design, logic: Algebra[Truth], up: IsUp[Truth]) -> None:
-        self.networks = tuple(network.id for network in design.networks) or ("",)
+        self.networks = tuple(network.id for network in design.networks if network.is_clustered) or ("",)
         self.any_works: dict[str, Truth] = {}
-        found: dict[tuple[str, tuple[str, ...]], list[Node]] = {}
+        found: dict[tuple[str, tuple[str, ...], tuple[_Segment, ...]], list[Node]] = {}
         for node in design.nodes:
-            own = {nic.network: up("nics", (node.id, nic.network)) for nic in node.nics}
-            own = own or dict.fromkeys(self.networks, logic.true)
+            own = {nic.network: up("nics", (node.id, nic.network)) for nic in node.nics if nic.network in self.networks}
+            own = own if node.nics else dict.fromkeys(self.networks, logic.true)
             self.any_works[node.id] = logic.some(own.values())
-            networks = sorted(network for network, works in own.items() if works != logic.false)
-            found.setdefault((node.site, tuple(networks)), []).append(node)
-        self.classes = tuple(NodeClass(site, networks, tuple(nodes)) for (site, networks), nodes in found.items())
+            networks = tuple(sorted(network for network, works in own.items() if works != logic.false))
+            segments = tuple((network, one) for network in networks for one in segments_of(design, node, network))
+            found.setdefault((node.site, networks, segments), []).append(node)
+        self.classes = tuple(
+            NodeClass(site, networks, tuple(nodes), segments) for (site, networks, segments), nodes in found.items()
+        )
         self.class_of = {node.id: at for at, node_class in enumerate(self.classes) for node in node_class.nodes}
 
 
@@ -62,10 +72,13 @@ class Reach(Links[Truth]):
 
     @cached_property
     def connected(self) -> dict[str, Truth]:
-        """Whether each node is up and on some network, by node id in design order."""
+        """Whether each node is up and on some cluster network, by node id in design order."""
         logic, up, adapters = self.logic, self.up, self._adapters.any_works
+        cabled = [logic.some(up("switches", segment) for _, segment in one.segments) for one in self.classes]
         return {
-            node.id: logic.every((up("nodes", node.id), up("sites", node.site), adapters[node.id]))
+            node.id: logic.every(
+                (up("nodes", node.id), up("sites", node.site), adapters[node.id], cabled[self.class_of[node.id]])
+            )
             for node in self.design.nodes
         }
 
@@ -79,10 +92,13 @@ class Reach(Links[Truth]):
         """For each two classes, whether their connected nodes exchange heartbeats, directly or through others."""
         indices, found = range(len(self.classes)), []
         edges = self._edges()
+        relays: dict[_Vertex, list[tuple[_Vertex, Truth]]] = {
+            at: [(segment, self.logic.both(works, self.any_connected[at])) for segment, works in edges.get(at, ())]
+            for at in indices
+        }
         for source in indices:
             # The source is taken to have a connected node; other classes relay only if they have one.
-            own = [(segment, self.logic.true) for segment, _ in edges.get(source, ())]
-            reached = reachable_from(self.logic, source, edges | {source: own})
+            reached = reachable_from(self.logic, source, edges | relays | {source: edges.get(source, [])})
             found.append(tuple(reached.get(other, self.logic.false) for other in indices))
         return found
 
@@ -106,18 +122,29 @@ class Reach(Links[Truth]):
         return found
 
     def _edges(self) -> dict[_Vertex, list[tuple[_Vertex, Truth]]]:
-        """Join each class to its segments, and segments by inter-site links. One with no networks entered has all."""
+        """Join each class to its segments, and segments to each other. No edge leads into a failed switch."""
+        logic, up = self.logic, self.up
         edges: dict[_Vertex, list[tuple[_Vertex, Truth]]] = {}
         for at, node_class in enumerate(self.classes):
-            for network in node_class.networks:
-                edges.setdefault(at, []).append(((network, node_class.site), self.any_connected[at]))
-                edges.setdefault((network, node_class.site), []).append((at, self.logic.true))
-        for link in self.design.network_links:
-            works = self.ip_link_works(link)
-            for network in link.networks or self._adapters.networks:
-                edges.setdefault((network, link.a), []).append(((network, link.b), works))
-                edges.setdefault((network, link.b), []).append(((network, link.a), works))
+            for segment in node_class.segments:
+                edges.setdefault(at, []).append((segment, up("switches", segment[1])))
+                edges.setdefault(segment, []).append((at, logic.true))
+        for networks, ends, works in self._trunks():
+            for here, there in (ends, ends[::-1]):
+                leads = logic.both(works, up("switches", there))
+                for network in networks or self._adapters.networks:
+                    edges.setdefault((network, here), []).append(((network, there), leads))
         return edges
+
+    def _trunks(self) -> Iterator[tuple[tuple[str, ...], tuple[str, str], Truth]]:
+        """Yield peer links and inter-site links as (networks, segments, whether it works). No networks means all."""
+        design = self.design
+        for peers in design.peer_links:
+            yield (), peers, self.logic.true
+        for link in design.network_links:
+            works = self.ip_link_works(link)
+            for ends in product(segments_at(design, link, link.a), segments_at(design, link, link.b)):
+                yield link.networks, ends, works
 
 
 @memoize_recent
@@ -137,7 +164,8 @@ def partitions(design: Design, down: Down) -> tuple[tuple[str, ...], ...]:
     Nodes within a group, and groups by their first node, are in design order.
     """
     # Without the failures that do not affect heartbeats, more calls share one result.
-    reach = reach_in(design, Down(nodes=down.nodes, sites=down.sites, links=down.links, nics=down.nics))
+    relevant = Down(nodes=down.nodes, sites=down.sites, links=down.links, nics=down.nics, switches=down.switches)
+    reach = reach_in(design, relevant)
     heard = [tuple(map(and_, row, reach.any_connected)) for row in reach.hears]  # equal within a partition
     found: dict[str | tuple[bool, ...], list[str]] = {}
     for node_id, is_connected in reach.connected.items():

@@ -16,6 +16,7 @@ _SINGLE_ORDER = (
     LossKind.NODE,
     LossKind.SITE,
     LossKind.LINK,
+    LossKind.SWITCH,
     LossKind.ARRAY,
     LossKind.DRIVE,
     LossKind.WITNESS,
@@ -103,7 +104,8 @@ def _classify(design: Design, event: str) -> tuple[tuple[int, int], Message | No
     if len(instants) > 1:
         return (_SEQUENCE, 0), None
     if kinds == {LossKind.LINK}:
-        return (_SINGLE_ORDER.index(LossKind.LINK), 0), None
+        is_route = len(losses) == 1 and any(link.id == losses[0].id for link in design.routes)
+        return (_SINGLE_ORDER.index(LossKind.LINK), int(is_route)), msg("any one route") if is_route else None
     if len(losses) > 1:
         title = worded_for(SiteText(msg("one node at each site"), msg("one node in each rack")), design)
         return ((_DOUBLE, 0), title) if kinds == {LossKind.NODE} else ((_DOUBLE, 1), None)
@@ -111,6 +113,8 @@ def _classify(design: Design, event: str) -> tuple[tuple[int, int], Message | No
     rank = _SINGLE_ORDER.index(kind) if kind in _SINGLE_ORDER else _OTHER
     if kind is LossKind.DRIVE:
         return (rank, 0), msg("any one drive")
+    if kind is LossKind.SWITCH:
+        return (rank, 0), msg("any one switch")
     if kind is not LossKind.NODE:
         return (rank, 0), None
     role = design.site(design.node(losses[0].id).site).role

@@ -220,6 +220,7 @@ def single_faults(design: Design) -> tuple[str, ...]:
         *(f"resource:{group.id}/{name}" for group in design.groups for name in _resources(design, group)),
         *(("witness",) if design.witness is not None else ()),
         *(("mediator",) if mediator_of(design) is not None else ()),
+        *(f"switch:{switch.id}" for switch in design.switches),
     )
 
 

@@ -30,6 +30,7 @@ _METHODS: Mapping[LossKind, Message] = {
     LossKind.FABRIC: msg("Disable the host ports of all fabrics at this site; leave replication connected."),
     LossKind.SITE: msg("Cut the power to all of its equipment at once."),
     LossKind.LINK: msg("Disable the switch ports of all its paths at one end, at once."),
+    LossKind.SWITCH: msg("Cut the power to the switch."),
     LossKind.MEDIATOR: msg("Block the traffic from both arrays to the mediator at the firewall."),
     LossKind.DRIVE: msg("Pull one capacity drive from the running server."),
 }

@@ -34,6 +34,7 @@ def events_of(design: Design) -> tuple[str, ...]:
         *_events(design, primary.id, secondary.id),
         *_pool_events(design, primary.id, secondary.id),
         *_third_site_events(design, primary.id),
+        *_switch_events(design),
     )
 
 
@@ -115,6 +116,15 @@ def _third_site_events(design: Design, primary: str) -> Iterator[str]:
     if third is not None:
         yield f"site:{third.id}"
         yield f"site:{third.id}>site:{primary}"
+
+
+def _switch_events(design: Design) -> Iterator[str]:
+    """Yield the loss of each switch, of each of several routes, and of all switches of a site."""
+    yield from (f"switch:{switch.id}" for switch in design.switches)
+    yield from (f"link:{link.id}" for link in design.routes)
+    for site in design.sites:
+        if len(own := [f"switch:{switch.id}" for switch in design.switches if switch.site == site.id]) > 1:
+            yield "+".join(own)
 
 
 def _link_events(design: Design) -> Iterator[str]:

@@ -8,9 +8,9 @@ from designer.storage.failover_table import LOSS_RANK, DataLoss
 
 
 def failing_elements(design: Design) -> tuple[Element, ...]:
-    """Return what can fail on its own: each node, site, array and link, the witness and the mediator."""
+    """Return what can fail on its own: each node, site, array, link and switch, the witness and the mediator."""
     arbiters = (arbiter for arbiter in (design.witness, mediator_of(design)) if arbiter is not None)
-    return (*design.nodes, *design.sites, *design.arrays, *design.links(), *arbiters)
+    return (*design.nodes, *design.sites, *design.arrays, *design.links(), *arbiters, *design.switches)
 
 
 def worse_ending(verdict: Verdict) -> Verdict:

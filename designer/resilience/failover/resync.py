@@ -15,6 +15,7 @@ from designer.model.workload import VirtualMachine
 from designer.storage.capacity.writes import write_rate
 from designer.storage.pair import COPYING
 from designer.topology.down import Down
+from designer.topology.links import links_in
 
 _LEAST_SHARE = 10
 """Assumption: arrays throttle writes so that a resync ends. It gets at least 1/this of the bandwidth."""
@@ -47,7 +48,8 @@ def backlog_kib(lun: LunPair, rate_kib_s: int) -> int:
 
 def links_between(design: Design, down: Down, ends: frozenset[str]) -> tuple[ReplicationLink, ...]:
     """Return the working replication links between two arrays."""
-    return tuple(link for link in design.replication_links if {link.a, link.b} == ends and link.id not in down.links)
+    works = links_in(design, down).replication_link_works
+    return tuple(link for link in design.replication_links if {link.a, link.b} == ends and works(link.id))
 
 
 def left_kib_s(lines: Iterable[ReplicationLink], live_kib_s: int) -> int:

@@ -10,6 +10,8 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality, stream_bps
 from designer.resilience.network.migration_options import tcp_connections
 from designer.topology.down import Down
+from designer.topology.links import links_in
+from designer.topology.segments import segments_at, segments_of
 
 _LAST_CHOICE_ROLES = frozenset({NetworkRole.HEARTBEAT, NetworkRole.CSV})
 
@@ -61,18 +63,21 @@ def path_between(
 
 
 def path_over(design: Design, down: Down, network: Network, ends: tuple[Node, Node]) -> MigrationPath | None:
-    """Return the path over one network, using its fastest working link; None if it does not connect the nodes."""
+    """Return the path over one network, using its fastest working link; None if it does not connect the nodes.
+
+    Two routes do not add up: migrations use the second when the first has failed.
+    """
     first, second = ends
     if {first.site, second.site} & down.sites:
         return None
     adapters = tuple(adapter_mbit(node, down, network.id) for node in ends)
     if 0 in adapters:
         return None
+    near = {node.site: _near_segments(design, down, node, network) for node in ends}
     if first.site == second.site:
-        return MigrationPath(network, None, min(adapters))
-    line = max(
-        _working_links(design, down, network, {first.site, second.site}), key=lambda link: link.rate_mbit, default=None
-    )
+        is_joined = not near[second.site].isdisjoint(segments_of(design, first, network.id))
+        return MigrationPath(network, None, min(adapters)) if is_joined else None
+    line = max(_working_links(design, down, network, near), key=lambda link: link.rate_mbit, default=None)
     return None if line is None else MigrationPath(network, line, min(*adapters, line.rate_mbit))
 
 
@@ -95,7 +100,16 @@ def quality_of(degraded: Mapping[str, Quality], line_id: str | None) -> Quality:
     return NO_DEGRADATION if line_id is None else degraded.get(line_id, NO_DEGRADATION)
 
 
-def _working_links(design: Design, down: Down, network: Network, sites: set[str]) -> Iterator[NetworkLink]:
+def _near_segments(design: Design, down: Down, node: Node, network: Network) -> set[str]:
+    """Return the working segments that the node's adapter reaches directly or over a peer link."""
+    own = set(segments_of(design, node, network.id)) - down.switches
+    return own.union(*(peers for peers in design.peer_links if not own.isdisjoint(peers))) - down.switches
+
+
+def _working_links(design: Design, down: Down, network: Network, near: Mapping[str, set[str]]) -> Iterator[NetworkLink]:
+    """Yield the links that carry the network between the ``near`` segments of two sites."""
+    works = links_in(design, down).ip_link_works
     for link in design.network_links:
-        if {link.a, link.b} == sites and link.id not in down.links and network.id in (link.networks or (network.id,)):
+        carries = {link.a, link.b} == near.keys() and network.id in (link.networks or (network.id,)) and works(link)
+        if carries and all(own.intersection(segments_at(design, link, site)) for site, own in near.items()):
             yield link

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from enum import Enum
 from functools import cached_property
+from itertools import cycle
 from math import inf
 
 from designer.analysis.availability.logic.assumptions import Assumptions, assumptions_of
@@ -156,12 +157,13 @@ def wire(
 
     A common cause becomes a component if its beta factor is above 0, or always for what-if studies (``tries``).
 
-    The adapters of a node are redundant: it is isolated only when all fail. Each host path uses one HBA and one fabric.
+    The adapters of a node, which are its cards if it has ports, are redundant: it is isolated only when all fail.
+    Each host path uses one HBA and one fabric.
     A link has one cable per independent path, with a termination at each end; links on the same route share the cable
     of their first path. A link carried by another has no cable of its own.
     """
     builder = _Builder(design, reliability, assumptions or assumptions_of(reliability), tries)
-    for step in (_add_links, _add_witness, _add_sites):
+    for step in (_add_switches, _add_links, _add_witness, _add_sites):
         step(builder)
     return Wiring(tuple(builder.parts), tuple(builder.variables), tuple(builder.effects))
 
@@ -260,6 +262,14 @@ class _Builder:
 
 
 # --- Links ------------------------------------------------------------------------------------------------------------
+
+
+def _add_switches(builder: _Builder) -> None:
+    for site in builder.design.sites:
+        named = {one.id: msg("{name}", name=one.name) for one in builder.design.switches if one.site == site.id}
+        own, common = builder.redundant(named, site.id, PartKind.SWITCH)
+        for switch_id, variable in zip(named, cycle(own)):
+            builder.effect(any_of(variable, *common), Loss(LossKind.SWITCH, switch_id))
 
 
 def _add_links(builder: _Builder) -> None:
@@ -393,9 +403,9 @@ def _add_node(builder: _Builder, node: Node, links: list[SanLink], fabrics: list
     )
     builder.effect(any_of(*builder.causes(*parts)), Loss(LossKind.NODE, node.id))
     if node.nics:
+        cards = sorted({port.card for port in node.ports}) or range(1, len(node.nics) + 1)
         named = {
-            f"{node.id}-nic-{n}": msg("network adapter {number} of {name}", number=n, name=node.name)
-            for n in range(1, len(node.nics) + 1)
+            f"{node.id}-nic-{n}": msg("network adapter {number} of {name}", number=n, name=node.name) for n in cards
         }
         own, common = builder.alike(named, node.id, PartKind.ADAPTER)
         gate = any_of(*([all_of(*own)] if own else []), *common)

@@ -27,7 +27,7 @@ class ElementStates:
         self._cut: dict[str, int] = {}
         for function, losses in gates:
             down = down_by(self.design, losses)
-            for name in ("nodes", "arrays", "sites", "links", "fabrics", "paths", "nics"):
+            for name in ("nodes", "arrays", "sites", "links", "fabrics", "paths", "nics", "switches"):
                 for element in getattr(down, name):
                     self._down[name, element] = diagram.either(function, self._down.get((name, element), FALSE))
             for name in (name for name in ("witness", "mediator") if getattr(down, name)):

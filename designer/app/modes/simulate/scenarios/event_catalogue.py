@@ -161,6 +161,8 @@ def losses_of(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
     yield from _of_pairs(design)
     for link in design.links():
         yield EventCategory.LINES, Loss(LossKind.LINK, link.id)
+    for switch in design.switches:
+        yield EventCategory.LINES, Loss(LossKind.SWITCH, switch.id)
     if mediator_of(design) is not None:
         yield EventCategory.REPLICATION, Loss(LossKind.MEDIATOR)
     if design.witness is not None:
@@ -260,6 +262,7 @@ _ICONS = {
     LossKind.MEDIATOR: "scale",
     LossKind.LINK: "unlink",
     LossKind.NIC: "network",
+    LossKind.SWITCH: "network",
     LossKind.ENABLER: "settings",
     LossKind.VM: "device-desktop",
     LossKind.RESOURCE: "box",
