@@ -19,6 +19,7 @@ from designer.planning.storage_change import MediatorPlace
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.pool_designs import campus, stretch
 from tests.support.storage_findings import on
+from tests.support.switched import SWITCHED
 from tests.unit.analysis.availability.logic.test_structure import (
     assert_agrees,
     random_states,
@@ -67,6 +68,7 @@ DESIGNS = {
     "four copies on 1+1": lambda: campus(1, 4),
     "pool, short of memory": lambda: tight(on("s2d-campus", copies=4)),
     "pool, unequal drives": lambda: changed(on("s2d-campus", copies=4), "nodes", "node-p1", drives=9),
+    **SWITCHED,
 }
 
 

@@ -1,0 +1,43 @@
+"""Designs with switches, cabled well and badly."""
+
+from designer.model.design import Design
+from designer.model.link import LinkProtocol
+from designer.model.switch import NetworkLayout
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.network.layouts import with_network
+from tests.support.designs import changed, changed_all
+from tests.support.storage_findings import on
+
+
+def switched(product="activecluster", layout=NetworkLayout.CONVERGED, nodes=(2, 2), witness=WitnessPlace.THIRD):
+    return with_network(on(product, nodes, witness), layout)
+
+
+def on_one_switch(design: Design, node_id: str, switch_id: str) -> Design:
+    ports = tuple(port.evolve(switch=switch_id) for port in design.node(node_id).ports)
+    return changed(design, "nodes", node_id, ports=ports)
+
+
+def without_peer_links(design: Design) -> Design:
+    return changed_all(design, "switches", peer=None)
+
+
+def crosswise(design: Design) -> Design:
+    """The two primary nodes hang on different switches."""
+    first, second = design.nodes[:2]
+    return on_one_switch(on_one_switch(design, first.id, "switch-p-a"), second.id, "switch-p-b")
+
+
+def replicating_over_route_a(design: Design) -> Design:
+    return changed_all(design, "replication_links", protocol=LinkProtocol.IP, carried_by="link-lan")
+
+
+SWITCHED = {
+    "switches, active-active": switched,
+    "switches, replica": lambda: switched("storage-replica", NetworkLayout.SEPARATE_STORAGE),
+    "switches, campus": lambda: switched("s2d-campus", NetworkLayout.SEPARATE_ALL),
+    "switches, witness disk": lambda: switched(nodes=(1, 1), witness=WitnessPlace.DISK),
+    "switches, share at the primary site": lambda: switched(nodes=(1, 1), witness=WitnessPlace.PRIMARY),
+    "switches, crosswise without peer links": lambda: without_peer_links(crosswise(switched(nodes=(2, 1)))),
+    "switches, replication over a route": lambda: replicating_over_route_a(switched(nodes=(1, 1))),
+}
