@@ -7,11 +7,12 @@ from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing
 
 Event = tuple[Instant, ...]
 
 _MOST_NAMES = 2
+_LAN = msg_in("what fails", "the LAN")
 _KINDS: dict[LossKind, Message | SiteText] = {
     LossKind.NODE: msg_in("what fails", "a node"),
     LossKind.ARRAY: msg_in("what fails", "an array"),
@@ -63,7 +64,7 @@ def name_of(design: Design, loss: Loss) -> Message:
     if [link.id for link in design.replication_links] == [loss.id]:
         return msg_in("what fails", "the replication link")
     if [link.id for link in design.network_links] == [loss.id]:
-        return msg_in("what fails", "the LAN")
+        return _LAN
     if loss.kind is LossKind.FABRIC:
         return msg("the storage network of {name}", name=design.name_of(loss.id))
     return describe(design, ((loss,),))
@@ -83,8 +84,16 @@ def _subject(design: Design, events: Sequence[Event], step: int) -> Message:
     return name_of(design, loss) if is_one else kind_of(design, loss)
 
 
+def _names(design: Design, instant: Instant) -> tuple[Message, ...]:
+    """Name what fails together; all routes are the LAN."""
+    routes = set(failing(design.routes))
+    is_cut = routes <= set(instant)
+    names = (_LAN if is_cut and loss in routes else name_of(design, loss) for loss in instant)
+    return tuple(dict.fromkeys(names) if routes else names)
+
+
 def _combination(design: Design, events: Sequence[Event]) -> Message:
-    first, *later = (tuple(name_of(design, loss) for loss in instant) for instant in events[0])
+    first, *later = (_names(design, instant) for instant in events[0])
     clause = msg_n("{parts} fails", "{parts} fail together", len(first), parts=first)
     for parts in later:
         clause = msg("{clause} and then {parts}", clause=clause, parts=parts)

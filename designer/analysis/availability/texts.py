@@ -53,7 +53,7 @@ PARTS: dict[PartKind, Message] = {
     PartKind.ADAPTER: msg_in("kind of part", "network adapter"),
     PartKind.HOST_BUS_ADAPTER: msg_in("kind of part", "host bus adapter"),
     PartKind.ARRAY: msg_in("kind of part", "storage array"),
-    PartKind.SWITCH: msg_in("kind of part", "fabric switch"),
+    PartKind.SWITCH: msg_in("kind of part", "Ethernet or fabric switch"),
     PartKind.CABLE: msg_in("kind of part", "buried cable, per kilometre"),
     PartKind.LINE_END: msg_in("kind of part", "link termination"),
     PartKind.SITE: msg_in("kind of part", "site: power, cooling, fire alarm"),
@@ -69,7 +69,7 @@ ASSUMED: dict[AssumptionKind, Message] = {
     AssumptionKind.PATCHING: msg("patching hours per month"),
     AssumptionKind.COMMON_ADAPTER: msg("common cause: network adapters of a node"),
     AssumptionKind.COMMON_HOST_BUS_ADAPTER: msg("common cause: host bus adapters of a node"),
-    AssumptionKind.COMMON_SWITCH: msg("common cause: fabric switches of a site"),
+    AssumptionKind.COMMON_SWITCH: msg("common cause: Ethernet or fabric switches of a site"),
     AssumptionKind.COMMON_CABLE: msg("common cause: cables of a link"),
 }
 

@@ -1,6 +1,6 @@
 """Choose the network and link for a live migration. Rules, documents and the engine all use this choice."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from designer.base.record import record
 from designer.model.design import Design
@@ -39,14 +39,21 @@ def migration_order(design: Design, vm: VirtualMachine | None) -> tuple[Network,
     """Return the networks that a live migration tries, in preference order.
 
     This is the VM's own list, or else every live migration network: those without a gateway first, cluster and CSV
-    networks last, otherwise in design order (docs/model/migration.md, S14).
+    networks last, otherwise in design order (docs/model/migration.md, S14). If those hang on one switch, the heartbeat
+    networks stand in for them.
     """
     fitting = {network.id: network for network in design.networks if NetworkRole.LIVE_MIGRATION in network.roles}
     if vm is not None and vm.migration_networks:
         return tuple(fitting[network] for network in vm.migration_networks if network in fitting)
+    if fitting and design.switches and any(_has_one_switch(design, node, fitting) for node in design.nodes):
+        fitting |= {network.id: network for network in design.networks if NetworkRole.HEARTBEAT in network.roles}
     return tuple(
         sorted(fitting.values(), key=lambda network: (bool(_LAST_CHOICE_ROLES & set(network.roles)), network.gateway))
     )
+
+
+def _has_one_switch(design: Design, node: Node, network_ids: Iterable[str]) -> bool:
+    return len({segment for network_id in network_ids for segment in segments_of(design, node, network_id)}) == 1
 
 
 def path_between(

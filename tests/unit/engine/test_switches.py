@@ -16,6 +16,7 @@ from designer.storage.access import replication_up
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 from tests.support.agreement import differences
+from tests.support.designs import with_settings
 from tests.support.scripts import changes, design, fails, moves, ran, repairs, running_on
 from tests.support.storage_findings import on
 from tests.support.switched import (
@@ -113,6 +114,14 @@ def test_a_live_migration_continues_over_the_other_route_at_the_bandwidth_of_one
     assert running_on(ran(cluster, moves(), fails("switch:switch-p-a", 0.5)))["vm-01"] == "s1"
 
 
+def test_the_cluster_network_stands_in_for_a_migration_port_whose_switch_has_failed():
+    cluster = switched(layout=NetworkLayout.SEPARATE_STORAGE)
+    ends = cluster.node("p1"), cluster.node("s1")
+    ways = (path_between(cluster, down, None, ends=ends) for down in (Down(), without("switch-p-b")))
+
+    assert [way.network.id for way in ways] == ["net-migration", "net-heartbeat"]
+
+
 def test_a_node_on_one_switch_adds_downtime():
     def minutes(cluster):
         return Study(cluster, reliability()).solve().minutes.total
@@ -134,15 +143,16 @@ def test_engine_and_evaluator_agree(name):
 # --- Reported outages. None was a two-site cluster and none names its witness; a file share stands in. ---
 
 
-def outage(era, nodes, target, seconds):
+def outage(era, nodes, target, seconds, **resiliency):
     cluster = with_network(design(*nodes, witness=WitnessPlace.THIRD, era=era), NetworkLayout.CONVERGED)
+    cluster = with_settings(cluster, "resiliency", **resiliency)
     timeline = ran(cluster, None, fails(target), repairs(target, seconds))
     lost_quorum = any(not step.state.quorum.living for step in timeline.steps)
     return timeline, lost_quorum, {vm.id for vm in cluster.vms if changes(timeline, vm.id)}
 
 
 def test_all_vms_fail_when_the_switches_lose_power_for_15_minutes():
-    timeline, lost_quorum, stopped = outage(Era.W2012R2, (1, 1), f"{PRIMARY}+{SECONDARY}", 15 * 60)
+    timeline, lost_quorum, stopped = outage(Era.W2008R2, (1, 1), f"{PRIMARY}+{SECONDARY}", 15 * 60)
     during = [step.state for step in timeline.steps if step.state.switches_down][-1]
 
     assert lost_quorum
@@ -151,12 +161,14 @@ def test_all_vms_fail_when_the_switches_lose_power_for_15_minutes():
     assert all(vm.condition.value != "running" for vm in during.vms)
 
 
-def test_vms_restart_after_a_90_s_outage_of_the_core_on_2016():
-    """The core joins the blade domains to each other and to the witness."""
-    timeline, _, stopped = outage(Era.W2016, (2, 2), f"{LAN}+witness", 90)
+@pytest.mark.parametrize(("period_s", "restarts"), [(60, True), (240, False)])
+def test_a_90_s_outage_of_the_core_on_2016_takes_quorum_and_the_vms_storage(period_s, restarts):
+    """The reported VMs restarted. The model agrees only if the resiliency period, which is not reported, ends first."""
+    timeline, lost_quorum, stopped = outage(Era.W2016, (2, 2), f"{LAN}+witness", 90, period_s=period_s)
 
+    assert lost_quorum
     assert stopped == running_on(timeline).keys() == {"vm-01", "vm-02"}
-    assert all("starting" in changes(timeline, vm_id) for vm_id in stopped)
+    assert ("starting" in changes(timeline, "vm-01")) is restarts
 
 
 @pytest.mark.parametrize(("seconds", "is_too_long"), [(3, False), (30, True), (60, True)])

@@ -222,9 +222,15 @@ class _Builder:
         return identifier
 
     def alike(
-        self, named: Mapping[str, Message], element: str, kind: PartKind, extent: float = 1.0
+        self,
+        named: Mapping[str, Message],
+        element: str,
+        kind: PartKind,
+        extent: float = 1.0,
+        *,
+        shared: Message | None = None,
     ) -> tuple[list[str], list[str]]:
-        """Add redundant components; return their ids and that of their common cause, if any."""
+        """Add redundant components; return their ids and that of their common cause, if any, titled ``shared``."""
         share = self.assumptions.common_causes.get(kind, 0.0)
         has_common = len(named) > 1 and (share > 0 or self.tries)
         strikes = FailureScope.ONE if has_common else None
@@ -233,7 +239,7 @@ class _Builder:
         if not has_common:
             return own, []
         first = next(iter(named))
-        title = msg("common cause at {name}", name=self.design.name_of(element))
+        title = shared or msg("common cause at {name}", name=self.design.name_of(element))
         return own, [self.part(f"{first}-common", element, title, kind, extent, FailureScope.ALL)]
 
     def variable(self, identifier: str, gate: Gate, event: str | None = None) -> str:
@@ -252,9 +258,12 @@ class _Builder:
         """Add an element that is one component, and the loss that its failure causes."""
         self.effect(any_of(self.variable(element, any_of(self.part(element, element, title, kind)))), loss)
 
-    def redundant(self, named: Mapping[str, Message], element: str, kind: PartKind) -> tuple[list[str], list[str]]:
+    def redundant(
+        self, named: Mapping[str, Message], element: str, kind: PartKind, shared: Message | None = None
+    ) -> tuple[list[str], list[str]]:
         """:meth:`alike` with one variable per component. A common cause that is the only one stands for them all."""
-        own, common = ([self.variable(part, any_of(part)) for part in ids] for ids in self.alike(named, element, kind))
+        parts = self.alike(named, element, kind, shared=shared)
+        own, common = ([self.variable(part, any_of(part)) for part in ids] for ids in parts)
         return (own, common) if own else (common, [])
 
     def effect(self, gate: Gate, *losses: Loss) -> None:
@@ -267,7 +276,8 @@ class _Builder:
 def _add_switches(builder: _Builder) -> None:
     for site in builder.design.sites:
         named = {one.id: msg("{name}", name=one.name) for one in builder.design.switches if one.site == site.id}
-        own, common = builder.redundant(named, site.id, PartKind.SWITCH)
+        shared = msg("common cause in the switches of {name}", name=site.name)
+        own, common = builder.redundant(named, site.id, PartKind.SWITCH, shared)
         for switch_id, variable in zip(named, cycle(own)):
             builder.effect(any_of(variable, *common), Loss(LossKind.SWITCH, switch_id))
 
