@@ -19,6 +19,7 @@ from designer.model.link import NetworkRole
 from designer.model.node import Node
 from designer.model.policy import Isolation, MigrationTransport, QuorumMode
 from designer.resilience.network import migration_options
+from designer.resilience.network.migration_path import migration_order
 from designer.storage.lookup import kind_of, pool_of, spans_racks
 
 _WITNESSES = {"cloud": QuorumMode.NODE_AND_CLOUD, "share": QuorumMode.NODE_AND_FILE_SHARE}
@@ -165,7 +166,7 @@ def _networks(design: Design, found: CollectedCluster) -> Iterator[Check]:
         for part in parts:
             yield of.value(msg("Cluster use"), use, part.number("Role"), lambda use: _NETWORK_USES.get(use, str(use)))
             if chooses:
-                migrates = NetworkRole.LIVE_MIGRATION in network.roles
+                migrates = network in migration_order(design, None)
                 yield of.flag(msg("Live migration"), designed=migrates, found=part.flag("LiveMigration"))
     unplanned = (part for part in left if part.number("Role"))
     yield from (Subject(Topic.NETWORKS, part.name).exists(designed=False, found=True) for part in unplanned)

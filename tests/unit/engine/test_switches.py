@@ -120,6 +120,7 @@ def test_the_cluster_network_stands_in_for_a_migration_port_whose_switch_has_fai
     ways = (path_between(cluster, down, None, ends=ends) for down in (Down(), without("switch-p-b")))
 
     assert [way.network.id for way in ways] == ["net-migration", "net-heartbeat"]
+    assert running_on(ran(cluster, moves(), fails("switch:switch-p-b", 0.5)))["vm-01"] == "p1"
 
 
 def test_a_node_on_one_switch_adds_downtime():
