@@ -7,6 +7,7 @@ from functools import cached_property, lru_cache
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.base.units import memory_text
+from designer.drawing.diagram.failed_switches import failed_switch_items
 from designer.drawing.diagram.flows import flow_items
 from designer.drawing.diagram.link_cache import wired
 from designer.drawing.diagram.links import Wiring
@@ -84,6 +85,7 @@ def compose(
     items += flow_items(wiring, condition)
     down = {key for key, health in condition.health.items() if health is Health.DOWN}
     if down:
+        items += failed_switch_items(design, down, placing.sites, lettering)
         # The alarm of a failed node or array stands for its SAN links too.
         down -= {link.id for link in design.san_links if link.node in down or link.array in down}
         items = [replace(item, is_alarming=True) if item.key in down and item.z != SITE_Z else item for item in items]

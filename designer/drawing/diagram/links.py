@@ -231,6 +231,8 @@ class Wiring:
             crossing = self.router.route([(start, end)])
         gates = ((link.a, start), (link.b, end)) if lane == 0 else ()
         inner = [(piece, self._health(site_id)) for site_id, gate in gates for piece in self._bus(site_id, gate)]
+        if lane and link.switches and start.side in LEVEL_SIDES:
+            inner = [(self._to_bus(link.a, start), health), (self._to_bus(link.b, end), health)]
         marks: list[Mark] = list(line_marks(rounded_polyline(crossing, CORNER), stroke))
         for piece, _ in inner:
             self.router.take(piece)
@@ -264,6 +266,12 @@ class Wiring:
         rows = self._rows(site_id)
         level = rows[0][0] - self._rise(site, rows[0][1][0]) if rows else site.y + 40.0
         return min(max(level, site.y + 12), site.bottom - 12) + lane * max(_LINK_STEP, label_height(self.lettering) + 6)
+
+    def _to_bus(self, site_id: str, gate: Port) -> tuple[Point, ...]:
+        """Return the path that joins a further route to the LAN inside the site."""
+        level = self._bus_level(site_id, self.placing.sites[site_id], 0)
+        riser = gate.point.x + (-_RISER_INSET if gate.side == "right" else _RISER_INSET)
+        return gate.point, Point(riser, gate.point.y), Point(riser, level)
 
     def _rise(self, site: Rect, card: Rect) -> float:
         """Return how far above its first card the LAN runs; a group's card has room above it."""

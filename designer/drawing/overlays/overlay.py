@@ -116,17 +116,19 @@ def _healths(design: Design, state: ClusterState) -> Iterator[tuple[str, Health]
             yield part.id, Health.DOWN
     for node in state.nodes:
         yield node.id, _NODES[node.condition]
+    for switch_id in state.switches_down:
+        yield switch_id, Health.DOWN
     for link_id in _links_with_failed_end(design, state):
         yield link_id, Health.DOWN
     yield from storage_healths(design, state)
 
 
 def _links_with_failed_end(design: Design, state: ClusterState) -> Iterator[str]:
-    """Yield the links that carry nothing because a site, node, array or witness at one end is down."""
+    """Yield the links that carry nothing because a site, node, array, switch or witness at one end is down."""
     down = down_of(state)
-    failed = down.sites | down.nodes | down.arrays
+    failed = down.sites | down.nodes | down.arrays | down.switches
     for link in design.network_links:
-        if {link.a, link.b} & failed:
+        if {link.a, link.b, *link.switches} & failed:
             yield link.id
     for replication in design.replication_links:
         if {replication.a, replication.b} & failed:

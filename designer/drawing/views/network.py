@@ -80,7 +80,7 @@ class _Layout:
         """Yield a route's line and its label."""
         (pin, start), (other_pin, end) = sorted(self._end(link, side, lane) for side in (0, 1))
         first = min(self.sites[link.a], self.sites[link.b], key=lambda rect: (rect.x, rect.y))
-        text = self._text(link)
+        text = self._text(link, self._facts(link))
         if self._is_stacked:
             gutter = first.right + (len(self.routes) - lane) * _GUTTER_STEP
             points = [pin, start, Point(gutter, start.y), Point(gutter, end.y), end, other_pin]
@@ -100,7 +100,8 @@ class _Layout:
 
     @cached_property
     def _gap(self) -> float:
-        widths = (label_width(self.frame.lettering, self._text(link)) for link in self.routes)
+        texts = (self._text(link, rate_text(link.rate_mbit)) for link in self.routes)
+        widths = (label_width(self.frame.lettering, text) for text in texts)
         return max(widths, default=_LANE) + 2 * CORNER
 
     @property
@@ -131,7 +132,7 @@ class _Layout:
     def _facts(self, link: NetworkLink) -> Message:
         return msg_in("state of a line", "cut") if self._is_dead(link) else rate_text(link.rate_mbit)
 
-    def _text(self, link: NetworkLink) -> Message:
+    def _text(self, link: NetworkLink, facts: Message) -> Message:
         lettering, style = self.frame.lettering, label_style(Role.TEXT)
         name = elided(lettering.ruler, link.name, _WIDEST_NAME, size=style.size, face=style.face)
-        return msg("{name} · {facts}", name=name, facts=self._facts(link))
+        return msg("{name} · {facts}", name=name, facts=facts)

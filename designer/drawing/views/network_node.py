@@ -2,17 +2,18 @@
 
 from collections import Counter
 from collections.abc import Hashable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
-from designer.drawing.graphics.geometry import Point, Rect, polyline
+from designer.drawing.graphics.geometry import Point, Rect, around, polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style, baseline
 from designer.drawing.graphics.marks import Mark, card, line
 from designer.drawing.graphics.scene import SceneItem
+from designer.drawing.symbols.link import cross
 from designer.drawing.views.frame import DIM, NAME, PLAIN, Frame, NodeSet
 from designer.model.link import Network
 from designer.model.node import Node
@@ -94,7 +95,10 @@ class NodeCard:
             write(self.nodes.name, Point(_INSET, box.bottom - 23), NAME, room=room),
             write(self._facts, Point(_INSET, box.bottom - 8), DIM, room=room),
         ]
-        return self.frame.node_item(self.nodes, rect, marks)
+        if self.frame.is_down(self.nodes.first.id):
+            marks += cross(Point(box.right - 16, box.bottom - 27))
+        item = self.frame.node_item(self.nodes, rect, marks)
+        return replace(item, bounds=around((item.bounds, *(tab.grown(1) for _, tab in self.tabs(rect)))))
 
     def _team(self, box: Rect) -> Iterator[Mark]:
         if not self.nodes.first.team:

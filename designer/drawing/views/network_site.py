@@ -93,7 +93,7 @@ class SitePlan:
     def _switch(self, switch: Switch, rect: Rect, used: int) -> SceneItem:
         is_down = self.frame.is_down(switch.id)
         facts = msg_n("{used} of {n} port", "{used} of {n} ports", switch.ports, used=used)
-        shown = msg_in("state of an element", "failed") if is_down else facts
+        shown = msg_in("state of a switch", "down") if is_down else facts
         marks = (
             self.frame.panel(switch.id, rect.width, rect.height, self.roles[switch.id]),
             *self._two_lines(switch.name, shown, rect, is_wrong=is_down or used > switch.ports),

@@ -1,0 +1,31 @@
+"""Failed switches in the overview, which draws no others: a label on the lower edge of their site."""
+
+from collections.abc import Iterator, Mapping
+
+from designer.base.texts import msg, msg_in, msg_n
+from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
+from designer.drawing.graphics.ink import Role
+from designer.drawing.graphics.lettering import Lettering
+from designer.drawing.graphics.marks import bounds_of
+from designer.drawing.graphics.scene import LABEL_Z, SceneItem
+from designer.drawing.symbols.link import cross
+from designer.drawing.symbols.pill import label
+from designer.model.design import Design
+
+_CROSS_GAP = 12.0
+
+
+def failed_switch_items(
+    design: Design, down: set[str], sites: Mapping[str, Rect], lettering: Lettering
+) -> Iterator[SceneItem]:
+    """Yield one label for each site with failed switches; it selects the first of them."""
+    for site_id, site in sites.items():
+        failed = [switch for switch in design.switches if switch.site == site_id and switch.id in down]
+        if not failed:
+            continue
+        name = msg_n("{n} switch", "{n} switches", len(failed)) if failed[1:] else failed[0].name
+        text = msg("{name} · {facts}", name=name, facts=msg_in("state of a switch", "down"))
+        pill = label(lettering, text, Point(site.centre.x, site.bottom), role=Role.FAILED)
+        marks = (*pill.marks, *cross(Point(pill.rect.x - _CROSS_GAP, site.bottom)))
+        outline, hint = rounded_rectangle(pill.rect, 0), ", ".join(switch.name for switch in failed)
+        yield SceneItem(failed[0].id, failed[0].id, LABEL_Z, marks, outline, bounds_of(marks), hint=hint)

@@ -1,0 +1,31 @@
+"""Designs with switches, and their network view."""
+
+from designer.base.texts import ENGLISH, Translator
+from designer.drawing.diagram.compose import PictureOptions
+from designer.drawing.graphics.scene import Scene
+from designer.drawing.symbols.display_state import Condition, Health
+from designer.drawing.views.view import View, compose_view
+from designer.model.design import Design
+from designer.model.era import Era
+from designer.model.storage.product import StorageProduct
+from designer.model.switch import NetworkLayout
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_choice import StorageChoice
+from tests.support.pictures import RULER
+
+
+def cabled(nodes: int, product: StorageProduct, layout: NetworkLayout | None = NetworkLayout.CONVERGED) -> Design:
+    storage = StorageChoice(product)
+    return build(Blueprint(nodes, nodes, WitnessPlace.THIRD, era=Era.W2025, storage=storage, network=layout))
+
+
+def on_one_switch(design: Design, node_id: str) -> Design:
+    """The design with all ports of a primary node cabled to the first switch."""
+    old = design.node(node_id)
+    new = old.evolve(ports=tuple(port.evolve(switch="switch-p-a") for port in old.ports))
+    return design.evolve(nodes=tuple(new if node is old else node for node in design.nodes))
+
+
+def network_view(design: Design, *down: str, least: float = 0.0, translator: Translator = ENGLISH) -> Scene:
+    options, condition = PictureOptions(least_text=least), Condition(health=dict.fromkeys(down, Health.DOWN))
+    return compose_view(design, View.NETWORK, RULER, translator, options=options, condition=condition)
