@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text
+from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, NodeCondition, ProcedureKind, ResourceKind, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome, Timeline
@@ -14,6 +15,7 @@ from designer.film.topics import Caption, Passage, Topic, movement_of, moving_vm
 from designer.help.role_texts import counted, has_only_vms
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.topology.links import links_in
 
 _NAMES_LISTED = 4
 
@@ -321,11 +323,27 @@ def _fault(design: Design, passage: Passage) -> Caption:
     first, *others = passage.steps
     if others:
         return first.text, msg("At the same time: {events}.", events=tuple(step.text for step in others))
+    if first.subject in passage.after.switches_down:
+        return first.text, _switch_effect(design, passage)
     nodes = zip(passage.before.nodes, passage.after.nodes, strict=True)
     lost = [new.id for old, new in nodes if new.condition is NodeCondition.DOWN and old.condition is not new.condition]
     if lost and lost != [first.subject]:
         return first.text, msg("Nodes lost: {nodes}.", nodes=_names(design, lost))
     return first.text, msg("The cluster has not noticed it yet.") if lost else None
+
+
+def _switch_effect(design: Design, passage: Passage) -> Message:
+    """Tell which nodes lose all their cables with a switch, and which routes end on it."""
+    switch, links = design.switch(passage.steps[0].subject), links_in(design, down_of(passage.after))
+    nodes = design.nodes_in(switch.site)
+    cut = [one.id for one in nodes if one.nics and not any(links.adapter_works(one, nic.network) for nic in one.nics)]
+    routes = [link.id for link in design.network_links if switch.id in link.switches]
+    return sentences(
+        msg("Nodes without a network: {nodes}.", nodes=_names(design, cut))
+        if cut
+        else msg("Every node still has a cable to a working switch."),
+        msg("Routes lost: {routes}.", routes=_names(design, routes)) if routes else None,
+    )
 
 
 def _vms_down(design: Design, passage: Passage) -> Caption:
