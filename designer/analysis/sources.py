@@ -408,6 +408,15 @@ SOURCES: dict[str, Source] = {
         "Microsoft: Host network requirements for Azure Local",
         "learn.microsoft.com/azure/azure-local/concepts/host-network-requirements",
     ),
+    "S241": Source(
+        "Pure Storage: Microsoft Platform Guide, Setting the MPIO Policy",
+        "support.purestorage.com/Solutions/Microsoft_Platform_Guide/Multipath-IO_and_Storage_Settings/"
+        "Setting_the_MPIO_Policy",
+    ),
+    "S242": Source(
+        "NetApp: Provisioning in SAN Environments (Windows Server)",
+        "github.com/NetAppDocs/ontap-apps-dbs/blob/main/microsoft/win_san.adoc",
+    ),
 }
 
 

@@ -10,6 +10,7 @@ from designer.analysis.caveats import caveats
 from designer.analysis.rules.products import figures_note
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.lettering import Lettering
+from designer.drawing.views.view import View
 from designer.model.project import Project
 from designer.persistence.codec import encode
 from designer.report.appendices import LONG_ROWS, with_appendices
@@ -36,6 +37,9 @@ from designer.report.sections.inventory.addresses import addresses_section
 from designer.report.sections.inventory.dependencies import with_dependencies
 from designer.report.sections.inventory.materials import materials_section
 from designer.report.sections.inventory.storage import storage_section
+from designer.report.sections.lld.cabling import cabling_section
+from designer.report.sections.lld.san import san_sections
+from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.migration import migration_section
 from designer.report.sections.planned_tests import brief_plan_section, plan_section
 from designer.report.sections.quorum import quorum_section
@@ -43,6 +47,7 @@ from designer.report.sections.registers import registers_section
 from designer.report.sections.runbook import runbook_section
 from designer.report.sections.summary import summary_blocks
 from designer.report.sections.variants import target_section, variants_section
+from designer.report.sections.views import view_figure
 
 PROGRAM = f"Geocluster Designer {__version__}"
 _SHOWN_DIGITS = 12
@@ -65,7 +70,7 @@ def assemble(
     """
     project = evidence.project
     details = project.document
-    body = _body(evidence, profile, without, progress)
+    body = _body(evidence, profile, without, progress, compact=for_print)
     if for_print:
         design = evidence.chosen.design
         notes = (figures_note(design), *(caveat.text for caveat in caveats(design)))
@@ -102,7 +107,12 @@ def fingerprint(project: Project) -> str:
 
 
 def _body(
-    evidence: Evidence, profile: Profile, without: Collection[Chapter], progress: Callable[[float], None] | None
+    evidence: Evidence,
+    profile: Profile,
+    without: Collection[Chapter],
+    progress: Callable[[float], None] | None,
+    *,
+    compact: bool,
 ) -> tuple[Block, ...]:
     """Return the chapters in the architect's order, each with the architect's text."""
     details, translator = evidence.project.document, evidence.translator
@@ -111,7 +121,7 @@ def _body(
     wanted = tuple(filter(None, keys.values()))
     chapters: dict[str, tuple[Block, ...]] = {}
     for key, chapter in keys.items():
-        generated = _chapter(chapter, evidence, profile, wanted) if chapter else ()
+        generated = _chapter(chapter, evidence, profile, wanted, compact=compact) if chapter else ()
         chapters[key] = authored_chapter(key, generated, details, translator)
         if progress is not None:
             progress(len(chapters) / len(keys))
@@ -123,12 +133,12 @@ def _body(
 
 
 def _chapter(
-    chapter: Chapter, evidence: Evidence, profile: Profile, wanted: Collection[Chapter]
+    chapter: Chapter, evidence: Evidence, profile: Profile, wanted: Collection[Chapter], *, compact: bool
 ) -> Iterator[Block | None]:
     """Yield the blocks of a chapter, or None if the project has no content for it."""
     match chapter:
         case Chapter.VARIANTS if profile is Profile.HLD:
-            yield _options(evidence)
+            yield _options(evidence, with_diagram=Chapter.ARCHITECTURE not in wanted)
         case Chapter.SUMMARY:
             yield from summary_blocks(evidence, _reasons(evidence))
         case Chapter.SINGLE_POINTS if Chapter.FAILURES in wanted:
@@ -144,8 +154,8 @@ def _chapter(
             )
         case Chapter.GLOSSARY:
             return  # built last, from the text of all other chapters
-        case Chapter.ADDRESSES:
-            yield addresses_section(evidence.chosen, by_hand=profile is Profile.AS_BUILT)
+        case _ if chapter in _LIST_WRITERS:
+            yield _LIST_WRITERS[chapter](evidence, profile, compact)
         case _ if chapter in _ABRIDGED_WRITERS:
             yield _ABRIDGED_WRITERS[chapter](evidence, profile is Profile.HLD)
         case _:
@@ -167,8 +177,37 @@ def _installed_state(evidence: Evidence) -> Block:
     return installed_state_section(evidence.chosen.design, evidence.collected)
 
 
+def _architecture(evidence: Evidence) -> Block | None:
+    section = architecture.architecture_section(evidence.chosen)
+    return section and replace(section, blocks=(*section.blocks, view_figure(evidence, View.OVERVIEW)))
+
+
+def _networks(evidence: Evidence, *, briefly: bool) -> Block | None:
+    design = evidence.chosen.design
+    view = (view_figure(evidence, View.NETWORK),) if design.switches else ()
+    return networks.networks_section(design, view, briefly=briefly)
+
+
+def _storage(evidence: Evidence, *, briefly: bool, compact: bool) -> Block:
+    design = evidence.chosen.design
+    section = storage_section(evidence.chosen, briefly=briefly)
+    details = () if briefly else (volume_layout(design), *san_sections(design, compact=compact))
+    return replace(section, blocks=(*section.blocks, *details))
+
+
+_LIST_WRITERS: dict[Chapter, Callable[[Evidence, Profile, bool], Block | None]] = {
+    Chapter.ADDRESSES: lambda evidence, profile, compact: addresses_section(
+        evidence.chosen, by_hand=profile is Profile.AS_BUILT, compact=compact
+    ),
+    Chapter.CABLING: lambda evidence, _profile, compact: cabling_section(evidence.chosen.design, compact=compact),
+    Chapter.STORAGE: lambda evidence, profile, compact: _storage(
+        evidence, briefly=profile is Profile.HLD, compact=compact
+    ),
+}
+"""Chapters whose long lists are patterns in print, and complete in Excel."""
+
 _ABRIDGED_WRITERS: dict[Chapter, Callable[[Evidence, bool], Block | None]] = {
-    Chapter.STORAGE: lambda evidence, briefly: storage_section(evidence.chosen, briefly=briefly),
+    Chapter.NETWORKS: lambda evidence, briefly: _networks(evidence, briefly=briefly),
     Chapter.SETTINGS: lambda evidence, briefly: infrastructure.settings_section(evidence.chosen, briefly=briefly),
     Chapter.MIGRATION: lambda evidence, briefly: _migration(evidence, briefly=briefly),
     Chapter.AVAILABILITY: lambda evidence, briefly: availability_section(evidence, with_figures=not briefly),
@@ -180,8 +219,7 @@ _ABRIDGED_WRITERS: dict[Chapter, Callable[[Evidence, bool], Block | None]] = {
 _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.SCOPE: lambda evidence: scope.scope_section(evidence.chosen.design),
     Chapter.CURRENT_STATE: lambda evidence: scope.current_state_section(evidence.project.estate),
-    Chapter.ARCHITECTURE: lambda evidence: architecture.architecture_section(evidence.chosen),
-    Chapter.NETWORKS: lambda evidence: networks.networks_section(evidence.chosen.design),
+    Chapter.ARCHITECTURE: _architecture,
     Chapter.DIRECTORY: lambda evidence: networks.directory_section(evidence.chosen.design),
     Chapter.SECURITY: lambda evidence: operations.security_section(evidence.chosen.design),
     Chapter.BACKUP: lambda evidence: operations.backup_section(evidence.chosen.design),
@@ -210,7 +248,11 @@ def _reasons(evidence: Evidence) -> tuple[Message, ...]:
     return recommendation_reasons(evidence.comparison, evidence.chosen.design.id) if evidence.is_comparison else ()
 
 
-def _options(evidence: Evidence) -> Block:
+def _options(evidence: Evidence, *, with_diagram: bool) -> Block:
     if not evidence.is_comparison:
-        return target_section(evidence.chosen, variants_heading(Profile.HLD, is_comparison=False))
-    return variants_section(evidence, comparison_section(evidence), compared_failures_section(evidence))
+        return target_section(
+            evidence.chosen, variants_heading(Profile.HLD, is_comparison=False), with_diagram=with_diagram
+        )
+    return variants_section(
+        evidence, comparison_section(evidence), compared_failures_section(evidence), with_diagram=with_diagram
+    )

@@ -19,6 +19,7 @@ class Chapter(StrEnum):
     SITES = "sites"
     NODES = "nodes"
     ADDRESSES = "addresses"
+    CABLING = "cabling"
     STORAGE = "storage"
     GROUPS = "groups"
     QUORUM = "quorum"
@@ -61,6 +62,7 @@ _TITLES = {
     Chapter.SITES: msg("Sites, nodes and networks"),
     Chapter.NODES: msg("Node configuration"),
     Chapter.ADDRESSES: msg("Address plan"),
+    Chapter.CABLING: msg("Cabling and switch ports"),
     Chapter.STORAGE: msg("Storage and replication"),
     Chapter.GROUPS: msg("Resource groups"),
     Chapter.QUORUM: msg("Cluster and quorum"),
@@ -122,7 +124,9 @@ _CHAPTERS = {
         Chapter.CHANGES,
         Chapter.SITES,
         Chapter.NODES,
+        Chapter.NETWORKS,
         Chapter.ADDRESSES,
+        Chapter.CABLING,
         Chapter.STORAGE,
         Chapter.GROUPS,
         Chapter.QUORUM,
@@ -145,6 +149,8 @@ _CHAPTERS = {
         Chapter.NODES,
         Chapter.ADDRESSES,
         Chapter.SITES,
+        Chapter.NETWORKS,
+        Chapter.CABLING,
         Chapter.STORAGE,
         Chapter.GROUPS,
         Chapter.SETTINGS,

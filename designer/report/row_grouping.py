@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from designer.base.texts import Message, msg
 from designer.model.design import Design
@@ -25,6 +26,17 @@ def abbreviated_names(names: Sequence[str]) -> Message | str:
     if len(names) <= _MOST_NAMED:
         return ", ".join(names)
     return msg("{first} and {n} more", first=names[0], n=len(names) - 1)
+
+
+def name_ranges(design: Design, ids: Sequence[str]) -> str:
+    """Name every element, with nodes that follow each other at a site as a range, such as ``P1 … P16``."""
+    after = {a.id: b.id for site in design.sites for a, b in pairwise(design.nodes_in(site.id))}
+    runs: list[list[str]] = []
+    for before, element in pairwise(("", *ids)):
+        if after.get(before) != element:
+            runs.append([])
+        runs[-1].append(design.name_of(element))
+    return ", ".join(f"{run[0]} … {run[-1]}" if len(run) > _MOST_NAMED else ", ".join(run) for run in runs)
 
 
 def merge_identical_rows(rows: Sequence[tuple[str, tuple[Cell | Text, ...]]]) -> Iterator[TableRow]:

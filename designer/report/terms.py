@@ -8,7 +8,7 @@ from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import Outcome as RunOutcome
 from designer.engine.kernel.timeline import Timeline
 from designer.model.array import LunPair, PairState, ReplicationMode
-from designer.model.link import NetworkRole
+from designer.model.link import NetworkRole, Rdma
 from designer.model.node import Edition
 from designer.model.policy import EnablerProduct, FailoverPolicy, QuorumMode
 from designer.model.project_data.register import DocumentStatus
@@ -72,6 +72,7 @@ NETWORK_ROLE: dict[NetworkRole, Message] = {
     NetworkRole.STORAGE: msg_in("role of a network", "storage"),
     NetworkRole.REPLICATION: msg_in("role of a network", "replication"),
 }
+RDMA: dict[Rdma, str] = {Rdma.NONE: "–", Rdma.ROCE: "RoCE", Rdma.IWARP: "iWARP"}
 PRIORITY: dict[StartPriority, Message] = {
     StartPriority.NONE: msg_in("start priority", "not started"),
     StartPriority.LOW: msg_in("start priority", "low"),

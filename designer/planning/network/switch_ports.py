@@ -1,11 +1,15 @@
 """What each switch port must be configured for, in no vendor's syntax."""
 
 from collections import defaultdict
+from collections.abc import Sequence
+from itertools import pairwise
 
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.link import Rdma
 from designer.planning.network.cables import Cable, CableUse, cables_of
+
+_MOST_SPELLED_OUT = 4
 
 
 @record
@@ -31,10 +35,17 @@ class SwitchPorts:
 
     @property
     def ranges(self) -> str:
-        """The numbers with each run as a range, such as ``1–3, 7``."""
-        firsts = [number for number in self.numbers if number - 1 not in self.numbers]
-        lasts = [number for number in self.numbers if number + 1 not in self.numbers]
-        return ", ".join(str(a) if a == b else f"{a}–{b}" for a, b in zip(firsts, lasts, strict=True))
+        return number_ranges(self.numbers)
+
+
+def number_ranges(numbers: Sequence[int]) -> str:
+    """Write ascending numbers briefly: runs as ``1–3, 7``, and a long arithmetic series as ``1, 3, …, 31``."""
+    steps = {b - a for a, b in pairwise(numbers)}
+    if len(numbers) > _MOST_SPELLED_OUT and len(steps) == 1 and steps != {1}:
+        return f"{numbers[0]}, {numbers[1]}, …, {numbers[-1]}"
+    firsts = [number for number in numbers if number - 1 not in numbers]
+    lasts = [number for number in numbers if number + 1 not in numbers]
+    return ", ".join(str(a) if a == b else f"{a}–{b}" for a, b in zip(firsts, lasts, strict=True))
 
 
 def switch_ports(design: Design) -> tuple[SwitchPorts, ...]:

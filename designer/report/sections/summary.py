@@ -12,7 +12,6 @@ from designer.assessment.effects import Effect, FailureKind
 from designer.assessment.targets import TargetCheck, rto_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, is_readable_at
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.project_data.register import RegisterKind
@@ -20,7 +19,6 @@ from designer.report.content import (
     Block,
     Bullets,
     Callout,
-    Figure,
     KeyFigure,
     KeyFigures,
     Look,
@@ -39,18 +37,13 @@ from designer.report.sections.comparison import against_figures
 from designer.report.sections.hld.architecture import layout_text
 from designer.report.sections.inventory.products import product_names
 from designer.report.sections.requirements import availability_caveat
-from designer.report.sections.variants import alt_text
 from designer.storage.selection import has_racks
 
 _RISKS, _ASSESSED_RISKS, _ALTERNATIVES = 4, 3, 4
-_HEADING, _AROUND_DIAGRAM, _MARGIN = 32.0, 32.0, 14.0
-_SMALLEST_DIAGRAM = 100.0
+_HEADING, _MARGIN = 32.0, 46.0
 _RANKING = msg("By the figures alone.")
-_LAYOUTS = (
-    *((lines, _SMALLEST_DIAGRAM) for lines in (0, 12, 8, 6, 5, 4, 3)),
-    *((lines, 0.0) for lines in (3, 2, 1)),
-)
-"""Tried in turn until the page holds one: the lines to which long texts are cut (0: none), and the diagram's room."""
+_LINES = (0, 12, 8, 6, 5, 4, 3, 2, 1)
+"""Tried in turn until the page holds the summary: the lines to which long texts are cut (0: none)."""
 
 
 @record
@@ -77,18 +70,16 @@ def summary_pages(evidence: Evidence, reasons: tuple[Text, ...]) -> tuple[Sectio
     sheet = evidence.sheet or sheets_of(evidence.project.document.template.paper)[0]
     ruler = PageRuler(evidence.ruler, evidence.translator, sheet.room_width)
     appended = evidence.project.document.text_of("summary").markdown
-    room = sheet.room_height - _HEADING - _AROUND_DIAGRAM - _MARGIN
+    room = sheet.room_height - _HEADING - _MARGIN
     room -= ruler.height(Paragraph(appended)) if appended else 0.0
     results = _results(evidence)
     whole = _texts(evidence, reasons)
-    for lines, least in _LAYOUTS:
+    for lines in _LINES:
         texts = _shortened(whole, ruler, lines) if lines else whole
         above, below = _introduction(evidence, texts), (*results, *_conclusion(evidence, texts))
-        free = room - sum(map(ruler.height, (*above, *below)))
-        if free >= least:
+        if sum(map(ruler.height, (*above, *below))) <= room:
             break
-    diagram = _diagram(evidence.chosen, sheet.room_width, free) if least else ()
-    return Section(msg("Management summary"), (*above, *diagram, *below)), _in_full(whole, texts)
+    return Section(msg("Management summary"), (*above, *below)), _in_full(whole, texts)
 
 
 def _shortened(whole: _Texts, ruler: PageRuler, lines: int) -> _Texts:
@@ -149,17 +140,6 @@ def _introduction(evidence: Evidence, texts: _Texts) -> tuple[Block, ...]:
         Paragraph(text, label=msg("{title}.", title=title)),
         *((Paragraph(texts.ranking, label=_RANKING),) if texts.ranking else ()),
     )
-
-
-def _diagram(studied: AnalysedDesign, width: float, height: float) -> tuple[Block, ...]:
-    if not studied.scene.items:
-        return ()
-    scene = studied.diagram_in(width, height)
-    scale = min(1.0, fitting_scale(scene.bounds, width, height))
-    if not is_readable_at(scale, PAPER_TEXT):
-        return ()
-    caption = msg("Variant {label} at a glance", label=studied.design.label)
-    return (Figure(scene, caption, alt_text(studied.design), scale),)
 
 
 def _results(evidence: Evidence) -> tuple[Block, ...]:

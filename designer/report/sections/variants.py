@@ -35,18 +35,25 @@ _LANDSCAPE_FROM = 1.35
 """A diagram this many times wider than the text column gets a landscape page, to keep its text legible."""
 
 
-def variants_section(evidence: Evidence, comparison: Section, failures: Section) -> Section:
-    """The comparison, the failure matrix, then one page per variant."""
-    brief = wants_brief(evidence.designs)
-    scale = common_scale(evidence.designs, brief=brief)
+def variants_section(
+    evidence: Evidence, comparison: Section, failures: Section, *, with_diagram: bool = True
+) -> Section:
+    """The comparison, the failure matrix, then one page per variant.
+
+    Unless ``with_diagram``, the chosen variant comes first and leaves its diagram to the architecture chapter.
+    """
+    drawn = tuple(studied for studied in evidence.designs if with_diagram or studied is not evidence.chosen)
+    chosen = Section(_heading(evidence, evidence.chosen), _variant(evidence.chosen, None, brief=False))
+    brief = wants_brief(drawn)
+    scale = common_scale(drawn, brief=brief)
     pages: list[Block] = []
-    for number, studied in enumerate(evidence.designs):
+    for number, studied in enumerate(drawn):
         if number:
             pages.append(PageBreak())
         pages.append(Section(_heading(evidence, studied), _variant(studied, scale, brief=brief)))
     intro = Paragraph(
         msg(
-            "{n_variants} were evaluated. Their diagrams are drawn to the same scale.",
+            "{n_variants} were evaluated.",
             n_variants=msg_n("{n} variant", "{n} variants", len(evidence.designs)),
         )
     )
@@ -58,6 +65,7 @@ def variants_section(evidence: Evidence, comparison: Section, failures: Section)
             *_differing_storage(evidence),
             comparison,
             failures,
+            *(() if with_diagram else (chosen,)),
             Landscape(tuple(pages)),
         ),
     )
@@ -72,8 +80,10 @@ def _differing_storage(evidence: Evidence) -> tuple[Block, ...]:
     return (Paragraph(msg("The variants differ in their storage: {variants}.", variants=each)),)
 
 
-def target_section(studied: AnalysedDesign, title: Text = "") -> Block:
+def target_section(studied: AnalysedDesign, title: Text = "", *, with_diagram: bool = True) -> Block:
     """The architecture chapter of a document that covers a single design."""
+    if not with_diagram:
+        return Section(title, _variant(studied, None, brief=False))
     width = studied.scene_with_legend.bounds.width
     brief = wants_brief((studied,))
     is_wide, scale = width > PORTRAIT.room_width * _LANDSCAPE_FROM, common_scale((studied,), brief=brief)
@@ -111,7 +121,8 @@ def _heading(evidence: Evidence, studied: AnalysedDesign) -> Message:
     return msg("Variant {label}", label=label)
 
 
-def _variant(studied: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Block, ...]:
+def _variant(studied: AnalysedDesign, scale: float | None, *, brief: bool) -> tuple[Block, ...]:
+    """Without a ``scale``, refer to the diagram instead of showing it."""
     design = studied.design
     parts: list[Block] = []
     if design.description:
@@ -120,19 +131,26 @@ def _variant(studied: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Blo
         parts.append(Paragraph(layout_text(design)))
     if not brief:
         parts.append(KeyFigures(_figures(design)))
+    if scale is not None and studied.scene.items:
+        scene = studied.diagram(least_text_at(scale, PAPER_TEXT))
+        parts.append(Figure(scene, caption_of(design), alt_text(design), scale))
+    behaviour = () if brief or not studied.failures else _behaviour(studied)
+    if behaviour:
+        parts.append(Facts(behaviour))
+    if scale is None and design.nodes:
+        parts.append(Paragraph(msg("The architecture chapter has the diagram.")))
+    return tuple(parts)
+
+
+def caption_of(design: Design) -> Message:
     caption = (
         msg("Variant {label}: sites, nodes, arrays and links", label=design.label)
         if design.arrays
         else msg("Variant {label}: sites, nodes and links", label=design.label)
     )
     if explained_products(design):
-        caption = msg("{value} ({origin})", value=caption, origin=product_names(design))
-    if studied.scene.items:
-        parts.append(Figure(studied.diagram(least_text_at(scale, PAPER_TEXT)), caption, alt_text(design), scale))
-    behaviour = () if brief or not studied.failures else _behaviour(studied)
-    if behaviour:
-        parts.append(Facts(behaviour))
-    return tuple(parts)
+        return msg("{value} ({origin})", value=caption, origin=product_names(design))
+    return caption
 
 
 def _behaviour(studied: AnalysedDesign) -> tuple[tuple[Text, Text], ...]:

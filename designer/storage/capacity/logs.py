@@ -21,3 +21,16 @@ def log_volumes(design: Design) -> frozenset[str]:
     if not replica_volumes(design):
         return frozenset()
     return frozenset(lun.id for lun in possible_logs(design.luns, design.vms))
+
+
+def logs_by_volume(design: Design) -> dict[str, tuple[str, ...]]:
+    """Return each replicated volume's logs. Each replication group takes the next log beside each of its copies."""
+    logs = log_volumes(design)
+    free = [lun for lun in design.luns if lun.id in logs]
+    groups: dict[str, tuple[str, ...]] = {}
+    for lun in replica_volumes(design):
+        if (group := lun.consistency_group or lun.id) not in groups:
+            beside = (next((log for log in free if log.r1.array == copy.array), None) for copy in lun.copies)
+            groups[group] = tuple(log.id for log in beside if log)
+            free = [log for log in free if log.id not in groups[group]]
+    return {lun.id: groups[lun.consistency_group or lun.id] for lun in replica_volumes(design)}

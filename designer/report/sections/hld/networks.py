@@ -13,6 +13,7 @@ from designer.model.witness import WitnessKind
 from designer.model.workload import ServiceRole
 from designer.report.content import Block, Paragraph, Section
 from designer.report.sections.inventory.infrastructure import network_tables
+from designer.report.sections.lld.hosts import host_networking_section
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.storage.selection import has_racks
@@ -20,15 +21,20 @@ from designer.storage.selection import has_racks
 _CONTROLLERS = frozenset({ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DOMAIN_CONTROLLER_AND_DNS})
 
 
-def networks_section(design: Design) -> Section | None:
-    """Cluster networks, inter-site links and the ports between the sites; None if the design has none of them."""
-    tables = network_tables(design)
+def networks_section(design: Design, view: tuple[Block, ...] = (), *, briefly: bool = True) -> Section | None:
+    """Switches, networks, inter-site links and firewall ports; None if the design has none of them.
+
+    Unless ``briefly``, host networking is included, and the subnets are left to the address plan.
+    """
+    tables = network_tables(design, with_subnets=briefly)
     if not tables:
         return None
-    said = (*_subnets(design), *_paths(design))
-    blocks: list[Block] = [Paragraph(sentences(*said))] if said else []
-    blocks += tables
-    return Section(msg("Networks"), tuple(blocks))
+    texts = (
+        sentences(*_switching(design)),
+        *((sentences(*said),) if (said := (*_subnets(design), *_paths(design))) else ()),
+    )
+    hosts = None if briefly else host_networking_section(design)
+    return Section(msg("Networks"), (*map(Paragraph, texts), *tables, *view, *filter(None, (hosts,))))
 
 
 def directory_section(design: Design) -> Section | None:
@@ -48,6 +54,28 @@ def _client_networks(design: Design) -> list[Network]:
     if not is_stretched(design):
         return []
     return [network for network in design.networks if NetworkRole.CLIENT in network.roles]
+
+
+def _switching(design: Design) -> Iterator[Message]:
+    if not design.switches:
+        yield msg(
+            "Switches, the nodes' ports and teams, and the Ethernet cabling are not part of this design. The failure "
+            "analysis assumes that the network within a site does not fail."
+        )
+        return
+    for site in design.sites:
+        if switches := [switch.id for switch in design.switches if switch.site == site.id]:
+            yield msg("Switches ({site}): {switches}.", site=site.name, switches=named(design, switches))
+    single = [node.id for node in design.nodes if len({port.switch for port in node.team} - {None}) < 2]
+    if single:
+        yield msg("These nodes have no team that spans two switches: {nodes}.", nodes=named(design, single))
+    else:
+        yield msg("Every node has a team of ports that spans two switches; it carries the traffic of the VMs.")
+    own = {nic.network for node in design.nodes for nic in node.nics if node.ports_of(nic) != node.team}
+    if separate := [network.id for network in design.networks if network.id in own]:
+        yield msg("These networks have ports of their own: {networks}.", networks=named(design, separate))
+    else:
+        yield msg("All other networks share the team (converged networking).")
 
 
 def _subnets(design: Design) -> Iterator[Message]:
@@ -90,6 +118,10 @@ def _paths(design: Design) -> Iterator[Message]:
             msg("All cluster traffic between the racks takes one route; cutting it partitions the cluster.")
             if has_racks(design)
             else msg("All cluster traffic between the sites takes one route; cutting it partitions the cluster.")
+        )
+    else:
+        yield msg(
+            "The links take separate routes. The results hold only if these share no duct, carrier equipment or power."
         )
     if shared := [link.id for link in design.replication_links if link.carrier]:
         yield msg(

@@ -1,56 +1,147 @@
-"""The address plan chapter: IP addresses of the nodes, the cluster and the VMs."""
+"""The address plan chapter: VLANs, subnets, and the IP addresses of the nodes, the cluster and the VMs."""
 
 from collections.abc import Iterator, Sequence
 
-from designer.base.texts import msg
+from designer.base.texts import msg, msg_in, sentences
 from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.node import Node
-from designer.report.content import Block, Cell, Column, Row, Section, Table, Text
+from designer.planning.network.addresses import AddressPlan, address_plan
+from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
-from designer.topology.address_plan import claims_of
+from designer.report.row_grouping import name_ranges
+from designer.report.sections.lld.hosts import vlan_text
 
 _NETWORKS_ABREAST = 4
+_MOST_LISTED = 8
 _ROOM_TO_WRITE = 84.0
 """The width of a handwritten address, in points."""
 
 
-def addresses_section(studied: AnalysedDesign, *, by_hand: bool = False) -> Section | None:
-    """The address tables; None if no address was entered.
+def addresses_section(studied: AnalysedDesign, *, by_hand: bool = False, compact: bool = True) -> Section | None:
+    """The entered addresses, and proposals for the others; None without nodes.
 
-    ``by_hand`` leaves blank cells for missing addresses, for the as-built document.
+    ``by_hand`` leaves blank cells instead of proposals, for the as-built document. ``compact`` prints consecutive
+    proposals for many nodes as ranges.
     """
     design = studied.design
-    if not design.nodes or (next(claims_of(design), None) is None and not by_hand):
+    if not design.nodes:
         return None
-    return Section(msg("Address plan"), tuple(_blocks(design, "" if by_hand else "–")))
+    plan = address_plan(design)
+    blocks: list[Block] = []
+    has_proposals = any(planned.is_proposed for planned in (*plan.subnets.values(), *plan.addresses.values()))
+    if has_proposals and not by_hand:
+        intro = sentences(
+            msg("What is marked as proposed has not been assigned yet."),
+            msg("Have the network's owner confirm or replace it before the build."),
+        )
+        blocks.append(Paragraph(intro))
+    blocks.append(_subnets(design, plan, by_hand=by_hand))
+    used = [network for network in design.networks if any(key[0] == network.id for key in plan.addresses)]
+    for start in range(0, len(used), _NETWORKS_ABREAST):
+        networks = used[start : start + _NETWORKS_ABREAST]
+        blocks.append(_node_addresses(design, None if by_hand else plan, networks, compact=compact))
+    return Section(msg("Address plan"), (*blocks, _access_points(design, by_hand=by_hand)))
 
 
-def _blocks(design: Design, gap: str) -> Iterator[Block]:
-    for start in range(0, len(design.networks), _NETWORKS_ABREAST):
-        yield _on_networks(design, design.networks[start : start + _NETWORKS_ABREAST], gap)
-    named = [(design.cluster.name, msg("Cluster"), design.cluster.access_point.address)]
-    named += [(vm.name, msg("VM"), vm.address) for vm in design.vms if vm.is_vm]
-    named += [(vm.network_name or vm.name, role_kind_name(vm.kind), vm.address) for vm in design.vms if not vm.is_vm]
-    rows: tuple[Row, ...] = tuple(
-        (Cell(name, strong=True), kind, own or gap) for name, kind, own in named if own or not gap
+def _proposed(value: Text) -> Text:
+    return msg("{value} (proposed)", value=value)
+
+
+def _subnets(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table:
+    columns = (
+        Column(msg("Network")),
+        *((Column("VLAN", Align.RIGHT),) if has_vlans(design) else ()),
+        Column(msg("Site")),
+        Column(msg("Subnet"), share=2, least=_ROOM_TO_WRITE),
+        Column(msg("Default gateway"), least=_ROOM_TO_WRITE),
     )
-    if rows:
-        columns = Column(msg("Name")), Column(msg("Type")), Column(msg("IP address"), share=2, least=_ROOM_TO_WRITE)
-        yield Table(msg("Client access addresses"), columns, rows)
+    rows = tuple(row for network in design.networks for row in _subnet_rows(design, plan, network, by_hand=by_hand))
+    note = msg("A subnet for one site needs a route to its counterpart at the other.")
+    is_routed = len(rows) > len(design.networks)
+    return Table(
+        msg("VLANs and subnets") if has_vlans(design) else msg("Subnets"), columns, rows, note if is_routed else ""
+    )
 
 
-def _on_networks(design: Design, networks: Sequence[Network], gap: str) -> Table:
-    """One row per node and one column per network, with the subnets in the first row."""
-    subnets: Row = (Cell(msg("Subnet")), *(network.subnet or gap for network in networks))
-    rows = [_addresses(node, networks, gap) for node in design.nodes]
+def has_vlans(design: Design) -> bool:
+    """Whether VLANs are part of the design: without switches, a network that has none may still be tagged."""
+    return bool(design.switches) or any(network.vlan for network in design.networks)
+
+
+def _subnet_rows(design: Design, plan: AddressPlan, network: Network, *, by_hand: bool) -> Iterator[Row]:
+    sites = {site: planned for (network_id, site), planned in plan.subnets.items() if network_id == network.id}
+    for site, planned in list(sites.items())[: 1 if network.stretched else None]:
+        subnet: Text = str(planned.subnet)
+        if planned.is_proposed:
+            subnet = "" if by_hand else _proposed(subnet)
+        gateway = "" if by_hand else _proposed(str(next(iter(planned.subnet.hosts()))))
+        yield (
+            Cell(network.name, strong=True),
+            *((vlan_text(network),) if has_vlans(design) else ()),
+            msg_in("a network", "stretched") if network.stretched and len(sites) > 1 else design.name_of(site),
+            subnet,
+            gateway if network.gateway or network.is_for_vms else "–",
+        )
+
+
+def _node_addresses(design: Design, plan: AddressPlan | None, networks: Sequence[Network], *, compact: bool) -> Table:
+    """One column for each network. If nothing is entered, the caption marks the proposals instead of every cell."""
     columns = (Column(msg("Node")), *(Column(network.name, least=_ROOM_TO_WRITE) for network in networks))
-    return Table(msg("Node addresses"), columns, (subnets, *rows))
+    ids = [network.id for network in networks]
+    if plan is None or any(nic.address for node in design.nodes for nic in node.nics if nic.network in ids):
+        rows = tuple(
+            (Cell(node.name, strong=True), *(_address(plan, node, network) for network in ids)) for node in design.nodes
+        )
+        return Table(msg("Node addresses"), columns, rows)
+    runs: list[list[Node]] = []
+    for node in design.nodes:
+        if compact and len(design.nodes) > _MOST_LISTED and runs and _follows(plan, ids, runs[-1][-1], node):
+            runs[-1].append(node)
+        else:
+            runs.append([node])
+    rows = tuple(
+        (Cell(name_ranges(design, [node.id for node in run]), strong=True), *(_range(plan, n, run) for n in ids))
+        for run in runs
+    )
+    note = msg("The nodes of a row take the addresses in order. The Excel export lists every address.")
+    return Table(_proposed(msg("Node addresses")), columns, rows, note if len(runs) < len(design.nodes) else "")
 
 
-def _addresses(node: Node, networks: Sequence[Network], gap: str) -> Row:
+def _address(plan: AddressPlan | None, node: Node, network: str) -> Text:
     """A dash means that the node has no adapter on that network."""
-    given = {nic.network: nic.address or gap for nic in node.nics}
-    cells: tuple[Text, ...] = tuple(given.get(network.id, "–") for network in networks)
-    return (Cell(node.name, strong=True), *cells)
+    entered = {nic.network: nic.address for nic in node.nics}
+    if entered.get(network, "–") or plan is None:
+        return entered.get(network, "–")
+    return _proposed(_range(plan, network, [node]))
+
+
+def _follows(plan: AddressPlan, networks: Sequence[str], before: Node, node: Node) -> bool:
+    """Whether the node's address is the next one in every network."""
+    pairs = ([plan.addresses.get((network, each.id)) for each in (before, node)] for network in networks)
+    return before.site == node.site and all(
+        a and b and a.address and b.address and int(b.address) - int(a.address) == 1 for a, b in pairs
+    )
+
+
+def _range(plan: AddressPlan, network: str, nodes: Sequence[Node]) -> Text:
+    first, last = (plan.addresses.get((network, node.id)) for node in (nodes[0], nodes[-1]))
+    if first is None or last is None:
+        return "–"
+    if first.address is None:
+        return msg("subnet is full")
+    return str(first.address) if len(nodes) == 1 else f"{first.address} – {last.address}"
+
+
+def _access_points(design: Design, *, by_hand: bool) -> Table:
+    """The cluster and the other roles need an address to be built; a VM is listed only if it has one."""
+    gap = "" if by_hand else msg("to be assigned")
+    named = [(design.cluster.name, msg("Cluster"), design.cluster.access_point.address or gap)]
+    named += [(vm.name, msg("VM"), vm.address) for vm in design.vms if vm.is_vm and (vm.address or by_hand)]
+    named += [
+        (vm.network_name or vm.name, role_kind_name(vm.kind), vm.address or gap) for vm in design.vms if not vm.is_vm
+    ]
+    rows = tuple((Cell(name, strong=True), kind, address) for name, kind, address in named)
+    columns = Column(msg("Name")), Column(msg("Type")), Column(msg("IP address"), share=2, least=_ROOM_TO_WRITE)
+    return Table(msg("Client access addresses"), columns, rows)

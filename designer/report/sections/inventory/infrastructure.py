@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
+from itertools import compress
 
 from designer.assessment.settings import ChangedSetting, is_site_aware
 from designer.base.texts import Message, msg, msg_in, sentences
@@ -23,8 +24,10 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names, merge_identical_rows
+from designer.report.sections.inventory.addresses import has_vlans
 from designer.report.sections.inventory.roles import roles_table
-from designer.report.terms import EDITION, NETWORK_ROLE, PRIORITY, SITE_ROLE
+from designer.report.sections.lld.hosts import vlan_text
+from designer.report.terms import EDITION, NETWORK_ROLE, PRIORITY, RDMA, SITE_ROLE
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.cluster.votes import initial_votes
 from designer.resilience.evaluation.name_lists import named
@@ -54,9 +57,9 @@ def infrastructure_section(studied: AnalysedDesign, *, briefly: bool = False, wi
     return Section(msg("Sites, nodes and networks"), (*blocks, *network_tables(design)))
 
 
-def network_tables(design: Design) -> tuple[Table, ...]:
+def network_tables(design: Design, *, with_subnets: bool = True) -> tuple[Table, ...]:
     """The cluster networks and the inter-site IP links with their firewall ports, where the design has any."""
-    networks = (_networks(design),) if design.networks else ()
+    networks = (_networks(design, with_subnets=with_subnets),) if design.networks else ()
     return (*networks, _network_links(design), _ports(design)) if design.network_links else networks
 
 
@@ -239,7 +242,9 @@ def _node_cells(design: Design, node: Node) -> tuple[Cell | Text, ...]:
         design.name_of(node.site),
         _processors(node),
         memory_text(node.memory_mib),
-        f"{node.hbas}\u2009/\u2009{len(node.nics)}" if design.arrays else str(len(node.nics)),
+        f"{node.hbas}\u2009/\u2009{len(node.ports or node.nics)}"
+        if design.arrays
+        else str(len(node.ports or node.nics)),
         facts(node.os).label,
         str(node.votes),
     )
@@ -317,30 +322,41 @@ def _memory(vm: VirtualMachine) -> tuple[Text, Text]:
     return memory_text(memory.startup_mib), memory_text(memory.largest_mib)
 
 
-def _networks(design: Design) -> Table:
-    rows: tuple[Row, ...] = tuple(
+def _networks(design: Design, *, with_subnets: bool) -> Table:
+    rows = tuple(
         (
             Cell(network.name, strong=True),
             msg("{roles}", roles=tuple(NETWORK_ROLE[role] for role in network.roles)),
+            vlan_text(network),
+            str(network.mtu),
+            RDMA[network.rdma],
             network.subnet or "–",
             msg("yes") if network.stretched else msg("no"),
         )
         for network in design.networks
     )
-    columns = (
-        Column(msg("Network"), share=2),
-        Column(msg("Traffic"), share=3),
-        Column(msg("Subnet"), share=2),
-        Column(msg("Stretched subnet")),
+    is_switched = has_vlans(design)
+    columns = {
+        Column(msg("Network"), share=2): True,
+        Column(msg("Traffic"), share=3): True,
+        Column("VLAN", Align.RIGHT): is_switched,
+        Column("MTU", Align.RIGHT): is_switched,
+        Column("RDMA"): is_switched,
+        Column(msg("Subnet"), share=2): with_subnets and any(network.subnet for network in design.networks),
+        Column(msg("Stretched subnet")): True,
+    }
+    shown = columns.values()
+    return Table(
+        msg("Cluster networks"), tuple(compress(columns, shown)), tuple(tuple(compress(row, shown)) for row in rows)
     )
-    return Table(msg("Cluster networks"), columns, rows)
 
 
 def _network_links(design: Design) -> Table:
     rows: tuple[Row, ...] = tuple(
         (
             Cell(link.name, strong=True),
-            msg("{first} – {second}", first=design.name_of(link.a), second=design.name_of(link.b)),
+            " – ".join(map(design.name_of, link.switches or (link.a, link.b))),
+            link.route or "–",
             rate_text(link.rate_mbit),
             milliseconds_text(link.rtt_us),
             ", ".join(design.name_of(network) for network in link.networks) or "–",
@@ -350,6 +366,7 @@ def _network_links(design: Design) -> Table:
     columns = (
         Column(msg("Link")),
         Column(msg("Between"), share=2),
+        Column(msg("Route")),
         Column(msg("Bandwidth"), Align.RIGHT),
         Column(msg("Latency (RTT)"), Align.RIGHT),
         Column(msg("Networks"), share=2),
@@ -363,22 +380,16 @@ def _enabler(design: Design, node: Node) -> Iterator[tuple[Text, Cell | Text]]:
 
 
 def _record(design: Design, node: Node) -> _Record:
+    """A node with ports has its adapters under host networking."""
     nics = tuple(
         msg("{network} {rate}", network=design.name_of(nic.network), rate=rate_text(nic.rate_mbit)) for nic in node.nics
     )
-    san = [link for link in design.san_links if link.node == node.id]
-    paths = tuple(
-        msg(
-            "{array}, {n} paths of {rate}",
-            array=design.name_of(link.array),
-            n=link.paths,
-            rate=rate_text(link.rate_mbit),
-        )
-        for link in san
-    )
     adapters: tuple[tuple[Text, Text], ...] = (
         (msg("Host bus adapters"), msg("{n} × {rate}", n=node.hbas, rate=rate_text(node.hba_rate_mbit))),
-        (msg("Storage paths"), msg("{paths}", paths=paths) if paths else "–"),
+    )
+    network: _Record = (
+        (msg("Network adapters"), msg("{nics}", nics=nics) if nics else "–"),
+        (msg("Virtual switch"), node.virtual_switch or "–"),
     )
     drives = msg("{n} × {rate}", n=node.drives, rate=msg("{value}\u00a0GiB", value=node.drive_gib))
     return (
@@ -393,8 +404,7 @@ def _record(design: Design, node: Node) -> _Record:
         (msg("Host reserve"), memory_text(node.kept_by_parent_mib)),
         *(adapters if design.arrays or not design.pools else ()),
         *(((msg("Pool drives"), drives),) if design.pools else ()),
-        (msg("Network adapters"), msg("{nics}", nics=nics) if nics else "–"),
-        (msg("Virtual switch"), node.virtual_switch or "–"),
+        *(() if node.ports else network),
         (msg("Processor compatibility"), msg("on") if node.processor_compatibility else msg("off")),
         *_enabler(design, node),
         (msg("Configured votes"), str(node.votes)),

@@ -1,0 +1,1 @@
+"""Chapters that an engineer builds from: host networking, cabling, the SAN and the volumes."""

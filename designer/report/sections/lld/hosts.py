@@ -1,0 +1,131 @@
+"""Host networking: each node's ports, team and adapters, and the traffic classes of RoCE."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+
+from designer.base.texts import Message, msg, sentences
+from designer.base.units import percent_text, rate_text
+from designer.model.design import Design
+from designer.model.link import Network, Rdma
+from designer.model.node import Nic, Node
+from designer.model.switch import Teaming
+from designer.planning.network.qos import QOS_SOURCE, Traffic, traffic_classes
+from designer.report.citations import citations
+from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
+from designer.report.row_grouping import name_ranges
+from designer.report.terms import RDMA
+
+_FAST_MBIT = 10_000
+_TEAMING = {
+    Teaming.SET: "Switch Embedded Teaming (SET)",
+    Teaming.LBFO: "NIC Teaming (LBFO)",
+    Teaming.VENDOR: msg("the adapter vendor's teaming software"),
+}
+_TRAFFIC = {
+    Traffic.CLUSTER: msg("Cluster heartbeat"),
+    Traffic.SMB_DIRECT: "SMB Direct",
+    Traffic.DEFAULT: msg("All other traffic"),
+}
+_Facts = tuple[tuple[Text, Text], ...]
+
+
+def host_networking_section(design: Design) -> Section | None:
+    """One description for all nodes that are configured alike; None if no node has ports."""
+    alike: defaultdict[tuple[_Facts, tuple[Row, ...]], list[str]] = defaultdict(list)
+    for node in design.nodes:
+        if node.ports:
+            alike[tuple(_team(node)), tuple(_adapter(design, node, nic) for nic in node.nics)].append(node.id)
+    columns = (
+        Column(msg("Network")),
+        Column(msg("Adapter"), share=3),
+        Column("VLAN", Align.RIGHT),
+        Column("MTU", Align.RIGHT),
+        Column("RDMA"),
+        Column(msg("Default gateway")),
+    )
+    blocks: list[Block] = []
+    for (team, adapters), nodes in alike.items():
+        names = name_ranges(design, nodes)
+        blocks.append(Facts(((msg("Nodes"), names), *team)))
+        blocks.append(Table(msg("Host adapters of {nodes}", nodes=names), columns, adapters, _guests(design)))
+    return Section(msg("Host networking"), (*blocks, _qos(design))) if blocks else None
+
+
+def _team(node: Node) -> Iterator[tuple[Text, Text]]:
+    cards: defaultdict[tuple[int, int], list[str]] = defaultdict(list)
+    for port in node.ports:
+        cards[port.card, port.rate_mbit].append(port.name)
+    ports = tuple(
+        msg("{ports} (card {card}, {rate})", ports=", ".join(names), card=card, rate=rate_text(rate))
+        for (card, rate), names in cards.items()
+    )
+    yield msg("Physical ports"), msg("{items}", items=ports)
+    if not node.team:
+        return
+    members = ", ".join(port.name for port in node.team)
+    yield msg("Team"), msg("{ports}: {method}, switch-independent", ports=members, method=_TEAMING[node.teaming])
+    if node.teaming is Teaming.SET and min(port.rate_mbit for port in node.team) >= _FAST_MBIT:
+        yield msg("Load balancing"), sentences(msg("{value}", value="Hyper-V Port"), *citations((QOS_SOURCE,)))
+    yield msg("Virtual switch"), node.virtual_switch or "–"
+
+
+def _adapter(design: Design, node: Node, nic: Nic) -> Row:
+    network = next(network for network in design.networks if network.id == nic.network)
+    if any(port.name == nic.port for port in node.team):
+        kind = msg("virtual, on the team, mapped to {port}", port=nic.port)
+    elif node.ports_of(nic) == node.team:
+        kind = msg("virtual, on the team")
+    else:
+        kind = msg("physical port {port}", port=nic.port)
+    gateway = msg("yes") if network.gateway else msg("no")
+    return Cell(network.name, strong=True), kind, vlan_text(network), str(network.mtu), RDMA[network.rdma], gateway
+
+
+def vlan_text(network: Network) -> Text:
+    return msg("untagged") if network.vlan is None else str(network.vlan)
+
+
+def _guests(design: Design) -> Text:
+    """Say how the VMs connect, since the host has no adapter on their networks."""
+    vlans = tuple(
+        msg("{value} ({origin})", value=vlan_text(network), origin=network.name)
+        for network in design.networks
+        if network.is_for_vms
+    )
+    return msg("The VMs' adapters connect to the virtual switch, with VLAN {vlans}.", vlans=vlans) if vlans else ""
+
+
+def _qos(design: Design) -> Block:
+    classes = traffic_classes(design)
+    if not classes:
+        return Paragraph(_without_roce(design), label=msg("{title}.", title="QoS"))
+    rows = tuple(
+        (
+            Cell(_TRAFFIC[kind.traffic], strong=True),
+            str(kind.priority),
+            percent_text(kind.percent),
+            msg("yes") if kind.pfc else msg("no"),
+        )
+        for kind in classes
+    )
+    columns = (
+        Column(msg("Traffic"), share=2),
+        Column(msg("Priority (802.1p)"), Align.RIGHT),
+        Column(msg("Reserved bandwidth (ETS)"), Align.RIGHT),
+        Column("PFC"),
+    )
+    note = sentences(
+        msg(
+            "RoCE needs these classes on the nodes and on every switch port that carries it. The values are "
+            "Microsoft's guidance for Azure Local."
+        ),
+        *citations((QOS_SOURCE,)),
+    )
+    return Table(msg("Traffic classes (QoS)"), columns, rows, note)
+
+
+def _without_roce(design: Design) -> Message:
+    if any(network.rdma is Rdma.IWARP for network in design.networks):
+        text = msg("Priority flow control and ETS are optional for iWARP, and this design does not use them.")
+        return sentences(text, *citations((QOS_SOURCE,)))
+    return msg("No network uses RDMA, so the design sets no priority flow control and reserves no bandwidth.")

@@ -1,0 +1,64 @@
+"""The volume layout: how each LUN is formatted, mounted and owned."""
+
+from designer.base.texts import msg, sentences
+from designer.model.array import LunPair
+from designer.model.design import Design
+from designer.report.content import Align, Cell, Column, Table, Text
+from designer.storage.capacity.logs import logs_by_volume
+from designer.storage.lookup import pool_of
+
+_GIB_PER_UNIT_KIB = 4096
+"""NTFS has at most 2³² allocation units, so each KiB of the unit allows 4 TiB."""
+_LEAST_UNIT_KIB = 4
+
+
+def volume_layout(design: Design) -> Table:
+    """File systems and allocation units are those with which the runbook formats the volumes."""
+    logs = logs_by_volume(design)
+    hosts = {lun_id: vm.node for vm in reversed(design.vms) for lun_id in vm.luns}
+    rows = tuple(
+        (
+            Cell(lun.name, strong=True),
+            msg("{value}\u00a0GiB", value=lun.r1.size_gib),
+            *_format(design, lun),
+            "C:\\ClusterStorage\\*" if lun.csv else msg("cluster disk"),
+            _owner(design, lun, hosts.get(lun.id)),
+            ", ".join(map(design.name_of, logs.get(lun.id, ()))) or "–",
+        )
+        for lun in design.luns
+    )
+    columns = (
+        Column(msg("Volume"), share=2),
+        Column(msg("Size"), Align.RIGHT),
+        Column(msg("File system")),
+        Column(msg("Allocation unit"), Align.RIGHT),
+        Column(msg("Path")),
+        Column(msg("Owner")),
+        Column(msg("Log volumes"), share=2),
+    )
+    note = sentences(
+        msg("The allocation unit is Windows' default; the storage vendor's guide may ask for another."),
+        msg(
+            "* is the volume's name. Where Windows calls the folder Volume1, Volume2 and so on, rename it before "
+            "creating VMs."
+        )
+        if any(lun.csv for lun in design.luns)
+        else None,
+    )
+    shown = None if logs else -1
+    return Table(msg("Volume layout"), columns[:shown], tuple(row[:shown] for row in rows), note)
+
+
+def _format(design: Design, lun: LunPair) -> tuple[Text, Text]:
+    is_pooled, unit = pool_of(design, lun) is not None, _LEAST_UNIT_KIB
+    while not is_pooled and lun.r1.size_gib >= unit * _GIB_PER_UNIT_KIB:
+        unit *= 2
+    return "ReFS" if is_pooled else "NTFS", f"{unit}\u00a0KiB"
+
+
+def _owner(design: Design, lun: LunPair, host: str | None) -> Text:
+    """A cluster disk follows its VM; any node at the writable copy's site can own a Cluster Shared Volume."""
+    if host is not None and not lun.csv:
+        return design.name_of(host)
+    site = next((store.site for store in (*design.arrays, *design.pools) if store.id == lun.writable_array), None)
+    return msg("any node") if site is None else msg("any node at {site}", site=design.name_of(site))
