@@ -191,8 +191,9 @@ def _networks(evidence: Evidence, *, briefly: bool) -> Block | None:
 def _storage(evidence: Evidence, *, briefly: bool, compact: bool) -> Block:
     design = evidence.chosen.design
     section = storage_section(evidence.chosen, briefly=briefly)
+    view = (view_figure(evidence, View.STORAGE),) if design.luns and design.nodes else ()
     details = () if briefly else (volume_layout(design), *san_sections(design, compact=compact))
-    return replace(section, blocks=(*section.blocks, *details))
+    return replace(section, blocks=(*section.blocks, *view, *details))
 
 
 _LIST_WRITERS: dict[Chapter, Callable[[Evidence, Profile, bool], Block | None]] = {

@@ -158,13 +158,18 @@ def test_the_comparison_shows_the_minutes_of_every_variant_as_bars(high_level: D
     assert shown(figure.alt).count("per year") == 3
 
 
-def test_one_picture_a_variant_all_at_one_scale(high_level: Document) -> None:
-    _summary, *figures = (
-        block for block in blocks(high_level) if isinstance(block, Figure) and "site-p" in block.scene.by_key
-    )
+def test_each_variant_is_drawn_once_and_the_chosen_one_in_the_architecture(high_level: Document) -> None:
+    drawn = [
+        (chapter.chapter, block)
+        for chapter in high_level.blocks
+        for block in walk((chapter,))
+        if isinstance(block, Figure) and shown(block.caption).startswith("Variant")
+    ]
+    figures = [figure for _, figure in drawn]
 
-    assert len(figures) == 3
-    assert len({figure.scale for figure in figures}) == 1
+    assert [chapter for chapter, _ in drawn] == ["variants", "variants", "architecture"]
+    assert len({figure.caption for figure in figures}) == 3
+    assert figures[0].scale == figures[1].scale
     assert all(shown(figure.alt) for figure in figures)
 
 
@@ -490,15 +495,16 @@ def test_the_address_plan_has_a_line_for_each_node_and_a_column_for_each_network
     nics = tuple(nic.evolve(address=f"10.0.{at}.11") for at, nic in enumerate(node.nics))
     planned = bare.evolve(nodes=(node.evolve(nics=nics), *bare.nodes[1:]))
 
-    (nodes,) = _address_plan(planned, Profile.LLD)
+    _, nodes, _ = _address_plan(planned, Profile.LLD)
     assert [str(column.title) for column in nodes.columns] == ["Node", *(network.name for network in bare.networks)]
-    assert [str(text) for text in nodes.rows[1][1:]] == [f"10.0.{at}.11" for at in range(len(nics))]
-    assert {str(text) for text in nodes.rows[2][1:]} == {"–"}
+    assert [str(text) for text in nodes.rows[0][1:]] == [f"10.0.{at}.11" for at in range(len(nics))]
+    assert [str(text) for text in nodes.rows[1][1:]] == [f"10.0.{at}.12 (proposed)" for at in range(len(nics))]
 
 
-def test_without_addresses_only_the_record_of_what_was_built_keeps_room_for_them() -> None:
+def test_missing_addresses_are_proposed_in_the_design_and_blank_in_the_record_of_what_was_built() -> None:
     bare = build(Blueprint(1, 1, vms=2))
 
-    assert _address_plan(bare, Profile.LLD) == []
-    _, names = _address_plan(bare, Profile.AS_BUILT)
+    assert str(_address_plan(bare, Profile.LLD)[1].caption) == "Node addresses (proposed)"
+    _, nodes, names = _address_plan(bare, Profile.AS_BUILT)
+    assert {cell for row in nodes.rows for cell in row[1:]} == {""}
     assert [str(row[2]) for row in names.rows] == ["", "", ""]  # the cluster and its two VMs

@@ -6,6 +6,7 @@ from designer.model.design import Design
 from designer.report.content import Align, Cell, Column, Table, Text
 from designer.storage.capacity.logs import logs_by_volume
 from designer.storage.lookup import pool_of
+from designer.storage.volumes import owner_site
 
 _GIB_PER_UNIT_KIB = 4096
 """NTFS has at most 2³² allocation units, so each KiB of the unit allows 4 TiB."""
@@ -57,8 +58,8 @@ def _format(design: Design, lun: LunPair) -> tuple[Text, Text]:
 
 
 def _owner(design: Design, lun: LunPair, host: str | None) -> Text:
-    """A cluster disk follows its VM; any node at the writable copy's site can own a Cluster Shared Volume."""
+    """A cluster disk follows its VM; any node of the owning site can own a Cluster Shared Volume."""
     if host is not None and not lun.csv:
         return design.name_of(host)
-    site = next((store.site for store in (*design.arrays, *design.pools) if store.id == lun.writable_array), None)
+    site = owner_site(design, lun)
     return msg("any node") if site is None else msg("any node at {site}", site=design.name_of(site))
