@@ -111,7 +111,7 @@ def test_a_live_migration_continues_over_the_other_route_at_the_bandwidth_of_one
 
     assert (before.line.id, after.line.id) == ("link-lan", "link-lan-b")
     assert before.rate_mbit == after.rate_mbit <= before.line.rate_mbit
-    assert running_on(ran(cluster, moves(), fails("switch:switch-p-a", 0.5)))["vm-01"] == "s1"
+    assert running_on(ran(cluster, moves(), fails("switch:switch-p-a", 2)))["vm-01"] == "s1"
 
 
 def test_the_cluster_network_stands_in_for_a_migration_port_whose_switch_has_failed():
@@ -120,7 +120,8 @@ def test_the_cluster_network_stands_in_for_a_migration_port_whose_switch_has_fai
     ways = (path_between(cluster, down, None, ends=ends) for down in (Down(), without("switch-p-b")))
 
     assert [way.network.id for way in ways] == ["net-migration", "net-heartbeat"]
-    assert running_on(ran(cluster, moves(), fails("switch:switch-p-b", 0.5)))["vm-01"] == "p1"
+    assert running_on(ran(cluster, moves(), fails("switch:switch-p-b", 0.5)))["vm-01"] == "s1"  # not yet connected
+    assert running_on(ran(cluster, moves(), fails("switch:switch-p-b", 2)))["vm-01"] == "p1"
 
 
 def test_a_node_on_one_switch_adds_downtime():
