@@ -9,7 +9,7 @@ from designer.model.switch import NetworkLayout
 LAYOUT_MEANINGS: dict[NetworkLayout | None, Message] = {
     None: msg("Switches, ports and cables are not part of the design."),
     NetworkLayout.CONVERGED: msg("One team of two ports carries all traffic."),
-    NetworkLayout.SEPARATE_STORAGE: msg("Storage traffic has two ports beside the team."),
+    NetworkLayout.SEPARATE_STORAGE: msg("Two more ports carry storage, replication or cluster traffic."),
     NetworkLayout.SEPARATE_ALL: msg("Only management and VMs share the team."),
 }
 

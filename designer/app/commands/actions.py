@@ -35,7 +35,7 @@ class ActionState:
 
 
 LINK_KINDS = frozenset({"ReplicationLink", "NetworkLink", "SanLink", "WitnessPath"})
-FAILING_KINDS = LINK_KINDS | {"Site", "Node", "Array", "Witness", "Mediator", "VirtualMachine"}
+FAILING_KINDS = LINK_KINDS | {"Site", "Node", "Array", "Switch", "Witness", "Mediator", "VirtualMachine"}
 _MEMBERS = frozenset({"Node", "Array", "Witness", "Mediator"})
 Need = Callable[[ActionState], Message | None]
 """A precondition: returns why the action is disabled, or None if it is enabled."""

@@ -5,10 +5,13 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 
+from designer.app.commands.action_context import action_state_of
+from designer.app.commands.actions import needs_failable
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import spoken
 from designer.app.panels.fields.field_table import sections_of
 from designer.app.panels.guide.guide_panel import GuidePanel
+from designer.app.panels.model_tree import ModelTree
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.panels.tables.sheet_paste import plan_paste
 from designer.app.panels.tables.table_cells import Rows
@@ -202,7 +205,7 @@ def test_the_table_of_ports_follows_the_layout(tables, controller):
 
 def test_the_guide_offers_a_layout_to_a_design_without_switches(open_window, qtbot):
     window = open_window(_project(network=None))
-    offer = window.findChild(GuidePanel).summary.add_network
+    offer = window.findChild(GuidePanel).add_network
     qtbot.waitUntil(offer.isVisible)
 
     offer.click()
@@ -210,6 +213,39 @@ def test_the_guide_offers_a_layout_to_a_design_without_switches(open_window, qtb
     assert window._controller.design.network_layout is NetworkLayout.SEPARATE_STORAGE
     window._controller.undo()
     assert window._controller.design.switches == ()
+
+
+def test_the_settings_stay_open_when_an_unfinished_design_gets_a_layout(open_window, qtbot):
+    window = open_window(_project(network=None))
+    guide, inspector = window.findChild(GuidePanel), window.findChild(Inspector)
+    qtbot.waitUntil(guide.steps.isVisible)
+    guide.settings.click()
+
+    _choose(inspector.form.layout_choice.box, "Converged")
+    assert inspector.isVisible()
+
+    window._controller.select(("switch-p-a",))
+    assert inspector.row("pfc").isVisible()
+
+
+def test_a_switch_is_found_in_the_tree_and_its_failure_can_be_simulated(open_window, controller, context, qtbot):
+    tree = ModelTree(controller, context)
+    qtbot.addWidget(tree)
+    (section,) = tree.tree.findItems("Switches", Qt.MatchFlag.MatchStartsWith)
+    assert section.childCount() == 4
+    window = open_window(_project())
+    window._controller.select(("switch-s-b",))
+
+    assert needs_failable(action_state_of(window._controller, plays_jointly=False)) is None
+
+
+def test_a_proposed_subnet_is_shown_but_not_edited(tables, controller):
+    tables.show_rows(Rows.NETWORKS)
+    row = [network.id for network in controller.design.networks].index("net-client")
+    cell = tables.model.index(row, 2)
+
+    assert (cell.data(), cell.data(Qt.ItemDataRole.EditRole)) == ("proposed: 10.0.10.0/24", "")
+    assert not tables.model.setData(cell, "10.0.10")
 
 
 def test_a_design_on_pools_shows_nothing_about_arrays(open_window):

@@ -3,15 +3,14 @@
 from PySide6.QtWidgets import QFormLayout, QPushButton, QSizePolicy, QWidget
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import UNIT, plain_label, push_button, section_head
+from designer.app.widgets.parts import UNIT, plain_label, section_head
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text, memory_text, microseconds
 from designer.drawing.graphics.ink import Role
-from designer.help.network_help import LAYOUT_MEANINGS, layout_name
+from designer.help.network_help import layout_name
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
-from designer.planning.network.layouts import suitable_layout
 
 _TITLES = {
     "workload": msg("Workload"),
@@ -36,14 +35,8 @@ class DesignSummary(QWidget):
             button.setStyleSheet("QPushButton { text-align: left; padding: 3px 8px; }")
             button.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
             form.addRow(plain_label(context, _TITLES[name], role=Role.DIM), button)
-        self.add_network = push_button(context, msg("Add switches and VLANs"))
-        self.add_network.setProperty("kind", "link")
-        self.add_network.setStyleSheet("QPushButton { text-align: left; }")
-        form.addRow(self.add_network)
 
     def show_design(self, design: Design) -> None:
-        self.add_network.setVisible(bool(design.nodes) and design.network_layout is None)
-        self.add_network.setToolTip(self._context.text(LAYOUT_MEANINGS[suitable_layout(design)]))
         for name, facts in _facts(design).items():
             value = " · ".join(map(self._context.text, facts or (msg("not set"),)))
             self.buttons[name].setText(value)

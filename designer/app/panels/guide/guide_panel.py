@@ -17,6 +17,9 @@ from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
 from designer.base.texts import msg
 from designer.editing.commands.network import SetNetworkLayout
 from designer.editing.next_steps import next_steps
+from designer.help.network_help import LAYOUT_MEANINGS
+from designer.model.link import Network
+from designer.model.switch import Switch
 from designer.planning.network.layouts import suitable_layout
 
 
@@ -40,14 +43,16 @@ class GuidePanel(QStackedWidget):
         self._just_placed: frozenset[str] = frozenset()
         self.failures, self.steps, self.summary = FailureCards(context), StepList(context), DesignSummary(context)
         self.settings = push_button(context, msg("All cluster settings…"))
-        self.settings.setProperty("kind", "link")
+        self.add_network = push_button(context, msg("Add switches and VLANs"))
         body = Scrolled()
         column = QVBoxLayout(body)
         column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
         column.setSpacing(4 * UNIT)
         for part in (self.failures, self.steps, self.summary):
             column.addWidget(part)
-        column.addWidget(self.settings, 0, Qt.AlignmentFlag.AlignLeft)
+        for link in (self.add_network, self.settings):
+            link.setProperty("kind", "link")
+            column.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
         column.addStretch(1)
         self.page = QScrollArea()
         self.page.setWidgetResizable(True)
@@ -64,7 +69,7 @@ class GuidePanel(QStackedWidget):
         self.summary.buttons["distance"].clicked.connect(self._select_link)
         self.summary.buttons["targets"].clicked.connect(self._show_cluster_settings)
         self.summary.buttons["network"].clicked.connect(self._show_layout)
-        self.summary.add_network.clicked.connect(self._add_network)
+        self.add_network.clicked.connect(self._add_network)
         controller.document_changed.connect(self._follow_change)
         controller.selection_changed.connect(self._follow_selection)
         controller.design_shown.connect(self._start_over)
@@ -87,8 +92,10 @@ class GuidePanel(QStackedWidget):
     def _follow_change(self, change: Change) -> None:
         design_id = self._controller.design_id
         here = change.change_set.of(design_id)
-        self._just_placed = frozenset(here.added if here is not None and self._is_drawing else ())
-        if self._just_placed:
+        added = here.added if here is not None and self._is_drawing else ()
+        known = {} if self._controller.design is None else self._controller.design.by_id
+        self._just_placed = frozenset(key for key in added if not isinstance(known.get(key), Switch | Network))
+        if self._just_placed and self._controller.selection:
             self._follow_selection()
         if change.alters(design_id):
             self._refresh.ask()
@@ -107,6 +114,8 @@ class GuidePanel(QStackedWidget):
         self.summary.show_design(design)
         self.steps.setVisible(self._is_drawing)
         self.summary.setVisible(not self._is_drawing)
+        self.add_network.setVisible(bool(design.nodes) and design.network_layout is None)
+        self.add_network.setToolTip(self._context.text(LAYOUT_MEANINGS[suitable_layout(design)]))
         self.failures.evaluate(design)
 
     def _take(self, step_id: str) -> None:

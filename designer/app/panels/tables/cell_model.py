@@ -139,10 +139,8 @@ class CellModel(QAbstractTableModel):
         row, column = index.row(), index.column()
         if role in {Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.EditRole}:
             text = self.text_at(row, column)
-            if not text and row == len(self.elements) and column == 0 and role == Qt.ItemDataRole.DisplayRole:
-                return self._context.text(msg_in("table", "new…"))
-            return text
-        if role == Qt.ItemDataRole.ForegroundRole and row == len(self.elements):
+            return text if text or role == Qt.ItemDataRole.EditRole else self._placeholder(row, column)
+        if role == Qt.ItemDataRole.ForegroundRole and self._placeholder(row, column):
             return self._context.colour(Role.FAINT)
         if role == Qt.ItemDataRole.TextAlignmentRole:
             return self._alignment(column)
@@ -179,6 +177,16 @@ class CellModel(QAbstractTableModel):
             with suppress(ValueError, DesignerError):
                 draft = self._command(index.row(), index.column(), text)
         self._controller.open_field.hold(draft)
+
+    def _placeholder(self, row: int, column: int) -> str:
+        """Return the faint text of an empty cell: the invitation to add a row, or the proposed value."""
+        if row >= len(self.elements):
+            return "" if column else self._context.text(msg_in("table", "new…"))
+        propose = self.columns[column].proposal
+        if propose is None or self._design is None or self.text_at(row, column):
+            return ""
+        proposal = propose(self._design, self.elements[row])
+        return proposal and self._context.text(msg("proposed: {value}", value=proposal))
 
     def _alignment(self, column: int) -> int:
         """Right-align numeric columns and their headings."""
