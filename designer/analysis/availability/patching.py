@@ -74,7 +74,7 @@ class Patching:
             down, often = rates[at].down, rates[at].per_hour
             stay = down / (often + (often == 0.0))
             # Manual recovery or the repair ends it: the mean of the minimum of two exponential times.
-            manual = sum(vms * wait / (wait + stay) for wait, vms in waits.items()) / count
+            manual = sum(vms * wait / (wait + stay) for wait, vms in waits.items() if wait) / count
             hours = hours + assumed.window_h * down * (lasting + manual)
         return 60.0 * assumed.windows_per_year * hours
 
