@@ -3,6 +3,7 @@
 from designer.base.record import record
 from designer.model.era import Era
 from designer.model.storage.product import StorageProduct
+from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.sizing.hardware import NodeSize
 
@@ -16,7 +17,7 @@ class Target:
 
     ``nodes`` gives the node counts of each variant at the primary and the secondary site; without any, the smallest
     sufficient ones are proposed. ``node_memory_mib`` overrides the memory of ``node_size``. Growth applies to memory,
-    vCPUs and disks. ``volumes`` counts the CSVs.
+    vCPUs and disks. ``volumes`` counts the CSVs. Without a ``network`` layout the design has no switches.
     """
 
     nodes: tuple[tuple[int, int], ...] = ()
@@ -29,6 +30,7 @@ class Target:
     vcpus_per_core: float = 4
     headroom_percent: int = 10
     volumes: int | None = None
+    network: NetworkLayout | None = None
 
 
 @record

@@ -306,6 +306,9 @@ class Design(Frozen):
     def arrays_in(self, site_id: str) -> tuple[Array, ...]:
         return tuple(array for array in self.arrays if array.site == site_id)
 
+    def switches_in(self, site_id: str) -> tuple[Switch, ...]:
+        return tuple(switch for switch in self.switches if switch.site == site_id)
+
     def vms_on(self, node_id: str) -> tuple[VirtualMachine, ...]:
         """The VMs that run on a node at the start, in order."""
         return tuple(self._vms_by_node.get(node_id, ()))

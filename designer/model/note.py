@@ -1,5 +1,7 @@
 """Annotations of a design: canvas notes and waivers of findings."""
 
+from collections.abc import Container, Sequence
+
 from pydantic import Field
 
 from designer.base.frozen import Frozen
@@ -25,3 +27,13 @@ class Waiver(Frozen):
     reason: str = Field(min_length=1, max_length=4000)
     owner: str = Field(default="", max_length=120)
     expires: str = Field(default="", pattern=r"^(\d{4}-\d{2}-\d{2})?$")
+
+
+def remaining_waivers(waivers: Sequence[Waiver], present: Container[str]) -> tuple[Waiver, ...]:
+    """Narrow the waivers to the subjects that are present; a waiver goes with its last subject."""
+    found: dict[tuple[str, tuple[str, ...]], Waiver] = {}
+    for waiver in waivers:
+        subjects = tuple(subject for subject in waiver.subjects if subject in present)
+        if subjects or not waiver.subjects:
+            found.setdefault((waiver.rule, subjects), waiver.evolve(subjects=subjects))
+    return tuple(found.values())

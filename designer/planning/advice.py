@@ -10,6 +10,7 @@ from designer.model.reference import limits
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import Blueprint, WitnessPlace
+from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.hardware import hardware_of
 from designer.planning.sizing.packing import replication_mbit
 from designer.planning.sizing.vm_mix import GENERAL
@@ -45,7 +46,8 @@ def todays_blueprint(words: DefaultNames = ENGLISH_NAMES) -> Blueprint:
     """Return the cluster that the New cluster dialog opens on."""
     storage = usual_choice(OFFERED[0], 2, 2)
     usual = Blueprint(2, 2, WitnessPlace.THIRD, vms=40, era=storage.product.usual_era, wording=words)
-    return advised(replace(usual, storage=storage, spread=True, distance_km=20, mix=GENERAL))
+    network = layout_for(storage.product, usual.era)
+    return advised(replace(usual, storage=storage, spread=True, distance_km=20, mix=GENERAL, network=network))
 
 
 def products_for(era: Era) -> tuple[StorageProduct, ...]:

@@ -8,6 +8,7 @@ from designer.model.node import Edition, Node, default_edition, edition_in
 from designer.model.policy import EnablerProduct, HeartbeatSettings, QuorumSettings
 from designer.model.reference.limits import ENABLER_RELEASES, enabler_release
 from designer.model.site import SiteRole
+from designer.planning.network.layouts import with_following_network
 from designer.planning.storage_change import oldest_era
 from designer.storage.lookup import spans_racks
 
@@ -58,7 +59,7 @@ def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
         nodes=nodes,
         cluster=settings.evolve(quorum=quorum, heartbeat=heartbeat, enabler=enabler),
     )
-    return moved, tuple(notes)
+    return with_following_network(design, moved), tuple(notes)
 
 
 def _edition_in(node: Node, era: Era) -> Edition:

@@ -39,4 +39,4 @@ def product_label(product: StorageProduct, era: Era) -> Message | str:
 def template(platform: Platform) -> Design:
     """Return the wizard's default cluster on this platform, whose parts a drawn design copies."""
     storage = usual_choice(platform.product, 2, 2) if platform.product in OFFERED else None
-    return build(advised(replace(todays_blueprint(), era=platform.era, storage=storage)))
+    return build(advised(replace(todays_blueprint(), era=platform.era, storage=storage, network=None)))

@@ -22,6 +22,7 @@ from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import MAX_NODES_PER_SITE, QUORUM_MODES, WitnessPlace, design_id_of
+from designer.planning.network.layouts import with_following_network
 from designer.planning.sizing.packing import local_owners
 from designer.planning.storage_change import (
     node_counts,
@@ -142,7 +143,7 @@ def reshape(design: Design, shape: Shape) -> Design:
         **witness_parts,
     )
     notes = tuple(note if note.about in reshaped.by_id else note.evolve(about=None) for note in design.notes)
-    reshaped = with_fitting_pools(design, _with_fitting_lan(design, reshaped))
+    reshaped = with_following_network(design, with_fitting_pools(design, _with_fitting_lan(design, reshaped)))
     return reshaped.evolve(notes=notes, layout=arrange(reshaped))
 
 

@@ -3,7 +3,7 @@
 Whatever still applies stays: ids, names, prices, positions, and settings that do not belong to the old product.
 """
 
-from collections.abc import Callable, Container, Iterable, Sequence
+from collections.abc import Callable, Iterable
 
 from designer.base.errors import DesignerError
 from designer.base.ids import next_id
@@ -16,7 +16,7 @@ from designer.model.layout import Layout
 from designer.model.link import IP_PROTOCOLS, LinkProtocol, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node
-from designer.model.note import Waiver
+from designer.model.note import remaining_waivers
 from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
 from designer.model.pool import Copies
 from designer.model.products import products_of
@@ -26,6 +26,7 @@ from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.layout_update import updated_layout
+from designer.planning.network.layouts import with_following_network
 from designer.planning.sizing.hardware import hardware_of
 from designer.planning.sizing.packing import drives_for, drives_needed, replication_mbit
 from designer.planning.storage_choice import MAX_VOLUMES, MediatorPlace, StorageChoice, host_paths, storage_choice_of
@@ -54,6 +55,7 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
         message = msg("A design must have 1 to {most} CSVs, not {count}.", most=MAX_VOLUMES, count=choice.volumes)
         raise DesignerError("storage-volumes", message)
     changed = with_enough_drives(_Change(design, choice, words).result())
+    changed = with_following_network(design, changed)
     return changed.evolve(layout=updated_layout(design, changed))
 
 
@@ -111,16 +113,6 @@ def oldest_era(design: Design) -> Era:
     """Return the oldest Windows version among the nodes; the newest of all for a design without nodes."""
     order = list(Era)
     return min((node.os for node in design.nodes), key=order.index, default=order[-1])
-
-
-def remaining_waivers(waivers: Sequence[Waiver], present: Container[str]) -> tuple[Waiver, ...]:
-    """Narrow the waivers to the subjects that are present; a waiver goes with its last subject."""
-    found: dict[tuple[str, tuple[str, ...]], Waiver] = {}
-    for waiver in waivers:
-        subjects = tuple(subject for subject in waiver.subjects if subject in present)
-        if subjects or not waiver.subjects:
-            found.setdefault((waiver.rule, subjects), waiver.evolve(subjects=subjects))
-    return tuple(found.values())
 
 
 class _Change:

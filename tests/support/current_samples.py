@@ -18,6 +18,7 @@ from designer.model.scenario import Action, ActionKind, Movement, MovementKind, 
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, STORAGE_REPLICA
 from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
+from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.sizing.hardware import node_sizes
 from designer.planning.sizing.vm_mix import GENERAL
 from designer.planning.storage_choice import StorageChoice
@@ -28,6 +29,7 @@ _Text = tuple[str, str]
 _SITE_LOSS = ("Loss of the primary site", "Ztráta primární lokality")
 _NODE_LOSS = ("Loss of P1", "Ztráta P1")
 _LINKS_CUT = ("All links between the sites cut", "Přerušení všech linek mezi lokalitami")
+_BOTH_ROUTES = f"link:{LAN}+link:{LAN}-b"
 _MIRRORED = ("Every write is mirrored synchronously.", "Každý zápis se synchronně zrcadlí.")
 _MIGRATION = ("Live migration to the secondary site", "Živá migrace do sekundární lokality")
 
@@ -48,6 +50,7 @@ class _Sample:
 
     def design(self, blueprint: Blueprint, description: _Text) -> None:
         design = build(advised(replace(blueprint, era=Era.W2025, spread=True, mix=GENERAL)))
+        design = with_network(design, suitable_layout(design))
         cluster = design.cluster.evolve(
             targets=Targets(data_loss_s=0, recovery_s=900, availability_percent=99.99), name_services_outside=True
         )
@@ -72,7 +75,7 @@ class _Sample:
         fields = {"text": self.text(text), "mitigation": self.text(mitigation), "status": "open"}
         self._entries.append(RegisterEntry(id=entry_id, kind=RegisterKind.RISK, **fields))
 
-    def requirements(self, site_loss: _Text, tests: str = "", *, data_loss: _Text = _MIRRORED) -> None:
+    def requirements(self, site_loss: _Text, tests: str = "") -> None:
         if tests:
             self.text((tests, tests))
         self.entry(
@@ -93,7 +96,7 @@ class _Sample:
                 "No single failure loses an acknowledged write (RPO 0).",
                 "Žádná jednotlivá porucha nezpůsobí ztrátu potvrzeného zápisu (RPO 0).",
             ),
-            data_loss,
+            _MIRRORED,
             priority="must",
             verified_by=tests,
         )
@@ -164,7 +167,7 @@ def active_active() -> Project:
     made.move("live-migration", _MIGRATION, _LIVE)
     made.failure("array-loss", ("Loss of the primary array", "Ztráta primárního pole"), "array:array-p")
     made.failure("site-loss", _SITE_LOSS, "site:site-p")
-    made.failure("links-cut", _LINKS_CUT, f"link:{REPLICATION}+link:{LAN}")
+    made.failure("links-cut", _LINKS_CUT, f"link:{REPLICATION}+{_BOTH_ROUTES}")
     made.failure(
         "mediator-then-link",
         ("Mediator first, then the replication link", "Nejprve mediátor, potom replikační linka"),
@@ -175,13 +178,13 @@ def active_active() -> Project:
     made.risk(
         "risk-01",
         (
-            "All cluster traffic takes one route. If it is cut, one site leaves the cluster and its VMs restart.",
+            "The two routes may share a duct. If both are cut, one site leaves the cluster and its VMs restart.",
             (
-                "Veškerý provoz clusteru vede jednou trasou. Při jejím přerušení jedna lokalita opustí cluster a její "
+                "Obě trasy mohou vést společným kabelovodem. Při přerušení obou jedna lokalita opustí cluster a její "
                 "VM se restartují."
             ),
         ),
-        ("Order a second link over a diverse route.", "Objednat druhou linku vedenou jinou trasou."),
+        ("Have the carrier confirm that the routes are diverse.", "Nechat si od operátora potvrdit oddělení tras."),
     )
     made.risk(
         "risk-02",
@@ -227,16 +230,7 @@ def storage_replica() -> Project:
     )
     made.failure("site-loss", _SITE_LOSS, "site:site-p")
     made.failure("nodes-loss", ("Both secondary nodes lost", "Ztráta obou sekundárních nodů"), "nodes:site-s")
-    made.requirements(
-        _SITE_REQUIREMENT,
-        data_loss=(
-            "Not met while the LAN has one route: a cut can lose the last writes. No other single failure loses any.",
-            (
-                "Nesplněno, dokud má LAN jedinou trasu: její přerušení může vést ke ztrátě posledních zápisů. Při "
-                "žádné jiné jednotlivé poruše se zápisy neztratí."
-            ),
-        ),
-    )
+    made.requirements(_SITE_REQUIREMENT)
     return made.project(
         "two-plus-two",
         ("Storage Replica instead of array replication.", "Storage Replica místo replikace polí."),
@@ -276,7 +270,7 @@ def s2d_campus() -> Project:
     made.move("live-migration", ("Live migration to the other rack", "Živá migrace do druhého racku"), _LIVE)
     made.failure("node-loss", _NODE_LOSS, "node:p1")
     made.failure("rack-loss", ("Loss of rack 1", "Ztráta racku 1"), "site:site-p")
-    made.failure("lan-cut", ("Link between the racks cut", "Přerušení linky mezi racky"), f"link:{LAN}")
+    made.failure("lan-cut", ("Both routes between the racks cut", "Přerušení obou tras mezi racky"), _BOTH_ROUTES)
     made.requirements(
         (
             "All VMs restart automatically within 15 minutes of the loss of either rack.",

@@ -18,11 +18,12 @@ from designer.model.era import Era
 from designer.model.node import MOST_NODE_MIB
 from designer.model.products import product_named
 from designer.model.storage.catalogue import OFFERED
+from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MAX_VOLUMES
 
 _MIN_NODE_MIB, _MOST_VARIANTS = 512, 12
-_SIZING = ("era", "storage", "witness", "node_memory_mib", "growth", "vcpu_ratio", "headroom", "volumes")
+_SIZING = ("era", "storage", "witness", "node_memory_mib", "growth", "vcpu_ratio", "headroom", "volumes", "network")
 
 
 def add_target_options(options: Options) -> None:
@@ -39,6 +40,8 @@ def add_target_options(options: Options) -> None:
     add("--storage", metavar="KIND", read=one_of("--storage", *kinds), about=products)
     witness = msg("witness type and location")
     add("--witness", metavar="|".join(places), read=one_of("--witness", *places), about=witness)
+    layouts, layout = tuple(NetworkLayout), msg("add switches, teams, VLANs and a second route in this layout")
+    add("--network", metavar="|".join(layouts), read=one_of("--network", *layouts), about=layout)
     memory = whole("--node-memory-mib", _MIN_NODE_MIB, MOST_NODE_MIB)
     add("--node-memory-mib", metavar="M", read=memory, about=msg("memory per node (default: enough for all VMs)"))
     growth = msg("growth of memory, vCPUs and disks (default: {value})", value=usual.growth_percent)
@@ -80,6 +83,7 @@ def target_of(arguments: Namespace) -> Target | None:
         vcpus_per_core=arguments.vcpu_ratio or usual.vcpus_per_core,
         headroom_percent=usual.headroom_percent if arguments.headroom is None else arguments.headroom,
         volumes=arguments.volumes,
+        network=arguments.network and NetworkLayout(arguments.network),
     )
 
 

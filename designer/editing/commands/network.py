@@ -3,13 +3,13 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.lookups import in_design
-from designer.editing.support.removal import without
+from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import MergeKey, refusing
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
-from designer.planning.network.layouts import with_network
+from designer.planning.network.layouts import with_network, without_network
 
 
 @record
@@ -29,12 +29,7 @@ class SetNetworkLayout:
 
     @refusing
     def apply(self, project: Project) -> Project:
-        return in_design(project, self.design_id, self._changed)
+        return without_stale_scenarios(project, in_design(project, self.design_id, self._changed))
 
     def _changed(self, design: Design) -> Design:
-        if self.layout is not None:
-            return with_network(design, self.layout)
-        nodes = (node.evolve(ports=(), nics=tuple(nic.evolve(port="") for nic in node.nics)) for node in design.nodes)
-        links = tuple(link.evolve(switches=()) for link in design.network_links)
-        bare = design.evolve(network_layout=None, nodes=tuple(nodes), network_links=links)
-        return without(bare, tuple(switch.id for switch in design.switches))
+        return without_network(design) if self.layout is None else with_network(design, self.layout)

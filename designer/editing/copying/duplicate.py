@@ -41,7 +41,7 @@ _IDENTITY_FIELDS = frozenset(
         ),
         *("a", "b", "networks", "carried_by", "r1", "r2", "writable", "consistency_group", "migration_networks"),
         *("preferred_owners", "possible_owners", "hosted_by", "port_address", "address", "gateway"),
-        *("network_name", "service_name"),
+        *("network_name", "service_name", "wwpns", "peer", "switches", "vlan"),
     }
 )
 """Fields that Paste Properties never copies: name, location and references."""
@@ -83,6 +83,8 @@ class PasteProperties:
                 element = element_of(design, key)
                 pattern = patterns[type(element)]
                 names = [name for name in type(element).model_fields if name not in _IDENTITY_FIELDS]
+                if isinstance(element, Node):  # its cables lead to the switches of its own site
+                    names = [name for name in names if name not in {"ports", "teaming"}]
                 design = with_element(design, element.evolve(**{name: getattr(pattern, name) for name in names}))
             return design
 

@@ -43,14 +43,17 @@ from designer.model.node import Nic, Node
 from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.site import Site
+from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.network.host_ports import uncabled
 from designer.storage.follow_vms import with_storage_following
 from designer.topology.address_plan import claims_of, unclaimed
 
 _ORDER: tuple[type[Element], ...] = (
     Site,
     Network,
+    Switch,
     ConsistencyGroup,
     Node,
     Array,
@@ -204,8 +207,8 @@ class _PasteContext:
                 fitted = self._singleton(element)
             case StoragePool() | Mediator():
                 fitted = self._pool_or_mediator(element)
-            case Node() | Array():
-                fitted = self._node_or_array(element)
+            case Node() | Array() | Switch():
+                fitted = self._switch(element) if isinstance(element, Switch) else self._node_or_array(element)
             case LunPair():
                 fitted = self._lun(element) if element.id not in self.along or self._can_hold(element) else None
             case VirtualMachine():
@@ -314,7 +317,22 @@ class _PasteContext:
             return element.evolve(site=site_id)
         found = ((nic, self._resolve(nic.network, Network)) for nic in element.nics)
         nics = {network: nic.evolve(network=network) for nic, network in found if network is not None}
-        return fitted_node(self.design, element.evolve(site=site_id, nics=tuple[Nic, ...](nics.values())))
+        node = element.evolve(site=site_id, nics=tuple[Nic, ...](nics.values()))
+        return fitted_node(self.design, node if self._can_keep_ports(node) else uncabled(node))
+
+    def _can_keep_ports(self, node: Node) -> bool:
+        """Whether the design has the node's switches and a node with the same adapters; else its layout applies."""
+        has_switches = all(isinstance(self.design.find(port.switch), Switch) for port in node.ports if port.switch)
+        adapters = {(nic.network, nic.port) for nic in node.nics}
+        cabled_alike = ({(nic.network, nic.port) for nic in other.nics} for other in self.design.nodes if other.ports)
+        return not node.ports or (has_switches and adapters in cabled_alike)
+
+    def _switch(self, switch: Switch) -> Switch:
+        """Return the switch without its peer link. A design without a network layout cannot hold one."""
+        site_id = self._resolve(self.inside, Site) or self._resolve(switch.site, Site)
+        if site_id is None or self.design.network_layout is None:
+            raise _no_host_error(switch.name, self.design.label)
+        return switch.evolve(site=site_id, peer=None)
 
     def _lun(self, lun: LunPair) -> LunPair:
         copies: list[LunCopy] = []
@@ -402,7 +420,7 @@ class _PasteContext:
             case NetworkLink():
                 a, b = self._end(link.a, Site), self._end(link.b, Site)
                 networks = self._resolve_all(link.networks, Network)
-                return link.evolve(a=a, b=b, networks=networks) if self._joins_new(a, b) else None
+                return link.evolve(a=a, b=b, networks=networks, switches=()) if self._joins_new(a, b) else None
             case SanLink():
                 return self._san(link)
             case WitnessPath():

@@ -26,6 +26,7 @@ from designer.model.node import Nic, Node
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
+from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.platforms import platform_of, template
 from designer.planning.sizing.packing import USUAL_DISK_GIB
 from designer.planning.storage_change import main_sites
@@ -107,6 +108,8 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
         node = usual.nodes[0].evolve(id=node.id, name=node.name, site=node.site, nics=nics)
         slow = tuple(path.id for path in design.san_links_of(node.id))
         design = cabled(with_element(without(design, slow), node), (node.id,))
+        if design.platform is not None and design.network_layout is None:
+            design = with_network(design, suitable_layout(design))
     opens_primary = design.site(node.site).role is SiteRole.PRIMARY and not before.nodes_in(node.site)
     if opens_primary and design.platform is not None:
         preferred = usual.cluster.quorum.preferred_site and node.site

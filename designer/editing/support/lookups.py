@@ -18,6 +18,7 @@ from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.network.layouts import with_following_network
 
 COLLECTION_TYPES: dict[str, type[Frozen]] = {
     "sites": Site,
@@ -44,9 +45,12 @@ _COLLECTION_OF: dict[type, str] = {kind: name for name, kind in COLLECTION_TYPES
 
 
 def in_design(project: Project, design_id: str, change: Callable[[Design], Design]) -> Project:
-    """Apply a change to one design and resolve site overlaps; return the same project if nothing changes."""
+    """Apply a change to one design, let its network follow, and resolve site overlaps.
+
+    Return the same project if nothing changes.
+    """
     before = project.design(design_id)
-    after = kept_apart(before, pinned(before, change(before)))
+    after = kept_apart(before, pinned(before, with_following_network(before, change(before))))
     return project if after is before or after == before else project.with_design(after)
 
 

@@ -11,6 +11,7 @@ from designer.model.design_platform import Platform
 from designer.model.node import Node
 from designer.model.policy import ClusterSettings
 from designer.planning.era_change import in_era
+from designer.planning.network.host_ports import port_rate_mbit, with_rate
 from designer.planning.platforms import platform_of, template
 from designer.planning.storage_choice import mediator_places
 
@@ -53,7 +54,8 @@ def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
     before, after = template(old), template(new)
 
     def refitted(node: Node) -> Node:
-        return _rebased(node, before.nodes[0], after.nodes[0])
+        node = _rebased(node, before.nodes[0], after.nodes[0])
+        return with_rate(node, port_rate_mbit(before.nodes[0]), port_rate_mbit(after.nodes[0])) if node.ports else node
 
     return design.evolve(
         cluster=_rebased(design.cluster, _settings(old), _settings(new)),

@@ -1,6 +1,7 @@
 """Cascading delete: remove elements without leaving dangling references, and no more than necessary.
 
-- A site takes its nodes, arrays, LAN links and witness path with it, and a witness that it hosts.
+- A site takes its nodes, arrays, switches, LAN links and witness path with it, and a witness that it hosts.
+- A switch leaves its ports without a cable. Its routes move to another switch of the site.
 - A node takes its SAN links. Its VMs move to the next preferred owner, else to the same site, else to the first
   remaining node; if no node remains they are removed too.
 - An array takes its SAN and replication links and a witness disk on it. A LUN pair keeps its other copy as an
@@ -20,6 +21,7 @@ from designer.editing.support.lookups import element_of
 from designer.editing.support.volumes import is_shared
 from designer.model.array import LunPair
 from designer.model.design import COLLECTIONS, Design
+from designer.model.link import NetworkLink
 from designer.model.node import Node
 from designer.model.note import Waiver
 from designer.model.policy import ClusterSettings, QuorumMode
@@ -47,10 +49,8 @@ def without(design: Design, element_ids: tuple[str, ...]) -> Design:
     kept["replication_links"] = tuple(
         link.evolve(carried_by=None) if link.carried_by in gone else link for link in kept["replication_links"]
     )
-    kept["network_links"] = tuple(
-        link.evolve(networks=_remaining(link.networks, gone)) if gone.intersection(link.networks) else link
-        for link in kept["network_links"]
-    )
+    kept["network_links"] = tuple(_link_without(design, link, gone) for link in kept["network_links"])
+    kept["switches"] = tuple(switch.evolve(peer=None) if switch.peer in gone else switch for switch in kept["switches"])
     return design.evolve(
         **kept,
         witness=_witness_without(design.witness, gone),
@@ -87,6 +87,7 @@ def _closure(design: Design, element_ids: tuple[str, ...]) -> set[str]:
 def _dependants(design: Design, gone: set[str]) -> set[str]:
     found = {node.id for node in design.nodes if node.site in gone}
     found |= {array.id for array in design.arrays if array.site in gone}
+    found |= {switch.id for switch in design.switches if switch.site in gone}
     found |= {pool.id for pool in design.pools if pool.site in gone}
     found |= {link.id for link in design.replication_links if {link.a, link.b} & gone}
     found |= {link.id for link in design.network_links if {link.a, link.b} & gone}
@@ -120,7 +121,24 @@ def _witness_goes(design: Design, gone: set[str]) -> bool:
     return design.witness is not None and design.witness.id in gone
 
 
+def _link_without(design: Design, link: NetworkLink, gone: set[str]) -> NetworkLink:
+    if gone.intersection(link.networks):
+        link = link.evolve(networks=_remaining(link.networks, gone))
+    if gone.isdisjoint(link.switches):
+        return link
+    choices = (
+        _remaining((key, *(switch.id for switch in design.switches_in(site_id))), gone)
+        for key, site_id in zip(link.switches, (link.a, link.b), strict=True)
+    )
+    ends = tuple(ids[0] for ids in choices if ids)
+    return link.evolve(switches=ends if len(ends) == len(link.switches) else ())
+
+
 def _node_without(node: Node, gone: set[str]) -> Node:
+    if any(port.switch in gone for port in node.ports):
+        node = node.evolve(
+            ports=tuple(port.evolve(switch=None) if port.switch in gone else port for port in node.ports)
+        )
     if not any(nic.network in gone for nic in node.nics):
         return node
     return node.evolve(nics=tuple(nic for nic in node.nics if nic.network not in gone))

@@ -12,6 +12,7 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.site import Site
+from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine
 
@@ -27,6 +28,7 @@ TYPES: dict[str, type[Frozen]] = {
     "vms": VirtualMachine,
     "groups": ResourceGroup,
     "networks": Network,
+    "switches": Switch,
     "replication_links": ReplicationLink,
     "network_links": NetworkLink,
     "san_links": SanLink,

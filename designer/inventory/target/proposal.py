@@ -45,7 +45,7 @@ class Plan:
         if witness not in witnesses_for(self.era, self.product):
             message = msg("{os} has no cloud witness; use a file share.", os=facts(self.era).label)
             raise DesignerError("sizing-witness", message)
-        return advised(replace(blueprint, node_size=sized.size))
+        return advised(replace(blueprint, node_size=sized.size, network=self.target.network))
 
 
 def preview(estate: Inventory, wishes: ImportOptions) -> tuple[Sized, ...]:

@@ -1,153 +1,179 @@
-"""Give a design one of the three network layouts: switches, ports, VLANs and two routes (docs/networks.md)."""
+"""Give a design one of the three network layouts, and let the layout follow edits (docs/networks.md)."""
 
-from designer.base.record import record
+from collections import Counter
+from collections.abc import Set
+
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.link import Network, NetworkLink, NetworkRole, Rdma
-from designer.model.node import Nic, Node
-from designer.model.site import Site, SiteRole
-from designer.model.switch import NetworkLayout, Port, Switch, Teaming
-from designer.planning.sizing.hardware import hardware_of
-from designer.storage.lookup import kinds_of
-
-_JUMBO = 9000
-_SIDES = ("a", "b")
-_TEAMING = {
-    Era.W2008R2: Teaming.VENDOR,
-    Era.W2008R2SP1: Teaming.VENDOR,
-    Era.W2012: Teaming.LBFO,
-    Era.W2012R2: Teaming.LBFO,
-}
+from designer.model.node import Node
+from designer.model.note import remaining_waivers
+from designer.model.storage.product import StorageProduct
+from designer.model.switch import NetworkLayout, Teaming
+from designer.planning.network import host_ports, switching
+from designer.planning.network.traffic import LayoutNetworks, is_generated, needs_of, networks_for, with_vlans
+from designer.planning.storage_plans import plan_of
+from designer.storage.lookup import kind_for
 
 
-def _network(key: str, name: str, vlan: int, *roles: NetworkRole) -> Network:
-    return Network(id=f"net-{key}", name=name, roles=roles, vlan=vlan, mtu=_JUMBO)
-
-
-_MANAGEMENT = _network("client", "Management", 10, NetworkRole.CLIENT, NetworkRole.MANAGEMENT).evolve(
-    gateway=True, mtu=1500
-)
-_VMS = _network("vms", "VMs", 100, NetworkRole.VM).evolve(mtu=1500)
-_CLUSTER = _network("heartbeat", "Cluster", 20, NetworkRole.HEARTBEAT, NetworkRole.CSV)
-_CLUSTER_B = _network("heartbeat-b", "Cluster B", 21, NetworkRole.HEARTBEAT, NetworkRole.CSV)
-_MIGRATION = _network("migration", "Live Migration", 30, NetworkRole.LIVE_MIGRATION)
-_MIGRATION_B = _network("migration-b", "Live Migration B", 31, NetworkRole.LIVE_MIGRATION)
-_REPLICATION = _network("replication", "Replication", 40, NetworkRole.REPLICATION)
-_REPLICATION_B = _network("replication-b", "Replication B", 41, NetworkRole.REPLICATION)
-_STORAGE = (
-    _network("storage-a", "Storage A", 711, NetworkRole.STORAGE).evolve(rdma=Rdma.ROCE),
-    _network("storage-b", "Storage B", 712, NetworkRole.STORAGE).evolve(rdma=Rdma.ROCE),
-)
-
-
-@record
-class _Traffic:
-    """The networks on the team, and those on ports of their own: in pairs, one for each switch."""
-
-    teamed: tuple[Network, ...]
-    separate: tuple[Network, ...] = ()
+def layout_for(product: StorageProduct | None, era: Era) -> NetworkLayout:
+    """Return the layout that suits a new cluster."""
+    kind = None if product is None else kind_for(product)
+    return _suitable({era}, by_nodes=kind is not None and (kind.replicates_by_nodes or not kind.has_arrays))
 
 
 def suitable_layout(design: Design) -> NetworkLayout:
-    """Return the layout for the design's storage: ports of its own for what the nodes mirror or replicate."""
-    by_nodes = any(kind.replicates_by_nodes or not kind.has_arrays for kind in kinds_of(design))
-    return NetworkLayout.SEPARATE_STORAGE if by_nodes else NetworkLayout.CONVERGED
+    """Return the layout that suits the design's storage and Windows version."""
+    needs = needs_of(design)
+    return _suitable(design.eras, by_nodes=needs.storage or needs.replication)
 
 
 def with_network(design: Design, layout: NetworkLayout) -> Design:
-    """Return the design with this layout. Networks and switches that it has keep their settings."""
-    traffic = _traffic(design, layout)
-    usual = {network.id: network for network in (*traffic.teamed, *traffic.separate, _VMS)}
-    networks = tuple(_kept_network(design, network) for network in sorted(usual.values(), key=lambda n: n.vlan or 0))
-    needs_pfc = any(network.rdma is Rdma.ROCE for network in networks)
-    sites = [site for site in design.sites if site.role is not SiteRole.THIRD]
-    switches = {site.id: _switches(design, site, pfc=needs_pfc) for site in sites}
-    return design.evolve(
+    """Return the design with this layout, a pair of switches at each site and two routes.
+
+    A change of layout keeps what was adjusted. Setting the present layout again cables every node anew.
+    """
+    present = design.network_layout
+    old = LayoutNetworks() if present is None or present is layout else networks_for(design, present)
+    changed = switching.with_switches(_with_networks(design, layout, old), design.by_id)
+    changed = switching.with_second_route(_with_ports(changed, old, networks_for(changed, layout)))
+    changed = switching.with_fitting_pfc(design, switching.with_route_ends(changed, changed.by_id))
+    return switching.with_fitting_switches(design, changed)
+
+
+def without_network(design: Design) -> Design:
+    """Remove the switches and ports. Networks and links stay."""
+    return _forgetting(design, {switch.id for switch in design.switches}).evolve(
+        network_layout=None,
+        switches=(),
+        nodes=tuple(host_ports.uncabled(node) if node.ports else node for node in design.nodes),
+        network_links=tuple(link.evolve(switches=()) for link in design.network_links),
+    )
+
+
+def with_following_network(before: Design, design: Design) -> Design:
+    """Extend the layout to whatever changed since ``before``. Applying this twice changes nothing more."""
+    layout = design.network_layout
+    if layout is None or before.network_layout is None:
+        return design
+    if before.switches and not design.switches:
+        return without_network(design)
+    if before.network_layout is layout and needs_of(before) != needs_of(design):
+        design = _with_other_storage(before, design, layout)
+    elif all(getattr(before, name) == getattr(design, name) for name in ("sites", "nodes", "network_links")):
+        return design
+    design = _with_new_links(before, _with_new_nodes(before, design))
+    return switching.with_fitting_switches(before, design)
+
+
+def _suitable(eras: Set[Era], *, by_nodes: bool) -> NetworkLayout:
+    if by_nodes:
+        return NetworkLayout.SEPARATE_STORAGE
+    # Converging needs the teaming and the virtual adapters of Windows itself.
+    has_no_teaming = Teaming.VENDOR in map(host_ports.usual_teaming, eras)
+    return NetworkLayout.SEPARATE_ALL if has_no_teaming else NetworkLayout.CONVERGED
+
+
+def _with_other_storage(before: Design, design: Design, layout: NetworkLayout) -> Design:
+    old = networks_for(before, layout)
+    layout = suitable_layout(design) if layout is suitable_layout(before) else layout
+    changed = _with_networks(design, layout, old)
+    return switching.with_fitting_pfc(before, _with_ports(changed, old, networks_for(changed, layout)))
+
+
+def _with_networks(design: Design, layout: NetworkLayout, old: LayoutNetworks) -> Design:
+    """Add the layout's networks, also to the links, and drop those that only ``old`` needed."""
+    wanted, had = networks_for(design, layout).by_id, old.by_id
+    gone = {key for key, network in had.items() if key not in wanted and is_generated(network)}
+    kept = [wanted.get(network.id, network) for network in design.networks if network.id not in gone]
+    new = [network for key, network in wanted.items() if key not in design.by_id and key not in had]
+    networks = (*kept, *new) if design.network_layout else with_vlans((*kept, *new))
+    carried = tuple(network.id for network in new)
+    return _forgetting(design, gone).evolve(
         network_layout=layout,
-        networks=networks,
-        switches=tuple(switch for pair in switches.values() for switch in pair),
-        nodes=tuple(_cabled(node, traffic, switches.get(node.site, ())) for node in design.nodes),
-        network_links=_routes(design, networks, switches),
+        networks=tuple(sorted(networks, key=lambda network: network.vlan or 0)),
+        nodes=tuple(node.evolve(nics=tuple(n for n in node.nics if n.network not in gone)) for node in design.nodes),
+        network_links=tuple(
+            link.evolve(networks=(*(key for key in link.networks if key not in gone), *carried))
+            for link in design.network_links
+        ),
     )
 
 
-def _traffic(design: Design, layout: NetworkLayout) -> _Traffic:
-    kinds = kinds_of(design)
-    storage = _STORAGE if any(not kind.has_arrays for kind in kinds) else ()
-    replication = (_REPLICATION, _REPLICATION_B) if any(kind.replicates_by_nodes for kind in kinds) else ()
-    cluster = (_CLUSTER, _MIGRATION)
-    if layout is NetworkLayout.CONVERGED:
-        return _Traffic((_MANAGEMENT, *cluster, *replication[:1], *storage))
-    if layout is NetworkLayout.SEPARATE_ALL:
-        twins = () if storage or replication else (_MIGRATION_B, _CLUSTER_B)
-        return _Traffic((_MANAGEMENT,), (*cluster, *twins, *storage, *replication))
-    if storage:
-        return _Traffic((_MANAGEMENT, *cluster, *replication[:1]), storage)
-    return _Traffic((_MANAGEMENT, *cluster), replication) if replication else _Traffic((_MANAGEMENT,), cluster)
+def _with_ports(design: Design, old: LayoutNetworks, new: LayoutNetworks) -> Design:
+    def cabled(node: Node) -> Node:
+        switches = design.switches_in(node.site)
+        made = host_ports.recabled(node, old, new, switches) if old.teamed else host_ports.cabled(node, new, switches)
+        return _on_known_networks(design, made)
+
+    return design.evolve(nodes=tuple(map(cabled, design.nodes)))
 
 
-def _kept_network(design: Design, usual: Network) -> Network:
-    known = design.find(usual.id)
-    if not isinstance(known, Network):
-        return usual
-    return known if design.network_layout else usual.evolve(subnet=known.subnet, stretched=known.stretched)
+def _with_new_nodes(before: Design, design: Design) -> Design:
+    """Cable the nodes that were added or changed sites, and let the teaming follow the Windows version."""
+    homes = {node.id: node.site for node in before.nodes}
+    arrivals = {node.site for node in design.nodes if homes.get(node.id) != node.site}
+    opened = {site.id for site in design.sites if site.id not in before.by_id} | arrivals
+    design = switching.with_switches(design, {key for key in opened if not design.switches_in(key)})
+
+    def followed(node: Node) -> Node:
+        old = before.find(node.id)
+        if not isinstance(old, Node):
+            return _new_node(design, node)
+        if old.os is not node.os and node.teaming is old.teaming is host_ports.usual_teaming(old.os):
+            node = node.evolve(teaming=host_ports.usual_teaming(node.os))
+        return node if old.site == node.site else host_ports.at_own_site(design, node)
+
+    return design.evolve(nodes=tuple(map(followed, design.nodes)))
 
 
-def _switches(design: Design, site: Site, *, pfc: bool) -> tuple[Switch, ...]:
-    known = tuple(switch for switch in design.switches if switch.site == site.id)
-    if len(known) == len(_SIDES):
-        return tuple(switch.evolve(pfc=switch.pfc or pfc) for switch in known)
-    letter = "p" if site.role is SiteRole.PRIMARY else "s"
-    return tuple(
-        Switch(
-            id=f"switch-{letter}-{side}",
-            name=f"Switch {letter.upper()}-{side.upper()}",
-            site=site.id,
-            pfc=pfc,
-            peer=f"switch-{letter}-{other}",
-        )
-        for side, other in zip(_SIDES, reversed(_SIDES), strict=True)
+def _new_node(design: Design, node: Node) -> Node:
+    switches = design.switches_in(node.site)
+    if not node.ports and design.network_layout is not None:
+        networks = networks_for(design, design.network_layout)
+        return _on_known_networks(design, host_ports.cabled(node, networks, switches))
+    is_at_home = any(port.switch == switch.id for port in node.ports for switch in switches)
+    return node if is_at_home else host_ports.at_own_site(design, node)
+
+
+def _with_new_links(before: Design, design: Design) -> Design:
+    """End new and reconnected links on switches, and let a pool's routes follow the node count."""
+    if any(site.id not in before.by_id and design.switches_in(site.id) for site in design.sites):
+        design = switching.with_second_route(design)
+    ends = {link.id: (link.a, link.b) for link in before.network_links}
+    changed = {link.id for link in design.network_links if ends.get(link.id) != (link.a, link.b)}
+    design = switching.with_route_ends(design, changed)
+    if not design.nodes:
+        return design
+    port = host_ports.port_rate_mbit(design.nodes[0])
+    usual, wanted = (plan_of(state).lan_mbit(_largest_site(state), port) for state in (before, design))
+    links = (
+        link.evolve(rate_mbit=wanted) if usual != wanted and link.rate_mbit == usual else link
+        for link in design.network_links
     )
+    return design.evolve(network_links=tuple(links))
 
 
-def _cabled(node: Node, traffic: _Traffic, switches: tuple[Switch, ...]) -> Node:
-    """Cable odd ports to the first switch and even ports to the second, from two different cards."""
-    rate = max((nic.rate_mbit for nic in node.nics), default=hardware_of(node.os).nic_mbit)
-    ports = tuple(
-        Port(
-            name=f"NIC{at + 1}",
-            switch=switches[at % 2].id if switches else None,
-            rate_mbit=rate,
-            card=at % 2 + 1,
-            teamed=at < 2,
-        )
-        for at in range(2 + len(traffic.separate))
+def _largest_site(design: Design) -> int:
+    return max(Counter(node.site for node in design.nodes).values(), default=1)
+
+
+def _on_known_networks(design: Design, node: Node) -> Node:
+    """Leave out the adapters of the layout's networks that the user removed."""
+    known = {network.id for network in design.networks}
+    return node.evolve(nics=tuple(nic for nic in node.nics if nic.network in known))
+
+
+def _forgetting(design: Design, gone: Set[str]) -> Design:
+    """Drop the references that notes, waivers and VMs have to networks or switches."""
+    if not gone:
+        return design
+    return design.evolve(
+        notes=tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes),
+        waivers=remaining_waivers(design.waivers, design.by_id.keys() - gone),
+        vms=tuple(
+            vm.evolve(migration_networks=tuple(key for key in vm.migration_networks if key not in gone))
+            if vm.migration_networks
+            else vm
+            for vm in design.vms
+        ),
     )
-    own = {network.id: port.name for network, port in zip(traffic.separate, ports[2:], strict=True)}
-    own = {network.id: port.name for network, port in zip(_STORAGE, ports, strict=False)} | own
-    addresses = {nic.network: nic.address for nic in node.nics}
-    nics = tuple(
-        Nic(network=network.id, rate_mbit=rate, address=addresses.get(network.id, ""), port=own.get(network.id, ""))
-        for network in (*traffic.teamed, *traffic.separate)
-    )
-    return node.evolve(ports=ports, nics=nics, teaming=_TEAMING.get(node.os, Teaming.SET))
-
-
-def _routes(
-    design: Design, networks: tuple[Network, ...], switches: dict[str, tuple[Switch, ...]]
-) -> tuple[NetworkLink, ...]:
-    """Join like switches of the two sites by a route each. Other links carry what they can of their networks."""
-    ids = tuple(network.id for network in networks)
-    between = [link for link in design.network_links if {link.a, link.b} == switches.keys()]
-    if len(between) == 1:
-        first = between[0]
-        between = [
-            first.evolve(name=f"{first.name} A", route=first.route or "A"),
-            first.evolve(id=f"{first.id}-b", name=f"{first.name} B", route="B"),
-        ]
-    routes = {
-        link.id: link.evolve(networks=ids, switches=(switches[link.a][at % 2].id, switches[link.b][at % 2].id))
-        for at, link in enumerate(between)
-    }
-    others = (link for link in design.network_links if link.id not in routes)
-    return (*routes.values(), *(link.evolve(networks=tuple(n for n in link.networks if n in ids)) for link in others))

@@ -40,6 +40,8 @@ def outline(design: Design) -> Diagram:
 def _page(design: Design) -> Facts:
     """Return the design's own fields, the elements without symbols, and the order of all elements."""
     unseen = ["networks", "consistency_groups", "groups"]
+    if design.network_layout is not None or design.switches:
+        unseen += ["switches", "network_layout"]
     if design.witness is None:
         unseen.append("witness_paths")
     properties = facts_of(

@@ -1,0 +1,111 @@
+"""The switches of each site, and the routes that join them."""
+
+from collections import Counter
+from collections.abc import Collection
+
+from designer.base.ids import next_id
+from designer.model.design import Design
+from designer.model.link import NetworkLink, Rdma
+from designer.model.site import Site, SiteRole
+from designer.model.switch import Switch
+from designer.planning.network.cables import ports_used
+
+_LETTERS = {SiteRole.PRIMARY: "p", SiteRole.SECONDARY: "s", SiteRole.THIRD: "w"}
+_SIZES = (48, 64, 96, 128, 256, 512, 1024)
+"""Port counts of switches; the larger ones are stacks or chassis."""
+
+
+def uses_roce(design: Design) -> bool:
+    return any(network.rdma is Rdma.ROCE for network in design.networks)
+
+
+def with_switches(design: Design, site_ids: Collection[str]) -> Design:
+    """Complete the pair of switches at these sites. A third site needs them only for nodes."""
+    for site in design.sites:
+        needs_them = site.role is not SiteRole.THIRD or design.nodes_in(site.id)
+        if site.id in site_ids and needs_them and len(design.switches_in(site.id)) < 2:
+            design = _with_pair(design, site)
+    return design
+
+
+def with_fitting_switches(before: Design, design: Design) -> Design:
+    """Let each switch's size follow its use since ``before``, where it had the usual value."""
+    was_used, used = ports_used(before), ports_used(design)
+
+    def fitted(switch: Switch) -> Switch:
+        old = before.find(switch.id)
+        if not isinstance(old, Switch):
+            return switch.evolve(ports=max(switch.ports, _size(used[switch.id])))
+        is_usual = switch.ports == old.ports == _size(was_used[switch.id])
+        return switch.evolve(ports=_size(used[switch.id])) if is_usual else switch
+
+    return design.evolve(switches=tuple(map(fitted, design.switches)))
+
+
+def with_fitting_pfc(before: Design, design: Design) -> Design:
+    """Turn PFC on or off where RoCE came or went since ``before``."""
+    if uses_roce(before) == uses_roce(design):
+        return design
+    return design.evolve(switches=tuple(switch.evolve(pfc=uses_roce(design)) for switch in design.switches))
+
+
+def with_second_route(design: Design) -> Design:
+    """Double a single link between the main sites. Either route has the bandwidth for all traffic."""
+    ends = {site.id for site in design.sites if site.role is not SiteRole.THIRD}
+    between = [link for link in design.network_links if {link.a, link.b} == ends]
+    if len(between) != 1:
+        return design
+    only = between[0]
+    stem = only.name.removesuffix(" A").removesuffix(" B")[:118]
+    side, other = "BA" if only.name.endswith(" B") else "AB"
+    first = only.evolve(name=f"{stem} {side}", route=only.route or side)
+    second = only.evolve(
+        id=_free_id(design, only.id.removesuffix("-b") if side == "B" else f"{only.id[:56]}-b"),
+        name=f"{stem} {other}",
+        route=side if first.route == other else other,
+        switches=(),
+    )
+    return design.evolve(network_links=(*(first if link is only else link for link in design.network_links), second))
+
+
+def with_route_ends(design: Design, link_ids: Collection[str]) -> Design:
+    """End each of these links on the switch of either site that has the fewest routes, unless its ends are right."""
+    loose = {link.id for link in design.network_links if link.id in link_ids and not _ends_at_sites(design, link)}
+    load = Counter(switch for link in design.network_links if link.id not in loose for switch in link.switches)
+
+    def ended(link: NetworkLink) -> NetworkLink:
+        choices = [[switch.id for switch in design.switches_in(site_id)] for site_id in (link.a, link.b)]
+        ends = tuple(min(ids, key=load.__getitem__) for ids in choices) if all(choices) else ()
+        load.update(ends)
+        return link.evolve(switches=ends)
+
+    return design.evolve(network_links=tuple(ended(ln) if ln.id in loose else ln for ln in design.network_links))
+
+
+def _ends_at_sites(design: Design, link: NetworkLink) -> bool:
+    return tuple(design.switch(key).site for key in link.switches) == (link.a, link.b)
+
+
+def _with_pair(design: Design, site: Site) -> Design:
+    letter, known = _LETTERS[site.role], design.switches_in(site.id)
+    names = {switch.name for switch in design.switches}
+    sides = "a" if known and known[0].id.endswith("-b") else "ab"[len(known) :]
+    pair = list(known)
+    for side in sides:
+        name = f"Switch {letter.upper()}-{side.upper()}"
+        name = next_id(f"{name} ", names) if name in names else name
+        new_id = _free_id(design, f"switch-{letter}-{side}")
+        pair.append(Switch(id=new_id, name=name, site=site.id, pfc=uses_roce(design)))
+    first, second = reversed(pair) if sides == "a" else pair
+    others = (switch for switch in design.switches if switch.site != site.id)
+    switches = (*others, first.evolve(peer=second.id), second.evolve(peer=first.id))
+    order = [other.id for other in design.sites]
+    return design.evolve(switches=tuple(sorted(switches, key=lambda switch: order.index(switch.site))))
+
+
+def _size(used: int) -> int:
+    return next((size for size in _SIZES if size >= used), _SIZES[-1])
+
+
+def _free_id(design: Design, wanted: str) -> str:
+    return next_id(f"{wanted}-", design.by_id) if wanted in design.by_id else wanted
