@@ -375,6 +375,8 @@ def _drop_reference(holder: _Document, target: str) -> bool:
         if value == target:
             del holder[key]
             return True
+        if key == "ports" and isinstance(value, list) and any(_drop_reference(port, target) for port in value):
+            return True  # the port stays, without its cable
         if isinstance(value, list):
             kept = [
                 item for item in value if item != target and not (isinstance(item, dict) and target in item.values())

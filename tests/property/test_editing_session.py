@@ -109,6 +109,13 @@ class EditingMachine(RuleBasedStateMachine):
             check_integrity(design)
 
     @invariant()
+    def only_a_layout_has_switches_and_ports(self):
+        for design in self.session.project.designs:
+            has_layout = design.network_layout is not None
+            assert all(bool(node.ports) is has_layout for node in design.nodes)
+            assert has_layout or not design.switches
+
+    @invariant()
     def labels_match_the_steps(self):
         assert (self.session.undo_label is not None) == self.session.can_undo
         assert len(self.session.undo_labels) <= 200

@@ -22,6 +22,7 @@ from designer.editing.commands.dependencies import AddDependency, RemoveDependen
 from designer.editing.commands.drawing import LinkSites, SetPlatform, WireStorage
 from designer.editing.commands.elements import AddElement, AddVms, ClusterVm, RemoveElements, RenameElement
 from designer.editing.commands.importing import ImportDesign
+from designer.editing.commands.network import SetNetworkLayout
 from designer.editing.commands.placement import (
     AlignElements,
     ArrangeDesign,
@@ -110,6 +111,7 @@ from designer.model.project_data.reliability import (
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.switch import NetworkLayout
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, FurtherResource
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -252,6 +254,7 @@ blueprints: SearchStrategy[Blueprint] = st.builds(
     vms=st.integers(0, 3),
     era=st.sampled_from(Era),
     policy=st.sampled_from(FailoverPolicy),
+    network=st.none() | st.sampled_from(NetworkLayout),
 )
 
 words: SearchStrategy[str] = st.text(st.characters(codec="utf-8"), min_size=1, max_size=30)
@@ -411,6 +414,7 @@ DESIGN_COMMANDS = (
     "AddDependency",
     "RemoveDependency",
     "ChangeStorage",
+    "SetNetworkLayout",
     "SetPlatform",
     "LinkSites",
     "WireStorage",
@@ -599,6 +603,7 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "SetMemory": st.builds(SetMemory, this, known, st.integers(0, 1 << 20)),
         "MoveVms": st.builds(MoveVms, this, st.lists(vms, min_size=1, max_size=3, unique=True).map(tuple), nodes),
         "SwapSiteRoles": st.just(SwapSiteRoles(design.id)),
+        "SetNetworkLayout": st.builds(SetNetworkLayout, this, st.none() | st.sampled_from(NetworkLayout)),
         "ChangeStorage": st.builds(
             ChangeStorage, this, st.builds(StorageChoice, st.sampled_from(OFFERED), st.integers(0, 2))
         ),

@@ -35,6 +35,7 @@ from designer.planning.auto_layout import (
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
 )
+from designer.planning.network.host_ports import cabled_locally
 
 _COLLECTIONS = {
     Kind.SITE: "sites",
@@ -118,6 +119,7 @@ class _Restoration:
             self._add_link(line)
         self._update_groups()
         design = self._design(name)
+        design = design.evolve(nodes=tuple(cabled_locally(design, node) for node in design.nodes))
         return Draft(origin, design.evolve(layout=self._layout(design)), tuple(self._lines(design)))
 
     # Shapes
@@ -254,7 +256,8 @@ class _Restoration:
     def _design(self, name: str) -> Design:
         elements, gone = self._elements()
         fields = {"id": dict(self._diagram.facts).get(ELEMENT), "label": self._diagram.name}
-        fields |= {field: self._page[field] for field in ("description", "waivers", "platform") if field in self._page}
+        own = ("description", "waivers", "platform", "network_layout")
+        fields |= {field: self._page[field] for field in own if field in self._page}
         design = fitted(Design, fields)[0] or Design(
             id="drawing", label=sanitize_name(self._diagram.name, _MAX_NAME) or "1"
         )

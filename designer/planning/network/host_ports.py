@@ -86,6 +86,12 @@ def at_own_site(design: Design, node: Node) -> Node:
     return node.evolve(ports=tuple(ports))
 
 
+def cabled_locally(design: Design, node: Node) -> Node:
+    """Move the cables of a node that was copied from another site, and so has none to a switch of its own."""
+    sites = {design.switch(port.switch).site for port in node.ports if port.switch is not None}
+    return at_own_site(design, node) if sites and node.site not in sites else node
+
+
 def _own_names(usual: Node, node: Node) -> dict[str, str]:
     """Map the usual names of ports to those that the user gave to the ports in their places."""
     names, own = {port.name for port in usual.ports}, {port.name for port in node.ports}

@@ -127,12 +127,10 @@ def _with_new_nodes(before: Design, design: Design) -> Design:
 
 
 def _new_node(design: Design, node: Node) -> Node:
-    switches = design.switches_in(node.site)
-    if not node.ports and design.network_layout is not None:
-        networks = networks_for(design, design.network_layout)
-        return _on_known_networks(design, host_ports.cabled(node, networks, switches))
-    is_at_home = any(port.switch == switch.id for port in node.ports for switch in switches)
-    return node if is_at_home else host_ports.at_own_site(design, node)
+    if node.ports or design.network_layout is None:
+        return host_ports.cabled_locally(design, node)
+    networks = networks_for(design, design.network_layout)
+    return _on_known_networks(design, host_ports.cabled(node, networks, design.switches_in(node.site)))
 
 
 def _with_new_links(before: Design, design: Design) -> Design:
