@@ -30,13 +30,16 @@ def suitable_layout(design: Design) -> NetworkLayout:
 def with_network(design: Design, layout: NetworkLayout) -> Design:
     """Return the design with this layout, a pair of switches at each site and two routes.
 
-    A change of layout keeps what was adjusted. Setting the present layout again cables every node anew.
+    A change of layout keeps what was adjusted. Setting the present layout again cables every node and route anew.
     """
     present = design.network_layout
     old = LayoutNetworks() if present is None or present is layout else networks_for(design, present)
     changed = switching.with_switches(_with_networks(design, layout, old), design.by_id)
     changed = switching.with_second_route(_with_ports(changed, old, networks_for(changed, layout)))
-    changed = switching.with_fitting_pfc(design, switching.with_route_ends(changed, changed.by_id))
+    loose = {
+        link.id for link in changed.network_links if not (old.teamed and switching.ends_at_its_sites(changed, link))
+    }
+    changed = switching.with_fitting_pfc(design, switching.with_route_ends(changed, loose))
     return switching.with_fitting_switches(design, changed)
 
 
@@ -138,8 +141,9 @@ def _with_new_links(before: Design, design: Design) -> Design:
     if any(site.id not in before.by_id and design.switches_in(site.id) for site in design.sites):
         design = switching.with_second_route(design)
     ends = {link.id: (link.a, link.b) for link in before.network_links}
-    changed = {link.id for link in design.network_links if ends.get(link.id) != (link.a, link.b)}
-    design = switching.with_route_ends(design, changed)
+    changed = (link for link in design.network_links if ends.get(link.id) != (link.a, link.b))
+    loose = {link.id for link in changed if not switching.ends_at_its_sites(design, link)}
+    design = switching.with_route_ends(design, loose)
     if not design.nodes:
         return design
     port = host_ports.port_rate_mbit(design.nodes[0])

@@ -68,9 +68,12 @@ def with_second_route(design: Design) -> Design:
     return design.evolve(network_links=(*(first if link is only else link for link in design.network_links), second))
 
 
-def with_route_ends(design: Design, link_ids: Collection[str]) -> Design:
-    """End each of these links on the switch of either site that has the fewest routes, unless its ends are right."""
-    loose = {link.id for link in design.network_links if link.id in link_ids and not _ends_at_sites(design, link)}
+def ends_at_its_sites(design: Design, link: NetworkLink) -> bool:
+    return tuple(design.switch(key).site for key in link.switches) == (link.a, link.b)
+
+
+def with_route_ends(design: Design, loose: Collection[str]) -> Design:
+    """End each of these links on the switch of either site that has the fewest routes."""
     load = Counter(switch for link in design.network_links if link.id not in loose for switch in link.switches)
 
     def ended(link: NetworkLink) -> NetworkLink:
@@ -80,10 +83,6 @@ def with_route_ends(design: Design, link_ids: Collection[str]) -> Design:
         return link.evolve(switches=ends)
 
     return design.evolve(network_links=tuple(ended(ln) if ln.id in loose else ln for ln in design.network_links))
-
-
-def _ends_at_sites(design: Design, link: NetworkLink) -> bool:
-    return tuple(design.switch(key).site for key in link.switches) == (link.a, link.b)
 
 
 def _with_pair(design: Design, site: Site) -> Design:

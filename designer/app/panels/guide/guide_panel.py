@@ -142,7 +142,7 @@ class GuidePanel(QStackedWidget):
 
     def _add_network(self) -> None:
         if (design := self._controller.design) is not None:
-            self._controller.run(SetNetworkLayout(design.id, suitable_layout(design), self._context.wording))
+            self._controller.run(SetNetworkLayout(design.id, suitable_layout(design)))
 
     def _select_link(self) -> None:
         if (design := self._controller.design) is not None and (link := longest_link(design)) is not None:

@@ -46,5 +46,5 @@ class LayoutChoice(QWidget):
         design = self._controller.design
         if design is None or _LAYOUTS[index] is design.network_layout:
             return
-        if not self._controller.run(SetNetworkLayout(design.id, _LAYOUTS[index], self._context.wording)):
+        if not self._controller.run(SetNetworkLayout(design.id, _LAYOUTS[index])):
             self.show_design(design)
