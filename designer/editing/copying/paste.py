@@ -323,9 +323,7 @@ class _PasteContext:
     def _can_keep_ports(self, node: Node) -> bool:
         """Whether the design has the node's switches and a node with the same adapters; else its layout applies."""
         has_switches = all(isinstance(self.design.find(port.switch), Switch) for port in node.ports if port.switch)
-        adapters = {(nic.network, nic.port) for nic in node.nics}
-        cabled_alike = ({(nic.network, nic.port) for nic in other.nics} for other in self.design.nodes if other.ports)
-        return not node.ports or (has_switches and adapters in cabled_alike)
+        return not node.ports or (has_switches and _adapters(node) in map(_adapters, self.design.nodes))
 
     def _switch(self, switch: Switch) -> Switch:
         """Return the switch without its peer link. A design without a network layout cannot hold one."""
@@ -459,6 +457,11 @@ class _PasteContext:
     def _nodes(self) -> Iterator[Node]:
         yield from self.design.nodes
         yield from (element for element in self.added.values() if isinstance(element, Node))
+
+
+def _adapters(node: Node) -> tuple[int, set[tuple[str, str]]]:
+    """Return the number of ports, and the network and port of each adapter."""
+    return len(node.ports), {(nic.network, nic.port) for nic in node.nics}
 
 
 def _no_host_error(name: str, design: str) -> Exception:
