@@ -93,7 +93,8 @@ class Frame:
     def site_item(self, site: Site, rect: Rect) -> SceneItem:
         """Build a site's box."""
         nodes = self.design.nodes_in(site.id)
-        is_lost = nodes and all(self.is_down(one.id) for one in (*nodes, *self.design.arrays_in(site.id)))
+        inside = [node.id for node in nodes] + [array.id for array in self.design.arrays_in(site.id)]
+        is_lost = nodes and all(map(self.is_down, inside))
         health = Health.DOWN if is_lost else self.condition.health_of(site.id)
         look = sites.SiteLook(site.name, site.place, site.role, rect.width, rect.height, 0, 0, 0, health)
         marks, hint = sites.site_container(look, self.lettering), sites.title_text(site.name, site.place)

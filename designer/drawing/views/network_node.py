@@ -87,7 +87,8 @@ class NodeCard:
         if self._dedicated:
             marks += [_rule(self._dedicated_top - 3, box), *self._rows(self._dedicated, self._dedicated_top, box)]
         for port, tab in self.tabs(box):
-            stroke = Stroke(roles[port.switch], 1.2) if port.switch in roles else Stroke(Role.DIM, 1.0, (2.0, 2.0))
+            role = roles.get(port.switch or "")
+            stroke = Stroke(role, 1.2) if role else Stroke(Role.DIM, 1.0, (2.0, 2.0))
             at = Point(tab.centre.x, baseline(0, _STRONG.size))
             marks += [card(tab, 4, Role.PANEL, stroke), write(port.name, at, _STRONG, anchor="middle", room=tab.width)]
         marks += [
