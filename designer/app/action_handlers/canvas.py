@@ -16,6 +16,7 @@ from designer.app.services.notices import Notice, Severity
 from designer.base.texts import Message, msg
 from designer.drawing.diagram.excerpt import site_of
 from designer.drawing.diagram.layers import Layer, layer_of
+from designer.drawing.views.view import View
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.placement import Axis, DistributeElements, MoveIntoSite, SetWaypoints, Spread
 from designer.editing.commands.properties import SetProperty
@@ -60,6 +61,9 @@ class CanvasHandlers(QObject):
         actions.bind("edit.copy_picture", self.pictures.copy)
         actions.bind("edit.copy_view", self.pictures.copy_view)
         actions.bind("edit.select_site", self.select_site)
+        for view in View:
+            actions.bind(f"view.{view.value}", partial(self._show_view, view))
+        self._canvas.view_shown.connect(self.mark)
         actions.bind("view.fit_site", self.fit_site)
         actions.bind("view.fit_problem", self.fit_problem)
         actions.bind("view.rulers", self._toggle_rulers)
@@ -82,6 +86,8 @@ class CanvasHandlers(QObject):
         """Update the check marks of the toggle actions."""
         if self._actions is not None:
             self._actions.action("view.rulers").setChecked(self._context.preferences.rulers)
+            for view in View:
+                self._actions.action(f"view.{view.value}").setChecked(view is self._canvas.shown_view)
             for layer in Layer:
                 self._actions.action(_action_of(layer)).setChecked(layer not in self._controller.layers.hidden)
 
@@ -120,6 +126,10 @@ class CanvasHandlers(QObject):
         layers = {layer_of(design.find(subject)) for subject in subjects} - {None}
         self._controller.layers.show_everything_of(frozenset(layer for layer in layers if layer is not None))
         self._canvas.fit_elements(subjects)
+
+    def _show_view(self, view: View) -> None:
+        self._canvas.show_view(view)
+        self.mark()
 
     def _toggle_layer(self, layer: Layer) -> None:
         layers = self._controller.layers
@@ -183,7 +193,7 @@ class CanvasHandlers(QObject):
         """Apply the properties of the copied element to the selection."""
         design, chosen = self._controller.design, self._controller.selection
         if design is not None and chosen:
-            self._canvas.commit(PasteProperties(design.id, chosen, QGuiApplication.clipboard().text()))
+            self._canvas.host.commit(PasteProperties(design.id, chosen, QGuiApplication.clipboard().text()))
 
     def ask_site(self) -> None:
         """Pop up the menu of sites to move the selection into."""

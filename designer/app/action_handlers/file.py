@@ -42,7 +42,9 @@ class FileHandlers(QObject):
         self._pictures = pictures
         self._document = document
         self._simulate = simulate
-        self._exports = VariantExport(controller, context, window, still=self._frame_shown)
+        self._exports = VariantExport(
+            controller, context, window, still=self._frame_shown, view=lambda: pictures.shown_view
+        )
         self._window = window
 
     def bind(self, actions: ActionSet) -> None:

@@ -36,6 +36,7 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
         ("edit.select_all edit.select_none", "edit.select_kind edit.select_connected edit.select_site"),
     ),
     "find": (msg_in("action", "Search"), ("tools.palette edit.find edit.find_next edit.find_previous",)),
+    "diagram": (msg("Diagram view"), ("view.overview view.network view.storage",)),
     "zoom": (
         msg("Zoom"),
         ("view.zoom_in view.zoom_out view.actual_size", "view.fit view.fit_selection view.fit_site view.fit_problem"),
@@ -117,7 +118,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
         msg_in("menu", "View"),
         (
             "mode.design mode.compare mode.simulate mode.document",
-            "panels zoom layers canvas window",
+            "panels diagram zoom layers canvas window",
             "theme text_size language",
             "view.full_screen view.present",
         ),

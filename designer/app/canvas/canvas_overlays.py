@@ -1,4 +1,4 @@
-"""Owns what is shown over the diagram: adornments, hint bubble, tooltip, align bar and layer notice."""
+"""Owns what is shown over the diagram: adornments, hint bubble, tooltip, align bar, layer notice and view switch."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -14,6 +14,7 @@ from designer.app.canvas.overlays.adornments import Adornments
 from designer.app.canvas.overlays.align_bar import AlignBar
 from designer.app.canvas.overlays.bubble import Bubble, Tip
 from designer.app.canvas.overlays.layer_notice import LayerNotice
+from designer.app.canvas.overlays.view_switch import ViewSwitch
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import tip_of
@@ -55,6 +56,7 @@ class CanvasOverlays(QObject):
         self.tip = Tip(view.viewport())
         self.align_bar = AlignBar(context, actions, view.viewport())
         self.layer_notice = LayerNotice(controller.layers, context, view.viewport())
+        self.view_switch = ViewSwitch(context, actions, view.viewport())
         self._flash_timer = QTimer(self)
         self._flash_timer.setSingleShot(True)
         self._flash_timer.setInterval(_FLASH_MS)
@@ -83,7 +85,7 @@ class CanvasOverlays(QObject):
 
     def show_selection(self, selection: tuple[str, ...]) -> None:
         """Outline and raise the selected elements; a single site, note or link also gets its handles."""
-        design = self._controller.design
+        design = self._controller.design if self._drawn.is_overview else None
         resizable = link = None
         if design is not None and len(selection) == 1 and (item := self._symbol_of(selection[0])) is not None:
             if item.is_line:
@@ -158,7 +160,7 @@ class CanvasOverlays(QObject):
     def _update_align_bar(self) -> None:
         design, selection = self._controller.design, self._controller.selection
         placed = 0 if design is None else sum(bounds.has_place(design.by_id[element_id]) for element_id in selection)
-        is_wanted = placed >= 2 and self._tool_name == "select"
+        is_wanted = placed >= 2 and self._tool_name == "select" and self._drawn.is_overview
         if is_wanted and not self.align_bar.isVisible():
             self.align_bar.avoid_overlap(self._obstacles())
         self.align_bar.setVisible(is_wanted)
@@ -168,6 +170,7 @@ class CanvasOverlays(QObject):
         design = self._controller.design
         if design is None:
             return
+        yield self.view_switch.geometry()
         for element_id in bounds.places(design):
             if (item := self._symbol_of(element_id)) is not None:
                 box = item.outline.bounds()

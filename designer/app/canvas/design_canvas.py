@@ -1,5 +1,7 @@
 """The canvas widget of Design mode: assembles its parts, switches tools and follows the document."""
 
+from functools import partial
+
 from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
@@ -16,6 +18,7 @@ from designer.app.canvas.tools.connect import ConnectTool
 from designer.app.canvas.tools.host import Creating
 from designer.app.canvas.tools.join import JoinTool
 from designer.app.canvas.tools.pan import PanTool
+from designer.app.canvas.tools.pick import PickTool
 from designer.app.canvas.tools.place import PlaceTool
 from designer.app.canvas.tools.select import SelectTool
 from designer.app.canvas.tools.tool import Tool
@@ -28,6 +31,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.scene import Scene
+from designer.drawing.views.view import View
 from designer.editing.undo.command import Command
 from designer.model.design import Design
 
@@ -49,6 +53,7 @@ class DesignCanvas(QWidget):
     hint_shown = Signal(str)
     """The text of the hint bubble; empty when it is hidden."""
     previewing_changed = Signal()
+    view_shown = Signal()
 
     def __init__(
         self, controller: DocumentController, context: AppContext, actions: ActionSet, parent: QWidget | None = None
@@ -105,10 +110,28 @@ class DesignCanvas(QWidget):
         """Whether the scene shows a tool's preview instead of the document."""
         return self.host.is_previewing
 
+    @property
+    def shown_view(self) -> View:
+        return self._drawn.shown_view
+
+    def show_view(self, view: View) -> None:
+        """Show the overview or another view. Whatever places, links or arranges elements returns to the overview."""
+        if view is self.shown_view:
+            return
+        self._editor.commit_pending()
+        self._editor.close()
+        self._navigator.switch_to(view)
+        self._drawn.show_view(view)
+        self.use_select()
+        self._navigator.restore_view()
+        self.overlays.show_selection(self._controller.selection)
+        self.view_shown.emit()
+
     # Tools
 
     def use_select(self) -> None:
-        self._use("select", SelectTool(self.host))
+        back = partial(self.show_view, View.OVERVIEW)
+        self._use("select", SelectTool(self.host) if self._drawn.is_overview else PickTool(self.host, back))
 
     def use_pan(self) -> None:
         self._use("pan", PanTool())
@@ -142,6 +165,8 @@ class DesignCanvas(QWidget):
             )
 
     def _use(self, name: str, tool: Tool) -> None:
+        if name not in {"select", "pan"}:
+            self.show_view(View.OVERVIEW)
         self._tool = tool
         self.tool_name = name
         self.host.preview(None)
@@ -160,7 +185,9 @@ class DesignCanvas(QWidget):
         self._navigator.fit(self._controller.selection)
 
     def fit_elements(self, element_ids: tuple[str, ...]) -> None:
-        if any(item.members for key in element_ids for item in self.picture.symbols_of(key)):
+        if self._drawn.is_overview and any(
+            item.members for key in element_ids for item in self.picture.symbols_of(key)
+        ):
             self.view.zoom_to(1.0)  # opens the group
         self._navigator.fit(element_ids)
 
@@ -170,6 +197,7 @@ class DesignCanvas(QWidget):
 
     def pointer_place(self) -> Point:
         """Return where a new element goes: at the pointer, else at the selection, else in the centre of the view."""
+        self.show_view(View.OVERVIEW)
         return self._navigator.insertion_point()
 
     def show_rulers(self, *, shown: bool) -> None:
@@ -185,25 +213,33 @@ class DesignCanvas(QWidget):
 
     def commit(self, command: Command) -> bool:
         """Run the command as a separate undo step; return whether it succeeded."""
+        self.show_view(View.OVERVIEW)
         return self.host.commit(command)
 
     def commit_new(self, command: Creating) -> bool:
         """Run a command that creates an element, then select and reveal that element."""
+        self.show_view(View.OVERVIEW)
         return self.host.commit_new(command)
 
     def commit_copies(self, command: Command) -> bool:
         """Run a command that creates copies, then select and reveal them."""
+        self.show_view(View.OVERVIEW)
         return self.host.commit_copies(command)
 
     def rename(self, element_id: str) -> None:
         """Edit the name or note text inline; fall back to the inspector if the canvas shows neither."""
-        self.host.rename(element_id)
+        if self._drawn.is_overview:
+            self.host.rename(element_id)
+        else:
+            self.host.show_properties()
 
     def insert(self, placeable: Placeable, at: Point, connected_to: str | None = None) -> None:
         """Place the palette entry and, in the same undo step, connect it to ``connected_to``."""
         design = self.design
         if design is None:
             return
+        if not self._drawn.is_overview:
+            at = self.pointer_place()  # a point of another view means nothing in the overview
         try:
             command = insertion(self._controller.project, design, placeable, at, joined_to=connected_to)
         except DesignerError as refusal:
@@ -231,7 +267,7 @@ class DesignCanvas(QWidget):
         controller.findings_changed.connect(self._drawn.show_findings)
         controller.came_back.connect(self._show_undo)
         controller.layers.changed.connect(self._drawn.apply_layers)
-        self._editor.edited.connect(self.commit)
+        self._editor.edited.connect(self.host.commit)
         self._navigator.revealed.connect(self.overlays.reposition_align_bar)
         self.overlays.hint_changed.connect(self.hint_shown)
         self.host.insert_offered.connect(self.insert_offered)
@@ -250,7 +286,7 @@ class DesignCanvas(QWidget):
             self.reveal(sites)
 
     def _show_document(self) -> None:
-        self._navigator.switch_variant()
+        self._navigator.switch_to(self.shown_view)
         self._editor.close()
         self.use_select()
         # Opening a document calls this twice, and composing a large diagram is expensive.

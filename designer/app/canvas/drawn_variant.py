@@ -11,18 +11,23 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.errors import EditRefused
 from designer.base.texts import Message
-from designer.drawing.diagram.compose import PictureOptions, compose
+from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.diagram.layers import elements_in_layers, hidden_elements, without_layers
 from designer.drawing.diagram.legibility import LARGEST_TEXT, SCREEN_TEXT, least_text_at
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import findings_overlay
+from designer.drawing.views.view import View, compose_view
 from designer.editing.commands.placement import MoveElements, MoveIntoSite
 from designer.editing.layout.slots import SHEET, is_on_sheet
 from designer.editing.undo.command import Command
 from designer.model.design import Design
 from designer.model.project import Project
+
+_COMPACT_BELOW = 1000
+"""The width of the canvas, in pixels, below which the network and storage views are compact."""
+_SWITCH_ROOM = 24.0
 
 
 class DrawnVariant(QObject):
@@ -43,6 +48,7 @@ class DrawnVariant(QObject):
         """Fast path for drags in large diagrams: the command with a zero offset, and the scene that it shifts."""
         self._proposed: Command | None = None
         self._least_text = 0.0
+        self.shown_view = View.OVERVIEW
         view.settled.connect(self._compose_for_scale)
         view.scale_changed.connect(self._follow_zoom)
         view.canvas.far_scale = SCREEN_TEXT / LARGEST_TEXT
@@ -58,18 +64,23 @@ class DrawnVariant(QObject):
         )
 
     @property
+    def is_overview(self) -> bool:
+        """Whether the user's own layout is shown; the other views lay themselves out."""
+        return self.shown_view is View.OVERVIEW
+
+    @property
     def locked(self) -> frozenset[str]:
         """Ids of the elements whose position is locked."""
         design = self._composed
         return (
             frozenset()
-            if design is None
+            if design is None or not self.is_overview
             else frozenset(place.element for place in design.layout.places if place.locked)
         )
 
     def bends(self, chosen: tuple[str, ...]) -> tuple[Point, ...]:
         """Return the waypoints of the selected link, including a preview; empty unless exactly one is selected."""
-        design = self.design
+        design = self.design if self.is_overview else None
         route = design.layout.route_of(chosen[0]) if design is not None and len(chosen) == 1 else None
         return () if route is None else tuple(Point(point.x, point.y) for point in route.waypoints)
 
@@ -79,6 +90,11 @@ class DrawnVariant(QObject):
         design = self._controller.design
         if anew or design is None or design is not self._composed:
             self.compose()
+
+    def show_view(self, view: View) -> None:
+        self.shown_view, self._plain = view, None
+        self._least_text = self._wanted_text()
+        self.show_document()
 
     def show_findings(self) -> None:
         """Redraw if the findings are up to date and differ from those shown."""
@@ -133,24 +149,36 @@ class DrawnVariant(QObject):
                 findings,
                 ruler=lettering.ruler,
                 translator=lettering.translator,
-                least_text=self._least_text,
+                least_text=self._least_text if self.is_overview else 0.0,
             )
             scene = scene.with_items(badges)
         layers = self._controller.layers
         self._view.canvas.unpickable_layers = elements_in_layers(design, layers.locked)
-        # A drawing by hand is fitted with room for what is still to come, so that the view need not move for it.
-        sheet = Rect(SHEET.x, SHEET.y, SHEET.width, SHEET.height)
-        self._view.extent = around((sheet, scene.bounds) if scene.items else (sheet,)) if is_on_sheet(design) else None
+        self._view.extent = self._extent(design, scene)
         self._view.show_scene(without_layers(scene, design, layers.hidden))
         self._view.canvas.raise_elements(self._controller.selection)
         self.composed.emit()
+
+    def _extent(self, design: Design, scene: Scene) -> Rect | None:
+        """Return the area to fit, if it is larger than the scene."""
+        if not self.is_overview:
+            return scene.bounds.united(scene.bounds.moved(0, -_SWITCH_ROOM)) if scene.items else None
+        # A drawing by hand is fitted with room for what is still to come, so that the view need not move for it.
+        sheet = Rect(SHEET.x, SHEET.y, SHEET.width, SHEET.height)
+        return around((sheet, scene.bounds) if scene.items else (sheet,)) if is_on_sheet(design) else None
+
+    def _wanted_text(self) -> float:
+        """Return the least text size. Outside the overview it changes the layout, so it does not follow the zoom."""
+        if self.is_overview:
+            return least_text_at(self._view.current_scale)
+        return LARGEST_TEXT if self._view.viewport().width() < _COMPACT_BELOW else 0.0
 
     def _follow_zoom(self) -> None:
         if not (self._view.canvas.is_hasty and self._view.canvas.keeps_pixels):  # a large one waits for a rest
             self._compose_for_scale()
 
     def _compose_for_scale(self) -> None:
-        least_text = least_text_at(self._view.current_scale)
+        least_text = self._wanted_text()
         if least_text != self._least_text:
             self._least_text, self._plain = least_text, None
             self.compose()
@@ -163,12 +191,9 @@ class DrawnVariant(QObject):
         """Return the scene without finding badges, cached per design."""
         if self._plain is None or self._plain[0] is not design:
             lettering = self._context.lettering
-            self._plain = (
-                design,
-                compose(
-                    design, lettering.ruler, lettering.translator, options=PictureOptions(least_text=self._least_text)
-                ),
-            )
+            options = PictureOptions(least_text=self._least_text)
+            scene = compose_view(design, self.shown_view, lettering.ruler, lettering.translator, options=options)
+            self._plain = design, scene
         return self._plain[1]
 
     def _drag_large(self, command: MoveElements | MoveIntoSite) -> bool:

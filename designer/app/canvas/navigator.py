@@ -9,6 +9,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.drawing.diagram.layers import layer_of
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import SceneItem
+from designer.drawing.views.view import View
 from designer.model.site import Site
 
 _MAX_FIT_SCALE = 1.5
@@ -24,8 +25,8 @@ class Navigator(QObject):
         super().__init__(view)
         self._view = view
         self._controller = controller
-        self._shown_id = controller.design_id
-        self._saved_views: dict[str, tuple[float, Point] | None] = {}
+        self._shown = controller.design_id, View.OVERVIEW
+        self._saved_views: dict[tuple[str, View], tuple[float, Point] | None] = {}
         self.fitted: tuple[str, ...] = ()
         """The elements that the view was last fitted to."""
 
@@ -58,19 +59,19 @@ class Navigator(QObject):
 
     # The view of each variant
 
-    def switch_variant(self) -> None:
-        """Save the zoom and position of the variant being left, before the scene is replaced."""
-        self._saved_views[self._shown_id] = self._view.view_state
-        self._shown_id = self._controller.design_id
+    def switch_to(self, view: View) -> None:
+        """Save the zoom and position of the variant or view being left, before the scene is replaced."""
+        self._saved_views[self._shown] = self._view.view_state
+        self._shown = self._controller.design_id, view
 
     def restore_view(self) -> None:
         """Restore the zoom and position of the current variant, or fit it if it has not been shown yet."""
-        self._view.restore_view_state(self._saved_views.get(self._shown_id))
+        self._view.restore_view_state(self._saved_views.get(self._shown))
 
     def forget_views(self) -> None:
         """Drop the saved views, since the variants of another project may have the same ids."""
         self._saved_views.clear()
-        self._shown_id = ""
+        self._shown = "", View.OVERVIEW
 
     # Pointer and selection
 

@@ -9,7 +9,7 @@ from PySide6.QtGui import QGuiApplication, QImage
 from PySide6.QtWidgets import QFileDialog, QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
-from designer.app.document.document_controller import DocumentController
+from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.file_names import ExtensionSync, stem_of_variant
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity, export_notice
@@ -18,6 +18,7 @@ from designer.drawing.diagram.excerpt import excerpt
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT
 from designer.drawing.graphics.scene import Scene
+from designer.drawing.views.view import View
 from designer.persistence.files import write_atomically
 
 SVG_TYPE, PNG_TYPE = "image/svg+xml", "image/png"
@@ -42,6 +43,11 @@ class ImageExport(QObject):
         self._context = context
         self._canvas = canvas
         self._window = window
+
+    @property
+    def shown_view(self) -> View:
+        """The canvas's view; the other modes show the overview."""
+        return self._canvas.shown_view if self._controller.mode is Mode.DESIGN else View.OVERVIEW
 
     def copy(self) -> None:
         """Copy the selection, or everything if nothing is selected, to the clipboard as SVG and PNG."""

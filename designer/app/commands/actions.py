@@ -274,6 +274,9 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec(
         "edit.preferences", msg("Preferences…"), ("Ctrl+,",), "settings", menu_role=QAction.MenuRole.PreferencesRole
     ),
+    ActionSpec("view.overview", msg("Overview"), ("Ctrl+5",), "sitemap", needs_canvas, is_checkable=True),
+    ActionSpec("view.network", msg("Network"), ("Ctrl+6",), "network", needs_canvas, is_checkable=True),
+    ActionSpec("view.storage", msg("Storage"), ("Ctrl+7",), "database", needs_canvas, is_checkable=True),
     ActionSpec("view.zoom_in", msg("Zoom in"), ("Ctrl++", "Ctrl+="), "zoom-in", needs_diagram),
     ActionSpec("view.zoom_out", msg("Zoom out"), ("Ctrl+-",), "zoom-out", needs_diagram),
     ActionSpec("view.actual_size", msg("Actual size"), ("Ctrl+0", "Ctrl+Home"), "zoom-reset", needs_diagram),
@@ -286,7 +289,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("view.text_usual", msg("Default text size"), (), None, also=_TEXT_SIZE),
     ActionSpec("view.grid", msg("Grid"), (), "grid-dots", needs_canvas, "G", is_checkable=True),
     ActionSpec("view.snap", msg("Snap"), (), "magnet", needs_canvas, "Shift+G", is_checkable=True),
-    ActionSpec("view.minimap", msg("Overview"), (), "map", needs_diagram, "O", is_checkable=True, also=_MINIMAP),
+    ActionSpec("view.minimap", msg("Minimap"), (), "map", needs_diagram, "O", is_checkable=True, also=_MINIMAP),
     ActionSpec("view.rulers", msg("Rulers"), (), "ruler-2", needs_canvas, "R", is_checkable=True),
     ActionSpec("view.layers", msg("Layers panel"), (), "stack-2", needs_canvas, "Shift+L"),
     ActionSpec("view.all_layers", msg("Show all layers"), (), "eye", needs_canvas),

@@ -13,10 +13,10 @@ from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity, export_notice, notice_of
 from designer.base.texts import Message, msg
-from designer.drawing.diagram.compose import compose
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT
 from designer.drawing.graphics.scene import Scene
+from designer.drawing.views.view import View, compose_view
 from designer.model.design import Design
 from designer.persistence.files import write_atomically
 
@@ -34,10 +34,12 @@ class VariantExport(QObject):
         window: QWidget,
         *,
         still: Callable[[], tuple[Scene, Rect] | None] = lambda: None,
+        view: Callable[[], View] = lambda: View.OVERVIEW,
     ) -> None:
         """``still`` returns a frame and its area while an image is to show that instead of the variant."""
         super().__init__(window)
         self._still = still
+        self._view = view
         self._controller = controller
         self._context = context
         self._window = window
@@ -95,7 +97,8 @@ class VariantExport(QObject):
                 screen_warnings(frame, design),
             )
         ruler, translator = FallbackRuler(), self._context.lettering.translator
-        return lambda: (picture(compose(design, ruler, translator), PRINT, kind, title=design.label), ruler.warnings())
+        draw = partial(compose_view, design, self._view(), ruler, translator)
+        return lambda: (picture(draw(), PRINT, kind, title=design.label), ruler.warnings())
 
     def _ask(self, title: Message, filters: Sequence[str], extension: str) -> None:
         design = self._controller.design

@@ -1,0 +1,26 @@
+"""The switch between the overview and the network and storage views."""
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QPushButton, QWidget
+
+from designer.app.commands.actions import ActionSet
+from designer.app.services.context import AppContext
+from designer.app.widgets.segments import ActionSegments
+from designer.base.texts import msg
+from designer.drawing.views.view import View
+
+_GAP = 8
+
+
+class ViewSwitch(ActionSegments):
+    """Lies in the top left corner of the canvas."""
+
+    def __init__(self, context: AppContext, actions: ActionSet, parent: QWidget) -> None:
+        super().__init__({f"view:{view.value}": actions.action(f"view.{view.value}") for view in View}, parent)
+        self.setAccessibleName(context.text(msg("Diagram view")))
+        self.setCursor(Qt.CursorShape.ArrowCursor)
+        self.setAttribute(Qt.WidgetAttribute.WA_NoMousePropagation)
+        self.setStyleSheet("QPushButton { padding: 2px 10px; }")
+        for button in self.findChildren(QPushButton):
+            button.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # Tab walks the elements; the actions have shortcuts
+        self.move(_GAP, _GAP)
