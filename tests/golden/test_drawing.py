@@ -2,11 +2,14 @@
 
 import pytest
 
+from designer.base.texts import ENGLISH
 from designer.drawing.export.dump import dump
-from designer.model.storage.catalogue import STORAGE_REPLICA
+from designer.drawing.views.view import View, compose_view
+from designer.model.storage.catalogue import SRDF_METRO, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
 from tests.support.cabled_designs import cabled, network_view, on_one_switch
-from tests.support.pictures import drawn, sample_designs
+from tests.support.pictures import RULER, drawn, sample_designs
+from tests.support.product_designs import design_on
 
 DESIGNS = sample_designs()
 
@@ -19,3 +22,9 @@ def test_the_picture_of_a_sample_is_the_one_that_was_reviewed(name, golden):
 def test_the_network_view_is_the_one_that_was_reviewed(golden):
     design = on_one_switch(cabled(4, STORAGE_REPLICA, NetworkLayout.SEPARATE_STORAGE), "p4")
     golden("drawing/views/network.txt", dump(network_view(design)))
+
+
+@pytest.mark.parametrize("product", [STORAGE_REPLICA, SRDF_METRO], ids=lambda product: product.id)
+def test_the_storage_view_is_the_one_that_was_reviewed(product, golden):
+    scene = compose_view(design_on(product, volumes=2), View.STORAGE, RULER, ENGLISH)
+    golden(f"drawing/views/{product.id}.txt", dump(scene))

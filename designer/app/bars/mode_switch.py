@@ -3,9 +3,9 @@
 from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
+from designer.app.commands.segments import ActionSegments
 from designer.app.document.document_controller import Mode
 from designer.app.services.context import AppContext
-from designer.app.widgets.segments import ActionSegments
 from designer.base.texts import msg
 
 ORDER = (Mode.DESIGN, Mode.COMPARE, Mode.SIMULATE, Mode.DOCUMENT)

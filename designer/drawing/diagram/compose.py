@@ -192,7 +192,7 @@ class _SceneBuilder:
         taken, health = self._memory_used(node, tenants), self.condition.health_of(node.id)
         votes = self.votes[node.id], self.configured[node.id]
         drives = node.drives if self.design.pools else 0, self.condition.failed_drives.get(node.id, 0)
-        count = None if self.options.vms else _count_text([vm for vm, look in tenants if not look.ghost])
+        count = None if self.options.vms else vms_text([vm for vm, look in tenants if not look.ghost])
         yield _node_item(node, site, rect, taken, votes, drives, health, count, self.lettering)
         if tenants and self.options.vms:
             yield from self._chips(node, rect, tenants)
@@ -203,7 +203,7 @@ class _SceneBuilder:
         look = GroupLook(
             name=f"{first.name}–{members[-1].name}",
             facts=msg("{n}\u00a0× {facts}", n=len(members), facts=_hardware_text(first)),
-            vms=_count_text([vm for node in members for vm, _ in tenants.get(node.id, ())]),
+            vms=vms_text([vm for node in members for vm, _ in tenants.get(node.id, ())]),
             used_mib=sum(self._memory_used(node, tenants.get(node.id, [])) for node in members),
             available_mib=sum(node.available_mib for node in members),
             width=rect.width,
@@ -234,7 +234,7 @@ class _SceneBuilder:
         vms, area = [vm for vm, _ in tenants], nodes.vm_area(self.lettering)
         status = next((look.status for _, look in tenants if look.status is not VmStatus.RUNNING), VmStatus.RUNNING)
         marks, hint = (
-            chips.vm_count(_count_text(vms), status, area, self.lettering),
+            chips.vm_count(vms_text(vms), status, area, self.lettering),
             msg("{items}", items=tuple(vm.name for vm in vms)),
         )
         return placed(
@@ -353,7 +353,7 @@ def _hardware_text(node: Node) -> Message:
     return msg("{name} · {facts}", name=cores, facts=memory_text(node.memory_mib))
 
 
-def _count_text(vms: Sequence[VirtualMachine]) -> Message:
+def vms_text(vms: Sequence[VirtualMachine]) -> Message:
     if all(vm.is_vm for vm in vms):
         return msg_n("{n} VM", "{n} VMs", len(vms))
     return msg_n("{n} role", "{n} roles", len(vms))

@@ -10,7 +10,7 @@ from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline, rou
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style, baseline
 from designer.drawing.graphics.marks import Mark, Path, bounds_of, card
-from designer.drawing.graphics.scene import LINE_Z, SceneItem, placed
+from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem, placed
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import CORNER, LinkKind, stroke_of
 from designer.drawing.symbols.pill import label
@@ -74,7 +74,7 @@ class HostPaths:
                 curve = polyline((Point(end.x, switch.bottom), end)) if is_first else _detour(switch, end, box)
                 key, (tab, marks) = f"{array_id}:{fabric}{at}", self._tab(name, role)
                 yield line_item(f"{key}:cable", array_id, curve, Stroke(role, 1.4))
-                yield placed(key, marks, tab.moved(*end), 4, element_id=array_id, part_of=array_id)
+                yield placed(key, marks, tab.moved(*end), 4, z=LABEL_Z, element_id=array_id)
 
     def crossing_items(self, left: Rect, right: Rect) -> Iterator[SceneItem]:
         """Yield each fabric's line between the two sites, if nodes have paths to the other site's array."""
@@ -139,7 +139,7 @@ class HostPaths:
                 curve = Curve("MCL", (*start, start.x, middle, x, middle, x, _FABRIC_TOP, x, switch.y))
                 yield self._cable(links, fabric, curve, Stroke(role, 1.4))
                 tab, shape = self._tab(f"{len(ports)}× HBA" if ports[1:] else ports[0].name, role)
-                yield placed(f"{node.id}:{fabric}", shape, tab.moved(*start), 4, element_id=node.id, part_of=node.id)
+                yield placed(f"{node.id}:{fabric}", shape, tab.moved(*start), 4, z=LABEL_Z, element_id=node.id)
 
     def _hardware(self, node: Node) -> Message:
         if node.id in self.frame.design.pool_by_node:

@@ -78,7 +78,7 @@ class _StorageView:
                 yield from self.paths.array_items(shelf.store.id, rect, box)
             yield from self._volumes(rows, cards, top)
             top += height + _STORE_GAP
-        bottom = top - _STORE_GAP + PADDING
+        bottom = top - _STORE_GAP + PADDING if cards else top
         for site, box in self._boxes.items():
             yield self.frame.site_item(site, replace(box, height=bottom))
             yield from self.paths.site_items(site, box)
@@ -197,16 +197,14 @@ class _StorageView:
             role, ground = Role.DIM, card(box, 5, Role.BACKGROUND, Stroke(Role.LINE))
         corner = Point(rect.width - _INSET, 17)
         side = lettering.line(volumes.role_at(store_id), corner, Style(11, Face.SEMIBOLD, role), anchor="end")
-        marks: list[Mark] = [
-            ground,
-            lettering.line(volumes.name, Point(_INSET, 17), _VOLUME, room=room - side.width - _INSET),
-            side,
-        ]
+        beside = room - side.width - _INSET
+        title = lettering.fitting(volumes.titles, _VOLUME, beside)
+        marks: list[Mark] = [ground, lettering.line(title, Point(_INSET, 17), _VOLUME, room=beside), side]
         for at, text in enumerate(self._fact_lines(volumes, shelf)):
             marks.append(lettering.line(text, Point(_INSET, 33 + at * _LEADING), DIM, room=room))
         lun_id = volumes.first.id
         item = placed(f"{lun_id}@{shelf.key}", tuple(marks), rect, 5, element_id=lun_id, part_of=shelf.key)
-        return replace(item, members=tuple(lun.id for lun in volumes.luns), hint=volumes.name)
+        return replace(item, members=tuple(lun.id for lun in volumes.luns), hint=volumes.titles[0])
 
     # Between the sites
 

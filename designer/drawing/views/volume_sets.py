@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
+from designer.drawing.diagram.compose import vms_text
 from designer.drawing.symbols.display_state import PairLook
 from designer.drawing.symbols.volume_look import VolumeLook, look_of
 from designer.drawing.views.frame import Frame, NodeSet
@@ -35,9 +36,11 @@ class VolumeSet:
         return self.luns[0]
 
     @property
-    def name(self) -> str:
+    def titles(self) -> tuple[str, ...]:
+        """The names, longest form first. The second name shows the step of a series, such as every other LUN."""
         names = [lun.name for lun in self.luns]
-        return f"{names[0]} … {names[-1]}" if names[2:] else ", ".join(names)
+        whole = f"{names[0]}, {names[1]} … {names[-1]}" if names[3:] else ", ".join(names)
+        return (whole, f"{names[0]} … {names[-1]}", f"{names[0]} +{len(names) - 1}") if names[1:] else (whole,)
 
     @cached_property
     def look(self) -> VolumeLook:
@@ -71,9 +74,9 @@ class VolumeSet:
         yield _sizes_text(sizes)
         design = self.frame.design
         home = owner_site(design, self.first) if self.first.csv else None
-        if not self.vms or not self.is_written_at(store_id):
+        is_shared = not kind_of(design, self.first).has_one_source
+        if not self.vms or not (is_shared or self.is_written_at(store_id)):
             return
-        is_shared = self.spans_racks or self.look.is_two_way
         vms = [vm for vm in self.vms if not is_shared or design.node(vm.node).site == site_id]
         if vms:
             yield vms_text(vms)
@@ -133,12 +136,6 @@ def size_text(gib: int) -> Message:
     if gib < 10 * _GIB_PER_TIB:
         return msg("{value}\u00a0GiB", value=gib)
     return msg("{value}\u00a0TiB", value=Decimal(gib / _GIB_PER_TIB, 1, keep_zeros=False))
-
-
-def vms_text(vms: list[VirtualMachine]) -> Message:
-    if all(vm.is_vm for vm in vms):
-        return msg_n("{n} VM", "{n} VMs", len(vms))
-    return msg_n("{n} role", "{n} roles", len(vms))
 
 
 def _sizes_text(sizes: list[int]) -> Message:

@@ -175,7 +175,8 @@ def _clip_out_labels(painter: QPainter, scene: Scene, item: SceneItem) -> None:
     area.addRect(rect_f(near))
     inside = QRectF() if item.is_line else rect_f(item.bounds.grown(-_NEAR))
     for other in scene.upper:
-        is_near = (item.is_line or other.z == BADGE_Z) and near.overlaps(other.bounds, 0)
+        is_in_front = item.is_line or other.z == BADGE_Z or other.element_id == item.element_id
+        is_near = is_in_front and near.overlaps(other.bounds, 0)
         if is_near and not inside.contains(rect_f(other.bounds)):
             hole = QPainterPath()
             hole.addRoundedRect(rect_f(other.bounds), other.bounds.height / 2, other.bounds.height / 2)

@@ -4,8 +4,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from designer.app.commands.actions import ActionSet
+from designer.app.commands.segments import ActionSegments
 from designer.app.services.context import AppContext
-from designer.app.widgets.segments import ActionSegments
 from designer.base.texts import msg
 from designer.drawing.views.view import View
 

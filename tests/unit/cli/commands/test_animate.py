@@ -41,6 +41,9 @@ def test_a_run_that_ends_badly_is_still_exported(capsys: pytest.CaptureFixture[s
         (("draw", *MIGRATION, "--step", "999", "-o", "frame.svg"), "no step 999"),
         (("draw", *MIGRATION, "--step", "1", "--at", "1", "-o", "frame.svg"), "--at"),
         (("draw", ARTICLE, "--step", "1", "-o", "frame.drawio"), ".svg"),
+        (("draw", ARTICLE, "--view", "storage", "-o", "view.drawio"), ".svg, .png or .pdf"),
+        (("draw", ARTICLE, "--view", "rack", "-o", "view.svg"), "storage"),
+        (("draw", *MIGRATION, "--view", "network", "--at", "1", "-o", "view.svg"), "omit --view"),
     ],
 )
 def test_a_refusal_names_its_cause_and_writes_nothing(
@@ -65,3 +68,12 @@ def test_steps_are_numbered_as_by_simulate_and_share_one_view(capsys: pytest.Cap
     frames = [Path(f"{step}.svg").read_text(encoding="utf-8") for step in (1, last)]
     assert frames[0] != frames[1]
     assert len({re.search(r'viewBox="[^"]+"', frame)[0] for frame in frames}) == 1
+
+
+def test_draw_shows_the_view_that_is_asked_for() -> None:
+    views = ("overview", "network", "storage")
+
+    codes = [main(["draw", ARTICLE, "--view", view, "-o", f"{view}.svg"]) for view in views]
+
+    assert codes == [0, 0, 0]
+    assert ["Fabric A" in Path(f"{view}.svg").read_text(encoding="utf-8") for view in views] == [False, False, True]

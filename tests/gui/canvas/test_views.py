@@ -1,0 +1,101 @@
+"""The network and storage views on the canvas."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QMimeData, QPoint, Qt
+from PySide6.QtGui import QDragEnterEvent
+from PySide6.QtWidgets import QApplication, QPushButton
+from pytestqt.qtbot import QtBot
+
+from designer.app.canvas.placer import MIME_TYPE
+from designer.app.files.variant_export import VariantExport
+from designer.app.window.main_window import MainWindow
+from designer.drawing.views.view import View
+from designer.editing.commands.properties import SetProperty
+from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
+from tests.support.pictures import words_of
+
+pytestmark = pytest.mark.mostly_slow
+LEFT = Qt.MouseButton.LeftButton
+
+
+@pytest.fixture
+def window(open_window: Callable[[Project], MainWindow], qtbot: QtBot) -> MainWindow:
+    shown = open_window(Project(title="Views", designs=(build(Blueprint(2, 2, vms=2)),)))
+    qtbot.mouseClick(shown.findChild(QPushButton, "view:storage"), LEFT)
+    return shown
+
+
+def centre_of(window: MainWindow, element_id: str) -> QPoint:
+    return window.canvas.view.mapFromScene(*window.canvas.picture.symbol_of(element_id).bounds.centre)
+
+
+@pytest.mark.quick
+def test_a_click_selects_for_all_views_and_nothing_can_be_moved(window: MainWindow, qtbot: QtBot) -> None:
+    canvas, before = window.canvas, window.canvas.design
+    viewport, start = canvas.view.viewport(), centre_of(window, "p1")
+
+    qtbot.mousePress(viewport, LEFT, pos=start)
+    qtbot.mouseMove(viewport, start + QPoint(60, 60))
+    qtbot.mouseRelease(viewport, LEFT, pos=start + QPoint(60, 60))
+    assert canvas.host.selection == ("p1",)
+    qtbot.keyClick(canvas.view, Qt.Key.Key_Right)
+    chosen = canvas.host.selection
+    window.actions_set.trigger("view.overview")
+
+    assert canvas.design is before
+    assert canvas.overlays.adornments.selected == chosen != ("p1",)
+    assert "Fabric A" not in words_of(canvas.picture)
+
+
+def test_an_edit_shows_at_once_and_the_view_stays(window: MainWindow) -> None:
+    design = window.canvas.design
+
+    window.canvas.host.commit(SetProperty(design.id, design.luns[0].id, "name", "Payroll"))
+
+    assert words_of(window.canvas.picture).count("Payroll") == 2
+    assert window.canvas.shown_view is View.STORAGE
+
+
+@pytest.mark.parametrize("action", ["insert.node", "tool.link", "arrange.auto"])
+def test_placing_linking_and_arranging_return_to_the_overview(window: MainWindow, action: str) -> None:
+    window.actions_set.trigger(action)
+
+    assert window.canvas.shown_view is View.OVERVIEW
+    assert window.findChild(QPushButton, "view:overview").isChecked()
+
+
+def test_a_drag_from_the_palette_returns_to_the_overview(window: MainWindow) -> None:
+    data = QMimeData()
+    data.setData(MIME_TYPE, b"node")
+    event = QDragEnterEvent(QPoint(200, 200), Qt.DropAction.CopyAction, data, LEFT, Qt.KeyboardModifier.NoModifier)
+
+    QApplication.sendEvent(window.canvas.view.viewport(), event)
+
+    assert (window.canvas.shown_view, event.isAccepted()) == (View.OVERVIEW, True)
+
+
+def test_each_view_keeps_its_zoom_and_zooming_does_not_change_the_layout(window: MainWindow) -> None:
+    canvas, layout = window.canvas, window.canvas.picture.by_key["array-s"]
+    canvas.view.zoom_to(0.4)
+
+    window.actions_set.trigger("view.network")
+    assert canvas.view.view_state is None
+    window.actions_set.trigger("view.storage")
+
+    assert canvas.view.current_scale == pytest.approx(0.4)
+    assert canvas.picture.by_key["array-s"] == layout
+
+
+def test_copy_and_export_take_the_view_that_is_shown(window: MainWindow, qtbot: QtBot, tmp_path: Path) -> None:
+    target = tmp_path / "view.svg"
+
+    window.actions_set.trigger("edit.copy_picture")
+    window.findChild(VariantExport).write(str(target))
+    qtbot.waitUntil(target.exists)
+
+    assert b"Fabric A" in QApplication.clipboard().mimeData().data("image/svg+xml").data()
+    assert "Fabric A" in target.read_text(encoding="utf-8")

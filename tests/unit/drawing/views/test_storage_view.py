@@ -1,0 +1,154 @@
+"""The storage view: what it says, what it selects, and that nothing in it overlaps."""
+
+from itertools import combinations
+from types import SimpleNamespace
+
+import pytest
+
+from designer.assets.translations import translator
+from designer.base.texts import msg
+from designer.drawing.diagram.compose import PictureOptions
+from designer.drawing.graphics.marks import Path
+from designer.drawing.graphics.scene import Scene
+from designer.drawing.overlays.badges import badges_of
+from designer.drawing.views.frame import PAPER_WIDTH
+from designer.drawing.views.view import View, compose_view
+from designer.model.array import LunCopy, LunPair, PairState
+from designer.model.design import Design
+from designer.model.era import Era
+from designer.model.link import SanLink
+from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import HostPaths
+from designer.planning.blueprint import Blueprint, build
+from designer.planning.storage_choice import StorageChoice
+from designer.planning.storage_plans import plan_for
+from tests.support.pictures import RULER, line_crosses, texts_in, words_of
+
+PRODUCTS = {product.id: product for product in OFFERED}
+KINDS = ("srdf-ce", "storage-replica", "activecluster", "s2d-campus", "s2d-stretch")
+
+
+def design_on(product, nodes=2, vms=8, **options):
+    storage = StorageChoice(PRODUCTS[product], **options)
+    era = PRODUCTS[product].usual_era
+    return build(Blueprint(nodes, nodes, era=era, vms=vms, storage=storage, spread=True))
+
+
+def drawn(design, *, is_compact=False, language="en"):
+    options = PictureOptions(least_text=20 if is_compact else 0)
+    return compose_view(design, View.STORAGE, RULER, translator(language), options=options)
+
+
+def words(scene, key):
+    return [text.replace("\u00a0", " ") for text in words_of(Scene((scene.by_key[key],)))]
+
+
+def arrowheads(scene, lun_id):
+    """Return the sides, -1 for left and 1 for right, to which the volume's arrow points."""
+    item = scene.by_key[f"{lun_id}:arrow"]
+    heads = (mark.curve.bounds() for mark in item.marks if isinstance(mark, Path) and mark.fill)
+    return {1 if head.x > item.bounds.centre.x else -1 for head in heads}
+
+
+def assert_tidy(design, scene):
+    texts = [(text.text, box) for item in scene.items for text, box in texts_in(item)]
+    assert [(a, b) for (a, one), (b, other) in combinations(texts, 2) if one.overlaps(other)] == []
+    assert [text for text, _ in texts if text.endswith("…")] == []
+    assert len(scene.by_key) == len(scene.items)
+    assert {item.element_id for item in scene.items} <= {"", *design.by_id}
+    assert all(scene.symbol_of(one.id) for one in (*design.nodes, *design.luns, *design.arrays, *design.pools))
+    tiles = [item for item in scene.items if item.part_of]
+    assert all(scene.by_key[tile.part_of].bounds.contains(tile.bounds) for tile in tiles)
+    lines = [item.outline.flattened()[0] for item in scene.items if item.is_line]
+    assert not any(line_crosses(line, tile.bounds.grown(-2)) for line in lines for tile in tiles)
+
+
+@pytest.mark.parametrize("nodes", [1, 3, 16])
+@pytest.mark.parametrize("product", KINDS)
+def test_nothing_overlaps_and_the_compact_view_fits_a_page(product, nodes):
+    allowed = plan_for(PRODUCTS[product]).site_nodes(Era.W2025)
+    design = design_on(product, min(max(nodes, allowed[0]), allowed[-1]), vms=120 if nodes > 3 else 6)
+
+    compact = drawn(design, is_compact=True, language="cs")
+
+    assert_tidy(design, drawn(design))
+    assert_tidy(design, compact)
+    assert compact.bounds.width <= PAPER_WIDTH
+    assert compact.bounds.height <= PAPER_WIDTH
+
+
+def test_a_replicated_volume_points_away_from_its_source():
+    design = design_on("storage-replica", volumes=2)
+    scene = drawn(design)
+    east, west = (lun for lun in design.luns if lun.csv)
+
+    assert (arrowheads(scene, east.id), arrowheads(scene, west.id)) == ({1}, {-1})
+    size = f"{east.r1.size_gib:,} GiB"
+    assert words(scene, f"{east.id}@array-p") == [east.name, "Source", f"{size} · 4 VMs · owner at this site"]
+    assert words(scene, f"{east.id}@array-s") == [east.name, "Destination", size]
+    assert words(scene, "log-p-01@array-p")[1:] == ["Log", "2 × 10 GiB"]
+
+
+@pytest.mark.parametrize("product", ["activecluster", "s2d-campus"])
+def test_a_volume_that_both_sides_write_points_both_ways(product):
+    design = design_on(product)
+    assert arrowheads(drawn(design), design.luns[0].id) == {-1, 1}
+
+
+def test_a_volume_with_standby_paths_shows_its_vms_and_owner_where_they_run():
+    design = design_on("peer-persistence", volumes=2)
+    scene, away = drawn(design), design.luns[1]
+
+    assert arrowheads(scene, away.id) == {1}
+    assert words(scene, f"{away.id}@array-s")[-1].endswith("4 VMs · owner at this site")
+
+
+def test_equal_luns_and_nodes_are_drawn_once_and_an_odd_one_apart():
+    design = build(Blueprint(16, 16, vms=120))
+    odd = design.luns[-1].evolve(state=PairState.SUSPENDED)
+    scene = drawn(design.evolve(luns=(*design.luns[:-1], odd)))
+
+    assert words(scene, f"{design.luns[0].id}@array-p")[-1] == "119 × 100 GiB · 119 VMs · owners P1–P16"
+    assert words(scene, f"{odd.id}:arrow:label") != words(scene, f"{design.luns[0].id}:arrow:label") == ["sync"]
+    assert words(scene, "site-p:fabric-A") == ["Fabric A", "18 ports"]  # 16 nodes and 2 of the array's 4 ports
+
+
+@pytest.mark.parametrize(("paths", "lines"), [(HostPaths.UNIFORM, 2), (HostPaths.LOCAL, 0)])
+def test_fabrics_cross_the_sites_only_with_uniform_access(paths, lines):
+    design = design_on("activecluster", paths=paths)
+    scene = drawn(design)
+
+    assert sum(text.startswith("cross-site") for text in words_of(scene)) == lines
+    assert all(scene.symbol_of(link.id) for link in design.san_links)
+    assert len([item for item in scene.items_of("mediator") if item.is_line]) == 2
+
+
+def test_a_second_array_with_an_unreplicated_lun_stands_below_the_first():
+    design = build(Blueprint(2, 2, vms=2))
+    design = design.evolve(
+        arrays=(*design.arrays, design.arrays[0].evolve(id="spare", name="Spare")),
+        luns=(*design.luns, LunPair(id="scratch", name="Scratch", r1=LunCopy(array="spare", size_gib=50))),
+        san_links=(*design.san_links, SanLink(id="to-spare", node="p1", array="spare")),
+    )
+    scene = drawn(design)
+
+    assert_tidy(design, scene)
+    assert words(scene, "scratch@spare") == ["Scratch", "Not replicated", "50 GiB"]
+    assert scene.by_key["spare"].bounds.y > scene.by_key["array-p"].bounds.bottom
+
+
+def test_a_design_without_storage_keeps_its_nodes_inside_their_sites():
+    whole = build(Blueprint(2, 1))
+    nodes = tuple(node.evolve(nics=(), ports=()) for node in whole.nodes)
+    scene = drawn(Design(id="bare", label="Bare", sites=whole.sites, nodes=nodes))
+
+    assert scene.by_key["site-p"].bounds.contains(scene.by_key["p1"].bounds)
+    assert words(scene, "p1") == ["P1", "no host paths"]
+    assert drawn(Design(id="empty", label="Empty")).items == ()
+
+
+def test_a_finding_on_a_lun_is_marked_on_its_row():
+    design = build(Blueprint(2, 2, vms=20))
+    finding = SimpleNamespace(severity="error", subjects=(design.luns[7].id,), message=msg("Storage"), waived=False)
+
+    assert [badge.key for badge in badges_of(design, drawn(design), [finding])] == [f"{design.luns[0].id}@array-p"]
