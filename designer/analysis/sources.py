@@ -417,6 +417,10 @@ SOURCES: dict[str, Source] = {
         "NetApp: Provisioning in SAN Environments (Windows Server)",
         "github.com/NetAppDocs/ontap-apps-dbs/blob/main/microsoft/win_san.adoc",
     ),
+    "S245": Source(
+        "Microsoft: INF requirements for NDKPI",
+        "learn.microsoft.com/windows-hardware/drivers/network/inf-requirements-for-ndkpi",
+    ),
 }
 
 

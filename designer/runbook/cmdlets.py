@@ -42,6 +42,7 @@ def patterns_in(design: Design) -> tuple[str, ...]:
         *(pool.name for pool in design.pools),
         *(lun.name for lun in design.luns),
         *(network.name for network in design.networks),
+        *(port.name for node in design.nodes for port in node.ports),
         *(resource.name for group in design.groups for resource in group.further_resources),
     )
     return tuple(dict.fromkeys(name for name in names if is_pattern(name)))

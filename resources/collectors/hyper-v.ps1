@@ -223,6 +223,61 @@ $hosts = @(foreach ($computer in $ComputerName) {
     }
 })
 
+$adapters = @(); $teams = @(); $priorities = @()
+foreach ($computer in $ComputerName) {
+    # These need WinRM too. A cmdlet that finds nothing for an adapter reports an error, which is no fault.
+    $on = @{ CimSession = $computer; ErrorAction = 'SilentlyContinue' }
+    try {
+        $all = @(Get-NetAdapter -CimSession $computer)
+        $virtual = @(Get-VMNetworkAdapter -ManagementOS -ComputerName $computer)
+        $own = @(foreach ($adapter in $all) {
+            $alias = $adapter.Name
+            $vnic = $virtual | Where-Object { "vEthernet ($($_.Name))" -eq $alias } | Select-Object -First 1
+            $jumbo = Get-NetAdapterAdvancedProperty @on -Name $alias -RegistryKeyword '*JumboPacket'
+            $routes = Get-NetRoute @on -InterfaceAlias $alias | Where-Object { '0.0.0.0', '::' -notcontains $_.NextHop }
+            $canMap = $vnic -and (Test-Command Get-VMNetworkAdapterTeamMapping)
+            [pscustomobject]@{
+                ComputerName = $computer
+                Name = $alias
+                IsVirtual = [bool] $vnic
+                Mbit = [math]::Floor($adapter.Speed / 1000000)
+                VlanId = if ($vnic) { (Get-VMNetworkAdapterVlan -VMNetworkAdapter $vnic).AccessVlanId } else { [int] $adapter.VlanID }
+                MappedTo = if ($canMap) { "$((Get-VMNetworkAdapterTeamMapping -VMNetworkAdapter $vnic).NetAdapterName)" } else { $null }
+                JumboPacket = if ($jumbo) { [int] @($jumbo.RegistryValue)[0] } else { $null }
+                Mtu = (Get-NetIPInterface @on -InterfaceAlias $alias | Select-Object -First 1).NlMtu
+                Addresses = @(Get-NetIPAddress @on -InterfaceAlias $alias | ForEach-Object { "$($_.IPAddress)/$($_.PrefixLength)" })
+                Routes = @($routes | Where-Object { $_ } | ForEach-Object { $_.DestinationPrefix })
+                RegistersInDns = (Get-DnsClient @on -InterfaceAlias $alias).RegisterThisConnectionsAddress
+                Rdma = [bool] (Get-NetAdapterRdma @on -Name $alias).Enabled
+                Qos = [bool] (Get-NetAdapterQos @on -Name $alias).Enabled
+            }
+        })
+        foreach ($switch in @(Get-VMSwitch -ComputerName $computer | Where-Object { $_.EmbeddedTeamingEnabled })) {
+            $ports = @($all | Where-Object { $switch.NetAdapterInterfaceDescriptions -contains $_.InterfaceDescription })
+            $teams += [pscustomobject]@{ ComputerName = $computer; Name = $switch.Name; Kind = 'SET'; Members = @($ports | ForEach-Object { $_.Name }) }
+        }
+        foreach ($team in @(Get-NetLbfoTeam @on)) {
+            $teams += [pscustomobject]@{ ComputerName = $computer; Name = $team.Name; Kind = 'LBFO'; Members = @($team.Members) }
+        }
+        $adapters += $own
+        # These cmdlets come with the feature Data Center Bridging.
+        if (($own | Where-Object { $_.Qos }) -and (Test-Command Get-NetQosFlowControl)) {
+            $classes = @(Get-NetQosTrafficClass @on)
+            $tagged = @(Get-NetQosPolicy @on | ForEach-Object { $_.PriorityValue8021Action })
+            foreach ($flow in @(Get-NetQosFlowControl @on)) {
+                $class = $classes | Where-Object { $_.Priority -contains $flow.Priority } | Select-Object -First 1
+                $priorities += [pscustomobject]@{
+                    ComputerName = $computer
+                    Priority = $flow.Priority
+                    FlowControl = $flow.Enabled
+                    BandwidthPercentage = $class.BandwidthPercentage
+                    HasPolicy = $tagged -contains $flow.Priority
+                }
+            }
+        }
+    } catch { Write-Warning "$computer`: $($_.Exception.Message)" }
+}
+
 $vms = @(foreach ($computer in $ComputerName) {
     Get-Answer {
         foreach ($vm in @(Get-VM -ComputerName $computer)) {
@@ -246,6 +301,7 @@ $vms = @(foreach ($computer in $ComputerName) {
                 Buffer = $memory.Buffer
                 CompatibilityForMigrationEnabled = $processor.CompatibilityForMigrationEnabled
                 DiskSize = ($files | Measure-Object -Property Size -Sum).Sum
+                VlanId = Get-Answer { @(Get-VMNetworkAdapterVlan -VM $vm)[0].AccessVlanId }
                 IPAddresses = @($vm.NetworkAdapters | ForEach-Object { $_.IPAddresses }) -join ', '
             }
         }
@@ -267,6 +323,9 @@ $inventory = [ordered]@{
     Replication = $replication
     VirtualDisks = $virtualDisks
     Hosts = $hosts
+    Adapters = $adapters
+    Teams = $teams
+    Priorities = $priorities
     VMs = $vms
 }
 $inventory | ConvertTo-Json -Depth 4 | Out-File -FilePath $Path -Encoding utf8

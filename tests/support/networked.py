@@ -1,12 +1,15 @@
 """Designs with a network layout."""
 
 from designer.model.design import Design
+from designer.model.era import Era
+from designer.model.products import product_named
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.network.layouts import layout_for
+from designer.planning.storage_change import StorageChoice
 
 
 def networked(product: StorageProduct = ACTIVECLUSTER, layout: NetworkLayout | None = None) -> Design:
@@ -14,6 +17,12 @@ def networked(product: StorageProduct = ACTIVECLUSTER, layout: NetworkLayout | N
     era, storage = product.usual_era, usual_choice(product, 2, 2)
     network = layout or layout_for(product, era)
     return build(advised(Blueprint(2, 2, WitnessPlace.THIRD, era=era, storage=storage, network=network)))
+
+
+def with_two_vms(product: str, layout: str, era: Era = Era.W2025) -> Design:
+    """Return 2+2 with a workload small enough to build against the mocks."""
+    storage = StorageChoice(product_named(product), volumes=2)
+    return build(Blueprint(2, 2, WitnessPlace.THIRD, era=era, vms=2, storage=storage, network=NetworkLayout(layout)))
 
 
 def cabling(design: Design, node_id: str) -> list[str | None]:

@@ -67,6 +67,9 @@ class CollectedCluster:
     virtual_disks: tuple[Facts, ...] | None
     groups: tuple[Facts, ...] | None
     vms: tuple[Facts, ...] | None
+    adapters: tuple[Facts, ...] | None = None
+    teams: tuple[Facts, ...] | None = None
+    priorities: tuple[Facts, ...] | None = None
 
     @property
     def name(self) -> str:
@@ -110,6 +113,9 @@ def read_collected(contents: Contents) -> CollectedCluster:
         virtual_disks=every("VirtualDisks"),
         groups=every("Groups"),
         vms=every("VMs"),
+        adapters=every("Adapters"),
+        teams=every("Teams"),
+        priorities=every("Priorities"),
     )
 
 

@@ -8,16 +8,18 @@ from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.inventory.as_built.checks import Check, Subject, Topic
 from designer.inventory.as_built.collected import CollectedCluster, Facts
+from designer.inventory.as_built.host_checks import host_checks
 from designer.inventory.as_built.workload_checks import workload_checks
 from designer.inventory.processors import era_of
 from designer.inventory.readers.host_names import short_name
-from designer.model.addresses import Subnet, addresses_in, subnets_in
+from designer.model.addresses import Subnet, addresses_in
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.link import NetworkRole
 from designer.model.node import Node
 from designer.model.policy import Isolation, MigrationTransport, QuorumMode
+from designer.planning.network.hosts import cluster_role, cluster_subnets
 from designer.resilience.network import migration_options
 from designer.resilience.network.migration_path import migration_order
 from designer.storage.lookup import kind_of, pool_of, spans_racks
@@ -42,6 +44,7 @@ def compare(design: Design, found: CollectedCluster) -> tuple[Check, ...]:
         *_cluster(design, found),
         *_nodes(design, found),
         *_networks(design, found),
+        *host_checks(design, found),
         *_storage(design, found),
         *workload_checks(design, found),
     )
@@ -154,15 +157,16 @@ def _networks(design: Design, found: CollectedCluster) -> Iterator[Check]:
     """The cluster has one network for each subnet, so a designed network may be several."""
     left = list(found.networks or ())
     chooses = any(NetworkRole.LIVE_MIGRATION in network.roles for network in design.networks)
-    for network in design.networks:
-        of, subnets = Subject(Topic.NETWORKS, network.name), subnets_in(network.subnet)
+    for network_id, subnets in cluster_subnets(design).items():
+        network = design.network(network_id)
+        of = Subject(Topic.NETWORKS, network.name)
         parts = [part for part in left if _subnet(part) in subnets or part.name.casefold() == network.name.casefold()]
         left = [part for part in left if part not in parts]
         if not parts:
             yield of.exists(found=None if found.networks is None else False)
         elif subnets and all(map(_subnet, parts)):
             yield of.names(field_label("subnet"), map(str, subnets), (str(_subnet(part)) for part in parts))
-        use = 3 if {NetworkRole.CLIENT, NetworkRole.MANAGEMENT} & set(network.roles) else 1
+        use = cluster_role(network)
         for part in parts:
             yield of.value(msg("Cluster use"), use, part.number("Role"), lambda use: _NETWORK_USES.get(use, str(use)))
             if chooses:

@@ -8,10 +8,12 @@ from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
 from designer.inventory.as_built.checks import Check, Subject, Text, Topic
 from designer.inventory.as_built.collected import CollectedCluster, Facts
+from designer.inventory.as_built.host_checks import show_vlan
 from designer.inventory.readers.host_names import short_name
 from designer.inventory.readers.hyperv import PRIORITIES
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup, RestartAction, VirtualMachine
+from designer.planning.network.hosts import vm_vlans
 
 _UNSET = 0xFFFFFFFF
 """The cluster's value for a group setting that is left to its default."""
@@ -48,6 +50,9 @@ def _machine(design: Design, vm: VirtualMachine, of: Subject, seen: Facts) -> It
     memory, node, host = vm.memory, design.node(vm.node), seen.text("ComputerName")
     yield of.judged(msg("Node"), node.name, host, is_equal=short_name(host or "") == short_name(node.name))
     yield of.value(field_label("vcpus"), vm.vcpus, seen.number("ProcessorCount"))
+    if vlans := vm_vlans(design):
+        vlan = seen.number("VlanId")
+        yield of.value("VLAN", vlan if vlan and vlan in vlans else vlans[0], vlan, show_vlan)
     compatible = seen.flag("CompatibilityForMigrationEnabled")
     yield of.flag(field_label("processor_compatibility"), designed=node.processor_compatibility, found=compatible)
     yield of.value(field_label("startup_mib"), memory.startup_mib, seen.size_mib("MemoryStartup"), memory_text)

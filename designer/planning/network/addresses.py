@@ -52,6 +52,11 @@ def address_plan(design: Design) -> AddressPlan:
     return AddressPlan(subnets, addresses)
 
 
+def proposed_router(subnet: Subnet) -> Address:
+    """Return the subnet's first address. The design does not hold routers."""
+    return subnet[min(1, subnet.num_addresses - 1)]
+
+
 def _subnets(design: Design) -> Iterator[tuple[tuple[str, str], PlannedSubnet]]:
     sites = list(dict.fromkeys(node.site for node in design.nodes))
     used = [subnet for network in design.networks for subnet in subnets_in(network.subnet)]

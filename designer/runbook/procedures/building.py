@@ -19,6 +19,7 @@ from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.provisioning import disks, groups, hosts, networks
 from designer.runbook.provisioning.checklists import merged
+from designer.runbook.provisioning.host_network import host_network_steps
 from designer.runbook.provisioning.migration_options import migration_steps
 from designer.runbook.provisioning.prerequisites import prerequisite_steps, witness_points
 from designer.runbook.provisioning.resources import resource_steps
@@ -36,9 +37,15 @@ _AGENTS = {Tool.SRDF: "Solutions Enabler", Tool.MIRRORVIEW: "Navisphere Secure C
 
 def build(design: Design, dialect: Dialect) -> Procedure:
     about = msg("Builds and validates the cluster {cluster} as designed.", cluster=design.cluster.name)
+    # A node with ports reaches the domain through its virtual switch, which needs Hyper-V.
+    networking = tuple(host_network_steps(design, dialect))
+    features = (_features_step(design, dialect),)
     steps = (
         *prerequisite_steps(design, dialect),
+        *((*features, *networking) if networking else ()),
         *hosts.domain_steps(design),
+        *_storage_prerequisites(design, dialect),
+        *(() if networking else features),
         *_cluster_steps(design, dialect),
         *_site_step(design, dialect),
         *(step for kind in storage_steps(design) for step in kind.create_storage(design)),
@@ -59,7 +66,10 @@ def trials_of(design: Design, ends: SitePair, moves: Moves) -> tuple[AcceptanceT
     witness = "" if design.witness is None else "witness"
     mediator = "mediator" if design.mediator is not None and mirrored_volumes(design) else ""
     sites = (f"site:{site.id}" for site in (ends.other, ends.home))
-    events = (*(f"node:{node.id}" for node in nodes), replication, lan, both, witness, mediator, *sites)
+    switch = next((f"switch:{switch.id}" for switch in design.switches if switch.site == ends.home.id), "")
+    routes = [f"link:{link.id}" for link in design.network_links if link.switches]
+    route = routes[0] if len(routes) > 1 else ""
+    events = (*(f"node:{node.id}" for node in nodes), switch, route, replication, lan, both, witness, mediator, *sites)
     rows = (row(design, event) for event in events if event)
     return (
         *_migration_test(design, moves),
@@ -94,10 +104,9 @@ def _migration_test(design: Design, moves: Moves) -> Iterator[AcceptanceTest]:
             )
 
 
-def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def _storage_prerequisites(design: Design, dialect: Dialect) -> Iterator[Step]:
     # Array pairs exist beforehand; the other kinds create their copies in later steps.
     mirrors = storage.mirrors_of(design, (lun.id for lun in array_pairs(design)))
-    kinds, replicas = storage_steps(design), bool(replica_volumes(design))
     words = storage.show(mirrors, dialect)
     yield Step(
         msg("Check the prerequisites"),
@@ -108,18 +117,25 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         is_condition=True,
         runs_on=EVERY_NODE,
     )
-    for kind in kinds:
+    for kind in storage_steps(design):
         yield from kind.prepare_arrays(design, dialect)
-    yield Step(
+
+
+def _features_step(design: Design, dialect: Dialect) -> Step:
+    replicas = bool(replica_volumes(design))
+    return Step(
         msg("Install Hyper-V, failover clustering and Storage Replica on every node")
         if replicas
         else msg("Install Hyper-V and failover clustering on every node"),
         (cmdlets.add_features(dialect, replica=replicas),),
         seen=msg("The features are installed on {nodes} and still present after a restart.", nodes=_names(design)),
     )
+
+
+def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     yield from hosts.switch_step(design, dialect)
     yield from disks.format_step(design, dialect)
-    for kind in kinds:
+    for kind in storage_steps(design):
         yield from kind.prepare_volumes(design)
     yield _validation_step(design)
     yield Step(

@@ -149,11 +149,17 @@ def _confirm_partition(design: Design, ends: SitePair, loss: Loss) -> Step:
         points=(
             msg("{site} has power and its nodes are running.", site=ends.home.name),
             msg("{site} has power and its nodes are running.", site=ends.other.name),
+            *_routes_down(design),
         ),
         notes=tuple(notes),
         owner=Role.LEAD,
         is_condition=True,
     )
+
+
+def _routes_down(design: Design) -> Iterator[Message]:
+    if len(routes := tuple(link.name for link in design.network_links if link.switches)) > 1:
+        yield msg("{routes} are down. While one route is up, this procedure does not apply.", routes=routes)
 
 
 def _force(design: Design, dialect: Dialect, loss: Loss) -> Iterator[Step]:

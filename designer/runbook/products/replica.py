@@ -20,6 +20,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.loops import Row, array_of, repeated
 from designer.runbook.products.storage import copy_of, mirrors_of, reverse_replica
 from designer.runbook.products.storage_steps import StorageSteps
+from designer.runbook.provisioning.networks import replication_networks
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import ANY_NODE, Command, Role, ScriptParameter, Step, Wait
 from designer.storage.lookup import kind_of
@@ -87,7 +88,7 @@ def has_replicas(design: Design) -> bool:
 def replica_conditions(design: Design | None = None) -> Iterator[Message]:
     """Yield the prerequisites for creating the cluster; without a design, those that always apply."""
     yield msg("Every node runs Windows Server 2016 Datacenter or later; Standard edition needs 2019 or later.")
-    if design is not None and _has_own_link(design):
+    if design is not None and _has_own_link(design) and not replication_networks(design):
         yield msg("Every node has an adapter for replication, in a subnet that uses only the replication link.")
     if design is None or design.arrays:
         yield msg("Each array is presented to the nodes of its own site only.")
@@ -123,7 +124,7 @@ def partnerships(design: Design, dialect: Dialect) -> Iterator[Step]:
         owner=Role.STORAGE,
         is_condition=True,
     )
-    if _has_own_link(design):
+    if _has_own_link(design) or replication_networks(design):
         yield _constraint_step(design, groups)
     yield _continuous_step(
         design, msg("Failover to the other site is not possible until the initial synchronization is complete.")
@@ -286,9 +287,13 @@ def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) ->
         "-SourceComputerName $Cluster -SourceRGName $Group -DestinationComputerName $Cluster -DestinationRGName $Copy"
     )
     networks = f"Get-ClusterNetwork | Where-Object {{ {subnets} -contains $_.Address }}"
-    lines = (
+    search = (
         f"$Found = @({networks} | ForEach-Object {{ $_.Name }})",
         f"if ($Found.Count -ne @({subnets}).Count) {{ throw 'A replication subnet is not a cluster network.' }}",
+    )
+    designed = replication_networks(design)
+    lines = (
+        *((f"$Found = {array_of(designed)}",) if designed else search),
         repeated(rows, f"Set-SRNetworkConstraint {ends} -SourceNWInterface $Found -DestinationNWInterface $Found"),
     )
     return Step(

@@ -15,7 +15,7 @@ from designer.runbook.steps import EVERY_NODE, Command, Role, Step
 
 
 def domain_steps(design: Design) -> Iterator[Step]:
-    """Yield the steps that address the adapters and join the domain."""
+    """Yield the steps that address the adapters of nodes without ports, and join the domain."""
     adapters = tuple(
         merged(
             (
@@ -27,6 +27,7 @@ def domain_steps(design: Design) -> Iterator[Step]:
                 ),
             )
             for node in design.nodes
+            if not node.ports
             for nic in node.nics
         )
     )
@@ -52,9 +53,9 @@ def domain_steps(design: Design) -> Iterator[Step]:
 
 
 def switch_step(design: Design, dialect: Dialect) -> Iterator[Step]:
-    """Yield the step that creates each node's virtual switch on its adapter for clients."""
+    """Yield the step that creates the virtual switch of each node without ports, on its adapter for clients."""
     title, rows, manual = msg("Create the virtual switch"), [], []
-    for node in (node for node in design.nodes if node.virtual_switch):
+    for node in (node for node in design.nodes if node.virtual_switch and not node.ports):
         network = _client_network(design, node)
         if network is not None and dialect.knows_hyper_v_cmdlets:
             rows.append({"Node": quoted(node.name), "VSwitch": quoted(node.virtual_switch), "Adapter": quoted(network)})

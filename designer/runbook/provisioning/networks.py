@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 
 from designer.base.texts import Message, msg
-from designer.model.addresses import subnets_in
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
+from designer.planning.network.hosts import cluster_role, cluster_subnets
 from designer.resilience.network.migration_path import migration_order
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import array_of, repeated
@@ -13,21 +13,23 @@ from designer.runbook.provisioning.checklists import merged
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import ANY_NODE, Command, Role, Step
 
-_CLUSTER_ONLY, _CLUSTER_AND_CLIENT = 1, 3
 _ROLES = {
     NetworkRole.CLIENT: msg("clients"),
     NetworkRole.HEARTBEAT: msg("heartbeats"),
     NetworkRole.LIVE_MIGRATION: msg("live migrations"),
     NetworkRole.CSV: msg("Cluster Shared Volumes"),
     NetworkRole.MANAGEMENT: msg("management"),
+    NetworkRole.VM: msg("VMs"),
+    NetworkRole.STORAGE: msg("storage traffic"),
+    NetworkRole.REPLICATION: msg("replication"),
 }
 _VM_TYPE = "Get-ClusterResourceType -Name 'Virtual Machine' | Set-ClusterParameter"
 
 
 def network_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
-    if not design.networks:
-        return
     subnets = [(network, *named) for network in design.networks for named in _cluster_networks(design, network)]
+    if not subnets:
+        return
     is_unknown = any(address is None for _, _, address in subnets)
     naming = [
         {"Name": quoted(name), "Address": quoted(address or f"<SUBNET of {name}>")} for _, name, address in subnets
@@ -43,7 +45,7 @@ def network_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         runs_on=ANY_NODE,
     )
     migration = _migration_networks(design) if dialect.knows_hyper_v_cmdlets else ()
-    roles = [{"Name": quoted(name), "Role": str(_role(network))} for network, name, _ in subnets]
+    roles = [{"Name": quoted(name), "Role": str(cluster_role(network))} for network, name, _ in subnets]
     yield Step(
         msg("Assign the roles of the cluster networks"),
         (Command(repeated(roles, "(Get-ClusterNetwork -Name $Name).Role = $Role")), *migration),
@@ -54,6 +56,12 @@ def network_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         ),
         owner=Role.NETWORK,
     )
+
+
+def replication_networks(design: Design) -> tuple[str, ...]:
+    """Return the names that Build gives to the cluster networks for replication."""
+    networks = (network for network in design.networks if NetworkRole.REPLICATION in network.roles)
+    return tuple(name for network in networks for name, _ in _cluster_networks(design, network))
 
 
 def vm_network_step(design: Design, dialect: Dialect) -> Iterator[Step]:
@@ -100,17 +108,16 @@ def dns_step(design: Design) -> Step:
 
 def _cluster_networks(design: Design, network: Network) -> list[tuple[str, str | None]]:
     """Return the name and, if known, the address of each subnet, which the cluster treats as a network of its own."""
-    addresses: list[str | None] = [str(net.network_address) for net in subnets_in(network.subnet) if net.version == 4]
+    subnets = cluster_subnets(design).get(network.id)
+    if subnets is None:
+        return []
+    addresses: list[str | None] = [str(net.network_address) for net in subnets if net.version == 4]
     count = 1 if network.stretched else len({node.site for node in design.nodes})
     addresses += [None] * (count - len(addresses))
     return [
         (network.name if number == 1 else f"{network.name} {number}", address)
         for number, address in enumerate(addresses, start=1)
     ]
-
-
-def _role(network: Network) -> int:
-    return _CLUSTER_AND_CLIENT if {NetworkRole.CLIENT, NetworkRole.MANAGEMENT} & {*network.roles} else _CLUSTER_ONLY
 
 
 def _migration_networks(design: Design) -> Iterator[Command]:

@@ -17,6 +17,7 @@ from designer.model.witness import WitnessKind
 from designer.resilience.network.ports import needed_ports, smb_direct_note
 from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning.checklists import merged
+from designer.runbook.provisioning.switches import switch_steps
 from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, Role, Step
 from designer.runbook.tools import TOOLS, Tool
 from designer.storage.lookup import kind_of
@@ -37,6 +38,7 @@ def prerequisite_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
             owner=Role.NETWORK,
             runs_on=msg("the switches, routers and firewalls"),
         )
+    yield from switch_steps(design)
     if points := tuple(_storage_points(design)):
         yield Step(
             msg("Prepare the arrays and the LUNs") if design.arrays else msg("Prepare the replication link"),
@@ -119,6 +121,7 @@ def _port_list(uses: Collection[PortUse]) -> tuple[str, ...]:
 def _network(network: Network) -> Message:
     return sentences(
         msg("One subnet spans the sites.") if network.stretched else msg("Each site has its own subnet."),
+        msg("VLAN: {vlans}.", vlans=str(network.vlan)) if network.vlan else None,
         msg("Subnet: {subnet}.", subnet=network.subnet) if network.subnet else None,
         msg("It has a default gateway.") if network.gateway else msg("It has no default gateway."),
     )
@@ -142,6 +145,7 @@ def _network_link(design: Design, link: NetworkLink) -> Message:
     ports = _port_list({*needed_ports(design, link), *link.open_ports})
     return sentences(
         _link(design, link),
+        msg("It joins {switches}.", switches=tuple(map(design.name_of, link.switches))) if link.switches else None,
         msg("It carries {networks}.", networks=networks) if networks else None,
         msg("Open in its firewall: {ports}.", ports=ports) if link.firewalled else None,
     )

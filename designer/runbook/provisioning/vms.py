@@ -6,6 +6,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.network.hosts import vm_vlans
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import Row, array_of, repeated
 from designer.runbook.provisioning.checklists import merged
@@ -45,6 +46,7 @@ def vm_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         )
     vms = [vm for vm, _ in members]
     yield _hardware(design, dialect, vms)
+    yield from _vlan_step(design, dialect, vms)
     yield Step(
         msg("Install the guests, or copy in the disks of existing VMs"),
         seen=msg("Every VM has been started once on its assigned node and shut down again."),
@@ -192,6 +194,22 @@ def _hardware(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -
         for is_dynamic, line in memory.items()
     )
     return Step(title, tuple(Command(text, _SOURCES) for text in texts if text), notes=(off,))
+
+
+def _vlan_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[Step]:
+    vlans = vm_vlans(design)
+    if not vlans:
+        return
+    title, others = msg("Connect the VMs to VLAN {vlan}", vlan=str(vlans[0])), tuple(map(str, vlans[1:]))
+    unknown = msg("The design does not say which VMs use VLAN {vlans}; change those afterwards.", vlans=others)
+    notes = (unknown,) if others else ()
+    if not dialect.knows_hyper_v_cmdlets:
+        point = msg("In Hyper-V Manager, set the VLAN ID of each VM's network adapter.")
+        yield Step(title, points=(point,), notes=notes, runs_on=_OWN_NODE)
+        return
+    rows = [{"Name": quoted(vm.name), "Node": quoted(design.name_of(vm.node))} for vm in vms]
+    line = f"Set-VMNetworkAdapterVlan -ComputerName $Node -VMName $Name -Access -VlanId {vlans[0]}"
+    yield Step(title, (Command(repeated(rows, line)),), notes=notes)
 
 
 def _hardware_row(design: Design, vm: VirtualMachine) -> Row:

@@ -21,7 +21,7 @@ from designer.runbook.writers.script import script
 POWERSHELL = os.environ.get("GEOCLUSTER_PWSH") or shutil.which("pwsh")
 _HERE = Path(__file__).parent
 _COLLECTOR = _HERE.parents[2] / "resources" / "collectors" / "hyper-v.ps1"
-_MOCKS = ("state", "failover_clusters", "hyper_v", "placement", "arrays", "storage")
+_MOCKS = ("state", "failover_clusters", "hyper_v", "network", "placement", "arrays", "storage")
 _KINDS = {
     "srdf-ce": "srdf",
     "mirrorview-ce": "mirrorview",
@@ -100,7 +100,8 @@ def _lab(design: Design) -> dict[str, object]:
             "Sockets": node.sockets,
             "Cores": node.cores_per_socket,
             "Caption": f"Microsoft Windows Server {era.replace('r2', ' R2')} Datacenter",
-            "Adapters": [design.name_of(nic.network) for nic in node.nics],
+            "Adapters": [{"Name": port.name, "Mbit": port.rate_mbit} for port in node.ports]
+            or [{"Name": design.name_of(nic.network), "Mbit": nic.rate_mbit} for nic in node.nics],
             "Switches": [],
             "VMHost": {
                 "MemoryCapacity": (node.memory_mib - 100) * 2**20,

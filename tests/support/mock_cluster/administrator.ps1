@@ -89,7 +89,11 @@ function Read-Host([string] $Prompt) {
     if ($Prompt -like 'Carry out*') {
         if ($Told -like 'Skip this step if the arrays already*' -and (Test-MockPreferred)) { return 'n' }
         if ($Told[0] -match 'Where: (.+?)\.') { Connect-MockArray $Matches[1] }
-        if ($ByHand) { Invoke-ByHand ($ByHand -join "`n") }
+        $consoles = $Told[0] -like '*the console of every node*' ? $mock.Lab.Servers.Name : ''
+        foreach ($console in $consoles) {
+            $env:COMPUTERNAME = $console
+            if ($ByHand) { Invoke-ByHand ($ByHand -join "`n") }
+        }
         Invoke-Checklist $Title $Told
         return 'y'
     }

@@ -22,7 +22,7 @@ function New-Cluster { [CmdletBinding()] param([string] $Name, [string[]] $Node,
     $null = resource 'Cluster Name' 'Network Name' $core @{ HostRecordTTL = 1200; RegisterAllProvidersIP = 0 }
     foreach ($address in $StaticAddress) { $null = resource "Cluster IP Address $address" 'IP Address' $core @{ Address = "$address" } }
     place $core $Nodes[0] Online
-    foreach ($subnet in $Lab.Subnets) {
+    foreach ($subnet in subnets) {
         $number = $Networks.Count + 1
         $script:Networks += [Network] @{ Name = "Cluster Network $number"; Id = "id-$number"; Address = $subnet.Address; AddressMask = $subnet.Mask }
     }

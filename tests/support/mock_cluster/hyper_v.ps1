@@ -5,7 +5,7 @@ function Add-Computer { [CmdletBinding()] param([string] $DomainName, $Credentia
 function Restart-Computer { [CmdletBinding()] param() }
 function Install-WindowsFeature {
     [CmdletBinding()]
-    param([ValidateSet('Failover-Clustering', 'Hyper-V', 'Storage-Replica', 'FS-FileServer', 'Multipath-IO')] [string[]] $Name, [switch] $IncludeManagementTools)
+    param([ValidateSet('Failover-Clustering', 'Hyper-V', 'Storage-Replica', 'FS-FileServer', 'Multipath-IO', 'Data-Center-Bridging')] [string[]] $Name, [switch] $IncludeManagementTools)
     $Lab.Features += $Name
 }
 function Add-WindowsFeature { [CmdletBinding()] param([string[]] $Name)
@@ -34,13 +34,6 @@ function Set-VMHost {
         foreach ($key in $PSBoundParameters.Keys -ne 'ComputerName') { (server $name).VMHost[$key] = $PSBoundParameters[$key] }
     }
 }
-function New-VMSwitch { [CmdletBinding()] param([string] $ComputerName, [string] $Name, [string] $NetAdapterName, [bool] $AllowManagementOS)
-    feature Hyper-V
-    $server = server $ComputerName
-    if ($server.Adapters -notcontains $NetAdapterName) { throw "$ComputerName has no adapter $NetAdapterName." }
-    $server.Switches += $Name
-}
-function Get-VMSwitch { [CmdletBinding()] param([string] $ComputerName) (server $ComputerName).Switches.ForEach({ [Named] @{ Name = $_ } }) }
 
 function diskAt([string] $Computer, [string] $Path) {
     # A CSV is visible on every node, and any other disk on its owner only.
@@ -63,7 +56,7 @@ function New-VM {
         Name = $Name; VMId = "$([guid]::NewGuid())"; ComputerName = $ComputerName; Disk = diskAt $ComputerName $Path
         Switch = $SwitchName; State = 'Off'; IsClustered = $false; Generation = $Generation; ProcessorCount = 1; Files = @()
         DynamicMemoryEnabled = $false; MemoryStartup = 1GB; MemoryMinimum = 512MB; MemoryMaximum = 1TB; Buffer = 20
-        CompatibilityForMigrationEnabled = $false
+        CompatibilityForMigrationEnabled = $false; AccessVlanId = 0
     }
 }
 function New-MockSwitch([string[]] $Computers, [string] $Name) { feature Hyper-V; foreach ($one in $Computers) { (server $one).Switches += $Name } }

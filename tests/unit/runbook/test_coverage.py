@@ -25,6 +25,7 @@ from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.building import build
 from tests.support.added_roles import project_with_roles
 from tests.support.designs import changed, changed_all, with_settings
+from tests.support.networked import with_two_vms
 
 Place = blueprint.WitnessPlace
 SHORT = ResourceSettings(restart_delay_ms=7)
@@ -78,6 +79,14 @@ def own_disk() -> Design:
     return with_settings(_built(Place.DISK), "quorum", core_group_site=None)
 
 
+def cabled() -> Design:
+    return with_two_vms("activecluster", "separate-storage")
+
+
+def converged() -> Design:
+    return with_two_vms("s2d-campus", "converged")
+
+
 Change = tuple[Callable[[], Design], Any]
 """A design, and another value for a field or a function from the present value to another."""
 
@@ -111,6 +120,10 @@ COMMANDS: dict[str, Change] = {
     **_on(plain, "Node", name=renamed, site=other_site, os="2012", votes=0, virtual_switch=renamed),
     **_on(plain, "Node", processor_compatibility=other),
     **_on(plain, "Network", name=renamed, roles=("heartbeat",), subnet="10.7.0.0/24", stretched=other),
+    **_on(cabled, "Network", vlan=more, mtu=4074, rdma="iwarp"),
+    **_on(cabled, "Node", teaming="lbfo", ports=reverse),
+    **_on(cabled, "Port", name=renamed, teamed=True, rate_mbit=1000),
+    **_on(converged, "Nic", port="NIC1"),
     **_on(plain, "LunPair", name=renamed, csv=other),
     **_on(disk, "LunPair", technology="peer-persistence"),
     **_on(pool, "StoragePool", name=renamed, copies=lambda copies: 6 - copies),
@@ -151,6 +164,11 @@ MANUAL: dict[str, Change] = {
     **_on(plain, "Node", cores_per_socket=more, threads_per_core=more, memory_mib=65536, reserve_mib=20480),
     **_on(plain, "Node", hbas=more, hba_rate_mbit=4000, cluster_enabler_installed=other, nics=()),
     **_on(pool, "Node", drives=more, drive_gib=900),
+    **_on(cabled, "Port", switch="switch-p-a", card=more),
+    **_on(cabled, "Switch", name=renamed, site=other_site, ports=24, mtu=9100, pfc=other, peer=None),
+    **_on(cabled, "NetworkLink", switches=reverse),
+    **_on(cabled, "Node", wwpns=("10:00:00:00:00:00:00:01",)),
+    **_on(cabled, "Array", host_ports=2, wwpns=("50:00:00:00:00:00:00:01",)),
     **_on(plain, "Nic", rate_mbit=2000, address="10.9.9.9"),
     "Nic.network": (plain, lambda key: {"net-client": "net-heartbeat", "net-heartbeat": "net-client"}.get(key, key)),
     **_on(plain, "Array", name=renamed, site=other_site, family="vnx", model=renamed, usable_gib=999),
@@ -188,7 +206,7 @@ NO_SETTING: dict[str, str] = {
     "describes the design for its readers": "Design.label Design.description Design.notes Design.waivers "
     "WitnessPath.name VirtualMachine.service VirtualMachine.service_role Node.preset Array.preset",
     "arranges the diagram": "Design.layout",
-    "decides what is drawn next": "Design.platform",
+    "decides what is drawn next": "Design.platform Design.network_layout",
     "is a price": "*.cost *.cost_per_year ClusterSettings.costs",
     "is a requirement that the design is checked against": "ClusterSettings.targets VirtualMachine.time_sensitive "
     "QuorumSettings.automatic_failover_wanted",
@@ -205,9 +223,6 @@ NO_SETTING: dict[str, str] = {
     "is a state at the start of a simulation, or a result": "LunPair.state LunPair.stale_s ClusterSettings.validation",
     "records a choice that a cluster cannot have, which the rules report": "LunPair.disk_type Witness.disk_csv",
     "describes a storage product that the catalogue lacks": "ClusterSettings.generic_arrays",
-    "belongs to the physical network, which Build does not set up yet": "Design.switches Design.network_layout "
-    "Node.ports Node.teaming Node.wwpns Nic.port Network.vlan Network.mtu Network.rdma NetworkLink.switches "
-    "Array.host_ports Array.wwpns",
     "is a fact about the CPU model or the clients": "Node.cpu_year AccessPoint.clients_try_all_addresses",
 }
 """Fields by the reason why no cluster has them as a setting. A listed field covers everything below it."""

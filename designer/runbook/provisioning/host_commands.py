@@ -1,0 +1,183 @@
+"""Commands that set up a node's network. Each runs locally, and changes nothing if it is run again."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from designer.model.design import Design
+from designer.model.era import Era
+from designer.model.link import Rdma
+from designer.model.node import Node
+from designer.model.switch import Teaming
+from designer.planning.network.hosts import STANDARD_MTU, HostNetwork
+from designer.planning.network.qos import Traffic, roce_ports, traffic_classes
+from designer.runbook.loops import array_of, repeated
+from designer.runbook.quoting import listed, quoted
+
+TEAM = "Team"
+"""The name of a team that is not part of the virtual switch."""
+_IF_ANY = "-ErrorAction SilentlyContinue"
+_ETHERNET_HEADER = 14
+_FAST_MBIT = 10_000
+_NETBIOS_LENGTH = 15
+_TECHNOLOGIES = {Rdma.IWARP: 1, Rdma.ROCE: 4}
+"""Values of ``*NetworkDirectTechnology`` (S245); 4 is RoCEv2."""
+_CLASS_NAMES = {Traffic.CLUSTER: "Cluster", Traffic.SMB_DIRECT: "SMB Direct"}
+
+
+def on_each(hosts: Sequence[HostNetwork], lines_of: Callable[[HostNetwork], Iterable[str]]) -> str:
+    """Return one text for all nodes. Where their commands differ, each node picks its own by its name."""
+    alike: dict[str, list[str]] = {}
+    for host in hosts:
+        alike.setdefault("\n".join(filter(None, lines_of(host))), []).append(_computer_name(host.node))
+    if len(alike) == 1:
+        return next(iter(alike))
+    return "\n".join(
+        f"if ({array_of(names)} -contains $env:COMPUTERNAME) {{\n    " + text.replace("\n", "\n    ") + "\n}"
+        for text, names in alike.items()
+        if text
+    )
+
+
+def switch_name(node: Node) -> str:
+    return node.virtual_switch or "External"
+
+
+def team_lines(host: HostNetwork) -> Iterator[str]:
+    """Create the team and the virtual switch. Hyper-V Port is advised from 10 Gbit/s (S240)."""
+    team, switch = host.node.team, quoted(switch_name(host.node))
+    if not team:
+        return
+    members = listed(port.name for port in team)
+    if host.teaming is Teaming.LBFO:
+        yield from _unless(
+            f"Get-NetLbfoTeam -Name '{TEAM}'",
+            f"New-NetLbfoTeam -Name '{TEAM}' -TeamMembers {members} -TeamingMode SwitchIndependent "
+            "-LoadBalancingAlgorithm HyperVPort -Confirm:$false",
+        )
+    uplink = f"{members} -EnableEmbeddedTeaming $true" if host.teaming is Teaming.SET else f"'{TEAM}'"
+    yield from _unless(
+        f"Get-VMSwitch -Name {switch}",
+        f"New-VMSwitch -Name {switch} -NetAdapterName {uplink} -AllowManagementOS $false",
+    )
+    if host.teaming is Teaming.SET:
+        algorithm = "HyperVPort" if min(port.rate_mbit for port in team) >= _FAST_MBIT else "Dynamic"
+        yield f"Set-VMSwitchTeam -Name {switch} -LoadBalancingAlgorithm {algorithm}"
+
+
+def adapter_lines(host: HostNetwork) -> Iterator[str]:
+    """Add the virtual adapters, and set the VLANs and the team mapping."""
+    virtual = [adapter for adapter in host.adapters if adapter.is_virtual]
+    switch, which = quoted(switch_name(host.node)), "-ManagementOS -VMNetworkAdapterName $Name"
+    yield repeated(
+        [{"Name": quoted(adapter.network.name), "VSwitch": switch} for adapter in virtual],
+        *_unless(
+            "Get-VMNetworkAdapter -ManagementOS -Name $Name",
+            "Add-VMNetworkAdapter -ManagementOS -Name $Name -SwitchName $VSwitch",
+        ),
+    )
+    for adapter in host.adapters:
+        row, vlan = [{"Name": quoted(adapter.network.name), "Port": quoted(adapter.port)}], adapter.network.vlan
+        if vlan is not None and adapter.is_virtual:
+            yield repeated(row, f"Set-VMNetworkAdapterVlan {which} -Access -VlanId {vlan}")
+        elif vlan is not None:
+            yield repeated(row, f"Set-NetAdapter -Name $Port -VlanID {vlan} -Confirm:$false")
+        if adapter.is_virtual and adapter.port:
+            yield repeated(row, f"Set-VMNetworkAdapterTeamMapping {which} -PhysicalNetAdapterName $Port")
+
+
+def jumbo_lines(host: HostNetwork) -> Iterator[str]:
+    """Set the frame size of the ports first, then of the virtual adapters."""
+    mtus = host.port_mtus | {adapter.alias: adapter.network.mtu for adapter in host.adapters if adapter.is_virtual}
+    for mtu in sorted({mtu for mtu in mtus.values() if mtu > STANDARD_MTU}, reverse=True):
+        names = listed(name for name in mtus if mtus[name] == mtu)
+        yield _set_property(names, "*JumboPacket", mtu + _ETHERNET_HEADER)
+
+
+def rdma_lines(host: HostNetwork) -> Iterator[str]:
+    """Enable RDMA. Only some drivers offer a choice of the protocol."""
+    for rdma, value in _TECHNOLOGIES.items():
+        adapters = [adapter for adapter in host.adapters if adapter.has_rdma and adapter.network.rdma is rdma]
+        team = [port.name for port in host.node.team if any(adapter.is_virtual for adapter in adapters)]
+        if ports := [*team, *(adapter.port for adapter in adapters if not adapter.is_virtual)]:
+            names, keyword = listed(ports), "*NetworkDirectTechnology"
+            yield f"if (Get-NetAdapterAdvancedProperty -Name {names} -RegistryKeyword '{keyword}' {_IF_ANY}) {{"
+            yield f"    {_set_property(names, keyword, value)}"
+            yield "}"
+            yield f"Enable-NetAdapterRdma -Name {listed((*team, *(adapter.alias for adapter in adapters)))}"
+
+
+def qos_lines(design: Design, host: HostNetwork) -> Iterator[str]:
+    """Set up Data Center Bridging for RoCE. The default class takes the bandwidth that the others leave."""
+    ports = roce_ports(design, host.node)
+    if not ports:
+        return
+    classes = [kind for kind in traffic_classes(design) if kind.traffic in _CLASS_NAMES]
+    heartbeats = "-IPDstPortMatchCondition 3343" if host.node.os in {Era.W2012, Era.W2012R2} else "-Cluster"
+    matches = {Traffic.CLUSTER: heartbeats, Traffic.SMB_DIRECT: "-NetDirectPortMatchCondition 445"}
+    yield "Install-WindowsFeature Data-Center-Bridging"
+    yield "Set-NetQosDcbxSetting -Willing $false -Confirm:$false"
+    for kind in classes:
+        name = f"-Name '{_CLASS_NAMES[kind.traffic]}'"
+        yield from _unless(
+            f"Get-NetQosPolicy {name}",
+            f"New-NetQosPolicy {name} {matches[kind.traffic]} -PriorityValue8021Action {kind.priority}",
+        )
+        yield from _unless(
+            f"Get-NetQosTrafficClass {name}",
+            f"New-NetQosTrafficClass {name} -Priority {kind.priority} -BandwidthPercentage {kind.percent} "
+            "-Algorithm ETS",
+        )
+    lossless = [kind.priority for kind in classes if kind.pfc]
+    yield f"Enable-NetQosFlowControl -Priority {', '.join(map(str, lossless))}"
+    yield f"Disable-NetQosFlowControl -Priority {', '.join(str(other) for other in range(8) if other not in lossless)}"
+    yield f"Enable-NetAdapterQos -Name {listed(port.name for port in ports)}"
+    if any(port.teamed for port in ports):
+        yield "Get-VMNetworkAdapter -ManagementOS | Set-VMNetworkAdapter -IeeePriorityTag On"
+
+
+def address_lines(hosts: Sequence[HostNetwork]) -> Iterator[str]:
+    """Assign the static addresses from a table with a line for each node."""
+    tables: dict[tuple[str, ...], list[str]] = {}
+    for host in hosts:
+        if static := {adapter.alias: adapter.interface for adapter in host.adapters if adapter.interface}:
+            line = f"    {quoted(_computer_name(host.node))} = {array_of(static.values())}"
+            tables.setdefault(tuple(static), []).append(line)
+    for aliases, lines in tables.items():
+        yield from (f"$Adapters = {array_of(aliases)}", "$Addresses = @{", *lines, "}[$env:COMPUTERNAME]")
+        yield "for ($At = 0; $At -lt $Addresses.Count; $At++) {"
+        yield "    $Ip, $Length = $Addresses[$At] -split '/'"
+        which = "-InterfaceAlias $Adapters[$At] -IPAddress $Ip"
+        adding = _unless(f"Get-NetIPAddress {which}", f"New-NetIPAddress {which} -PrefixLength $Length")
+        yield from (f"    {line}" for line in adding)
+        yield "}"
+
+
+def route_lines(host: HostNetwork) -> Iterator[str]:
+    """Add the default gateway, and static routes to the other site's subnets of networks that have none."""
+    rows = [
+        {"Adapter": quoted(adapter.alias), "Prefix": quoted(str(route)), "Router": quoted(str(adapter.router))}
+        for adapter in host.adapters
+        for route in adapter.routes
+    ]
+    which = "-InterfaceAlias $Adapter -DestinationPrefix $Prefix"
+    yield repeated(rows, *_unless(f"Get-NetRoute {which}", f"New-NetRoute {which} -NextHop $Router"))
+
+
+def dns_lines(host: HostNetwork) -> Iterator[str]:
+    """Register only the addresses that clients can reach."""
+    for registers, value in ((True, "$true"), (False, "$false")):
+        if names := listed(adapter.alias for adapter in host.adapters if adapter.registers_in_dns is registers):
+            yield f"Set-DnsClient -InterfaceAlias {names} -RegisterThisConnectionsAddress {value}"
+    if names := listed(adapter.alias for adapter in host.adapters if adapter.registers_in_dns and adapter.address):
+        yield f"Set-DnsClientServerAddress -InterfaceAlias {names} -ServerAddresses '<DNS 1>', '<DNS 2>'"
+
+
+def _unless(found: str, create: str) -> tuple[str, ...]:
+    return f"if (-not ({found} {_IF_ANY})) {{", f"    {create}", "}"
+
+
+def _set_property(names: str, keyword: str, value: int) -> str:
+    return f"Set-NetAdapterAdvancedProperty -Name {names} -RegistryKeyword '{keyword}' -RegistryValue {value}"
+
+
+def _computer_name(node: Node) -> str:
+    return node.name.partition(".")[0][:_NETBIOS_LENGTH]

@@ -1,0 +1,189 @@
+"""Build steps for the network of nodes that have ports: team, adapters, VLANs, RDMA and addresses."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
+
+from designer.base.texts import Message, msg, sentences
+from designer.base.units import rate_text
+from designer.model.design import Design
+from designer.model.switch import Port, Teaming
+from designer.planning.network.hosts import STANDARD_MTU, HostAdapter, HostNetwork, host_networks
+from designer.planning.network.qos import QOS_SOURCE
+from designer.runbook.dialect import Dialect
+from designer.runbook.provisioning import host_commands as lines
+from designer.runbook.provisioning.checklists import merged
+from designer.runbook.provisioning.host_commands import on_each
+from designer.runbook.steps import EVERY_NODE, Command, Role, Step
+
+_CONSOLE = msg("the console of every node")
+_AT_CONSOLE = msg(
+    "The node is off the network from this step until its addresses are assigned. Use its console or management "
+    "controller, not a remote session."
+)
+_ADDRESSED = msg("Every node reaches every other node on each network, and resolves the domain's name.")
+
+
+def host_network_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+    """Yield the steps between the installation of Hyper-V and the domain join."""
+    hosts = host_networks(design)
+    if not hosts:
+        return
+    ports = ((host.node.name, _port(design, port)) for host in hosts for port in host.node.ports)
+    yield Step(
+        msg("Name the nodes and their ports"),
+        points=tuple(merged(ports)),
+        notes=(msg("Name each server and port as designed, and restart the server. Later commands use these names."),),
+        owner=Role.NETWORK,
+        runs_on=EVERY_NODE,
+    )
+    yield from _proposal_step(hosts)
+    yield from _scripted_steps(design, hosts) if dialect.knows_hyper_v_cmdlets else _manual_steps(hosts)
+
+
+def _port(design: Design, port: Port) -> Message:
+    return sentences(
+        msg(
+            "{port} is a port of {rate} on card {card}.", port=port.name, rate=rate_text(port.rate_mbit), card=port.card
+        ),
+        msg("It is cabled to {switch}.", switch=design.name_of(port.switch)) if port.switch else None,
+    )
+
+
+def _proposal_step(hosts: Sequence[HostNetwork]) -> Iterator[Step]:
+    proposed: dict[tuple[str, str], list[HostAdapter]] = {}
+    routers: dict[tuple[str, Message], None] = {}
+    for adapter in (adapter for host in hosts for adapter in host.adapters):
+        if adapter.is_proposed and adapter.address:
+            proposed.setdefault((adapter.network.name, str(adapter.subnet)), []).append(adapter)
+        if adapter.routes:
+            routers[adapter.network.name, msg("proposed router {address}.", address=str(adapter.router))] = None
+    addresses = [
+        (
+            name,
+            msg(
+                "proposed addresses {first} to {last} in {subnet}.",
+                first=str(adapters[0].address),
+                last=str(adapters[-1].address),
+                subnet=subnet,
+            ),
+        )
+        for (name, subnet), adapters in proposed.items()
+    ]
+    if addresses or routers:
+        yield Step(
+            msg("Confirm the proposed addresses"),
+            seen=msg("The network administrator has confirmed every proposed subnet, address and router."),
+            points=tuple(merged((*addresses, *routers))),
+            notes=(
+                msg(
+                    "These values are proposals. To use other subnets or addresses, enter them in the design and "
+                    "generate the runbook again. To use another router, change it in the commands."
+                ),
+            ),
+            owner=Role.NETWORK,
+            is_condition=True,
+        )
+
+
+def _scripted_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Step]:
+    yield from _console_step(
+        msg("Create the team, the virtual switch and the adapters"),
+        (on_each(hosts, lines.team_lines), on_each(hosts, lines.adapter_lines)),
+        msg("Get-NetAdapter lists every adapter as Up."),
+        (_AT_CONSOLE, msg("If a node's commands stop with an error, correct the cause and run them again.")),
+        points=merged(_driver_teams(host for host in hosts if host.teaming is Teaming.VENDOR)),
+    )
+    yield from _console_step(
+        msg("Enable jumbo frames"),
+        (on_each(hosts, lines.jumbo_lines),),
+        msg("Get-NetIPInterface shows the designed MTU for every adapter."),
+        (msg("The value includes the Ethernet header. If a driver refuses it, use the nearest value that it offers."),),
+    )
+    yield from _console_step(
+        msg("Configure RDMA"),
+        (on_each(hosts, partial(lines.qos_lines, design)), on_each(hosts, lines.rdma_lines)),
+        msg("Get-SmbClientNetworkInterface lists these adapters as RDMA capable."),
+        references=("S60", QOS_SOURCE, "S245"),
+    )
+    yield from _console_step(
+        msg("Assign the IP addresses"),
+        ("\n".join(lines.address_lines(hosts)), on_each(hosts, lines.route_lines), on_each(hosts, lines.dns_lines)),
+        _ADDRESSED,
+        (msg("Replace <DNS 1> and <DNS 2> with the addresses of the domain's DNS servers."),),
+    )
+
+
+def _console_step(
+    title: Message,
+    texts: Iterable[str],
+    seen: Message,
+    notes: tuple[Message, ...] = (),
+    *,
+    points: Iterable[Message] = (),
+    references: tuple[str, ...] = ("S60",),
+) -> Iterator[Step]:
+    """The script never runs these commands, because they would cut off its own session."""
+    if commands := tuple(Command(text, references, by_hand=True) for text in texts if text):
+        yield Step(title, commands, seen=seen, points=tuple(points), notes=notes, owner=Role.NETWORK, runs_on=_CONSOLE)
+
+
+def _driver_teams(hosts: Iterable[HostNetwork]) -> Iterator[tuple[str, Message]]:
+    for host in hosts:
+        if ports := tuple(port.name for port in host.node.team):
+            text = msg("first team {ports} as {team} with the adapter vendor's software.", ports=ports, team=lines.TEAM)
+            yield host.node.name, text
+
+
+def _manual_steps(hosts: Sequence[HostNetwork]) -> Iterator[Step]:
+    """Windows Server 2008 R2 has neither teaming nor network cmdlets, and one virtual adapter for each switch."""
+    adapters = ((host.node.name, _adapter(adapter)) for host in hosts for adapter in host.adapters)
+    switches = (
+        (
+            host.node.name,
+            msg(
+                "in Hyper-V Manager, create the external virtual switch {switch} on the team's interface for VMs.",
+                switch=lines.switch_name(host.node),
+            ),
+        )
+        for host in hosts
+        if host.node.team
+    )
+    yield Step(
+        msg("Create the team, the virtual switch and the adapters"),
+        points=tuple(merged((*_driver_teams(hosts), *adapters, *switches))),
+        notes=(_AT_CONSOLE,),
+        owner=Role.NETWORK,
+        runs_on=_CONSOLE,
+    )
+    addresses = (
+        (
+            host.node.name,
+            msg("{names}", names=tuple(f"{it.network.name} {it.interface or 'DHCP'}" for it in host.adapters)),
+        )
+        for host in hosts
+    )
+    routes = (
+        (host.node.name, msg("route {subnet} through {router}.", subnet=str(route), router=str(adapter.router)))
+        for host in hosts
+        for adapter in host.adapters
+        for route in adapter.routes
+    )
+    yield Step(
+        msg("Assign the IP addresses"),
+        seen=_ADDRESSED,
+        points=tuple(merged((*addresses, *routes))),
+        owner=Role.NETWORK,
+        runs_on=_CONSOLE,
+    )
+
+
+def _adapter(adapter: HostAdapter) -> Message:
+    network = adapter.network
+    return sentences(
+        msg("{network} is an interface of the team.", network=network.name)
+        if adapter.is_virtual
+        else msg("{network} is on {port}.", network=network.name, port=adapter.port),
+        msg("VLAN: {vlans}.", vlans=str(network.vlan)) if network.vlan else None,
+        msg("MTU: {mtu}.", mtu=str(network.mtu)) if network.mtu != STANDARD_MTU else None,
+        None if adapter.registers_in_dns else msg("Turn off its DNS registration."),
+    )
