@@ -421,6 +421,14 @@ SOURCES: dict[str, Source] = {
         "Microsoft: INF requirements for NDKPI",
         "learn.microsoft.com/windows-hardware/drivers/network/inf-requirements-for-ndkpi",
     ),
+    "S261": Source(
+        "Microsoft: Features removed or no longer developed in Windows Server",
+        "learn.microsoft.com/windows-server/get-started/removed-deprecated-features-windows-server",
+    ),
+    "S262": Source(
+        "Microsoft: Disaggregated iSCSI 6-NIC pattern for Azure Local",
+        "learn.microsoft.com/azure/azure-local/plan/iscsi-6-network-adapters-disaggregated-pattern",
+    ),
 }
 
 

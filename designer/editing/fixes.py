@@ -28,6 +28,7 @@ from designer.editing.quick_fixes.half_drawn import (
     equalise_nodes,
     mirror_volumes,
 )
+from designer.editing.quick_fixes.network import NETWORK_FIXES
 from designer.editing.quick_fixes.storage import STORAGE_FIXES, replicating_arrays
 from designer.editing.support.naming import free_computer_name, free_name
 from designer.editing.support.new_elements import ElementKind
@@ -441,6 +442,7 @@ def _unique_names(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
 
 _FIXES: dict[str, MakeFix] = {
     **STORAGE_FIXES,
+    **NETWORK_FIXES,
     "ST05": first_of(complete_storage, mirror_volumes),
     "ST35": first_of(_make_storage_writable, add_local_paths, complete_storage),
     "ST45": add_uniform_paths,

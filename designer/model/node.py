@@ -111,6 +111,10 @@ class Node(Frozen):
         """The ports under the virtual switch."""
         return tuple(port for port in self.ports if port.teamed)
 
+    def uses(self, port: Port) -> bool:
+        """Whether the port is in the team or has an adapter; otherwise it is spare."""
+        return port.teamed or any(nic.port == port.name for nic in self.nics)
+
     def ports_of(self, nic: Nic) -> tuple[Port, ...]:
         """Return the physical ports that can carry the adapter's traffic: its own, or else the team's."""
         return tuple(port for port in self.ports if port.name == nic.port and not port.teamed) or self.team

@@ -13,7 +13,7 @@ from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import BITS_PER_MIB, MIB_PER_GIB, US_PER_S, duration_text, milliseconds_text, rate_text
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
-from designer.model.link import LinkProtocol, ReplicationLink
+from designer.model.link import LinkProtocol, NetworkRole, ReplicationLink
 from designer.model.reference import limits
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S, WriteRate, write_rates_by_lun
 from designer.storage.lookup import spans_racks
@@ -191,6 +191,7 @@ def link_loads(design: Design) -> tuple[LinkLoad, ...]:
 def rack_links(design: Design) -> tuple[ReplicationLink, ...]:
     """Return the IP links between the racks of a pool as the replication links that they are to its mirrors."""
     racks = {node.site for node in design.nodes if node.drives} if spans_racks(design) else set()
+    storage = {network.id for network in design.networks if NetworkRole.STORAGE in network.roles}
     return tuple(
         ReplicationLink(
             **link.model_dump(include={"id", "name", "a", "b", "rate_mbit", "rtt_us", "distance_km", "route"}),
@@ -198,7 +199,7 @@ def rack_links(design: Design) -> tuple[ReplicationLink, ...]:
             protocol=LinkProtocol.SMB,
         )
         for link in design.network_links
-        if {link.a, link.b} <= racks
+        if {link.a, link.b} <= racks and not (storage and link.networks and storage.isdisjoint(link.networks))
     )
 
 

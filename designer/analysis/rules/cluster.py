@@ -298,6 +298,8 @@ def one_cable_path(design: Design) -> Iterator[Observation]:
         return
     for first, second in site_pairs(design):
         links = ip_between(design, first.id, second.id)
+        if design.switches and len({link.route or link.id for link in links}) > 1:
+            continue  # the other route keeps the sites connected
         routes = {link.route: link for link in links if link.route}
         for replication in design.replication_links:
             lan = next((link for link in links if link.id == replication.carrier), routes.get(replication.route))

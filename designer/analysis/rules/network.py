@@ -22,7 +22,7 @@ from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.resilience.network.ports import needed_ports
 
-_OTHER_TRAFFIC = frozenset({NetworkRole.CLIENT, NetworkRole.CSV})
+_OTHER_TRAFFIC = frozenset({NetworkRole.CLIENT, NetworkRole.CSV, NetworkRole.VM})
 _HEARTBEAT_SETTINGS = {
     "same_subnet_delay_ms": msg("SameSubnetDelay (ms)"),
     "cross_subnet_delay_ms": msg("CrossSubnetDelay (ms)"),
@@ -55,7 +55,7 @@ def shared_migration_network(design: Design) -> Iterator[Observation]:
 
 def subnet_not_stretched(design: Design) -> Iterator[Observation]:
     """MG07: a VM that migrates to another subnet must change its address, which disconnects its clients."""
-    wrong = _routed_client_networks(design)
+    wrong = _routed_networks(design, NetworkRole.VM if networks_with(design, NetworkRole.VM) else NetworkRole.CLIENT)
     if wrong:
         yield Observation(
             wrong,
@@ -71,7 +71,7 @@ def subnet_not_stretched(design: Design) -> Iterator[Observation]:
 def long_dns_ttl(design: Design) -> Iterator[Observation]:
     """MG08: after a network name changes subnets, clients use the old address until the DNS TTL expires."""
     record_s, best_s = design.cluster.access_point.host_record_ttl_s, limits.HOST_RECORD_TTL_S.value
-    routed = _routed_client_networks(design)
+    routed = _routed_networks(design, NetworkRole.CLIENT)
     if routed and record_s > best_s:
         yield Observation(
             routed,
@@ -90,7 +90,7 @@ def long_dns_ttl(design: Design) -> Iterator[Observation]:
 def address_registration_mismatch(design: Design) -> Iterator[Observation]:
     """MG09: RegisterAllProvidersIP helps clients that try every address; others time out on the offline ones."""
     point = design.cluster.access_point
-    routed = _routed_client_networks(design)
+    routed = _routed_networks(design, NetworkRole.CLIENT)
     if not routed or point.register_all_addresses is point.clients_try_all_addresses:
         return
     yield Observation(
@@ -136,13 +136,11 @@ def _port_text(use: PortUse) -> Message:
     return msg("{port} ({use})", port=port.value, use=name)
 
 
-def _routed_client_networks(design: Design) -> tuple[str, ...]:
-    """Return the client networks with a separate subnet per site; none for a single-site cluster."""
+def _routed_networks(design: Design, role: NetworkRole) -> tuple[str, ...]:
+    """Return the networks of this role with a separate subnet per site; none for a single-site cluster."""
     if not is_stretched(design):
         return ()
-    return tuple(
-        network.id for network in design.networks if NetworkRole.CLIENT in network.roles and not network.stretched
-    )
+    return tuple(network.id for network in design.networks if role in network.roles and not network.stretched)
 
 
 def heartbeat_settings(design: Design) -> Iterator[Observation]:
@@ -206,15 +204,19 @@ def heartbeat_below_default(design: Design) -> Iterator[Observation]:
 
 
 def single_heartbeat_path(design: Design) -> Iterator[Observation]:
-    """QU14: if all heartbeats share one route or one network, a single failure partitions the cluster."""
-    every = tuple(network.id for network in design.networks)  # the default for a link with no networks entered
+    """QU14: if all heartbeats share one route or one network, a single failure partitions the cluster.
+
+    One network is enough where switches give it two routes.
+    """
+    clustered = {network.id for network in design.networks if network.is_clustered}
     for first, second in site_pairs(design):
-        links = ip_between(design, first.id, second.id)
+        between = ip_between(design, first.id, second.id)
+        links = [link for link in between if not link.networks or clustered & set(link.networks)]
         if not links:
             continue
         routes = {link.route or f"id:{link.id}" for link in links}
-        networks = {network for link in links for network in link.networks or every}
-        if len(routes) == 1 or len(networks) == 1:
+        networks = clustered & {network for link in links for network in link.networks or clustered}
+        if len(routes) == 1 or (len(networks) == 1 and not design.switches):
             yield Observation(
                 tuple(link.id for link in links),
                 msg(

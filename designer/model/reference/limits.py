@@ -83,6 +83,7 @@ ASYNC_CYCLES = Limit(2, ("S32",), _VERIFY)
 MIN_REPLICATION_PATHS = Limit(2, ("S62",), _ASSUMED)
 MIN_HOST_PATHS = Limit(2, (), _ASSUMED)
 MIN_FABRICS = Limit(2, (), _ASSUMED)
+SET_ADAPTERS = Limit(8, ("S240",))
 GROUP_NAME_LENGTH = Limit(32, ("S33",), _VERIFY)
 """Characters in the name of a MirrorView consistency group."""
 

@@ -47,6 +47,15 @@ def ports_used(design: Design) -> Counter[str]:
     return Counter(end.element for cable in cables_of(design) for end in (cable.a, cable.b) if end.element in switches)
 
 
+def networks_by_switch(design: Design) -> dict[str, set[str]]:
+    """Return the networks on each switch's cables."""
+    carried: dict[str, set[str]] = {switch.id: set() for switch in design.switches}
+    for cable in cables_of(design):
+        for element in {cable.a.element, cable.b.element} & carried.keys():
+            carried[element].update(cable.networks)
+    return carried
+
+
 def _host_cables(design: Design) -> Iterator[Cable]:
     used: Counter[str] = Counter()
     guests = tuple(network.id for network in design.networks if network.is_for_vms)

@@ -27,6 +27,7 @@ from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import MemoryKind, ResourceSettings, ServiceRole, StartPriority, VmMemory, WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, sound, with_settings
+from tests.support.network_designs import NETWORK_CASES
 from tests.support.pool_designs import POOL_CASES
 from tests.support.roles import with_role
 from tests.support.storage_findings import PRODUCT_CASES
@@ -493,6 +494,7 @@ CASES: dict[str, Case] = {
         lambda: lan(firewalled=True, open_ports=tuple(use for use in PortUse if use is not PortUse.SMB)),
         lambda: lan(firewalled=True, open_ports=tuple(PortUse)),
     ),
+    **NETWORK_CASES,
     "NE02": (sound, lambda: sound().evolve(network_links=())),
     "NE03": (lambda: addressed("10.0.0.1", "10.0.0.1/24"), lambda: addressed("10.0.0.1", "10.0.0.2")),
     "NE04": (
@@ -530,7 +532,7 @@ def test_every_rule_of_the_rule_book_is_kept():
     book = {f"{family}{number:02d}" for family, count in counts.items() for number in range(1, count + 1)}
 
     further = {"CL21", "CL22", "CL23", "CL24", "ST31", "ST32", "ST33", "ST34", "ST35", "NE03", "NE04"}
-    further |= set(PRODUCT_CASES) | set(POOL_CASES) | set(FAILURE_CASES)
+    further |= set(PRODUCT_CASES) | set(POOL_CASES) | set(FAILURE_CASES) | set(NETWORK_CASES)
     further |= {"QU16", "QU17", "QU18", "QU19"}
     further |= {"CL30", "CL31", "CL32", "CL33", "CL34", "CL35"}
 
@@ -911,9 +913,9 @@ def test_rules_have_the_severity_of_the_rule_book():
         "ST01 ST02 ST03 ST04 ST05 ST06 ST07 ST09 ST10 ST12 ST13 ST20 ST21 ST23 ST30 ST31 ST33 ST35 "
         "ST36 ST37 ST38 ST42 ST44 ST45 ST46 ST48 SD01 SD02 SD03 SD04 SD05 SD06 SD07 SD08 SD09 CL01 CL02 CL03 CL04 "
         "CL07 CL08 CL21 CL30 CL31 CL34 CL35 QU01 QU02 QU03 QU07 QU08 QU10 QU20 QU21 ME01 ME05 ME06 ME09 MG01 MG03 "
-        "NE03 SF01"
+        "NE03 NE09 NE12 NE13 NE14 NE15 NE16 SF01"
     )
-    infos = "ST28 ST43 ST47 SD11 CL15 CL18 CL20 QU05 QU15 QU19 ME03 ME10 MG09 NE02"
+    infos = "ST28 ST43 ST47 SD11 CL15 CL18 CL20 QU05 QU15 QU19 ME03 ME10 MG09 NE02 NE05 NE20"
 
     assert " ".join(rule.id for rule in RULES if rule.severity == "error") == errors
     assert {rule.id for rule in RULES if rule.severity == "info"} == set(infos.split())

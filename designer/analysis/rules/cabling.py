@@ -1,0 +1,247 @@
+"""Rules for switches and their cables. A design without switches gets only the remark that offers them."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
+
+from designer.analysis.figures.replication_link import rack_links
+from designer.analysis.finding import Severity
+from designer.analysis.lookups import ids, ip_between, oldest_era, site_pairs
+from designer.analysis.rule import Observation, Rule, eras_before
+from designer.base.texts import msg
+from designer.base.units import rate_text
+from designer.model.design import Design
+from designer.model.era import Era
+from designer.model.link import NetworkRole
+from designer.model.node import Node
+from designer.model.reference.limits import Standing
+from designer.model.switch import Port
+from designer.planning.network.cables import ports_used
+from designer.resilience.evaluation.name_lists import named
+from designer.storage.lookup import spans_racks
+
+
+def no_switches(design: Design) -> Iterator[Observation]:
+    """NE05: without switches and ports, their failures are not evaluated. Not reported for Windows Server 2008 R2."""
+    if design.nodes and not design.switches and oldest_era(design) not in eras_before(Era.W2012):
+        yield Observation(
+            (),
+            msg("The design has no switches, so it has no cable schedule and switch failures are not evaluated."),
+            msg("Choose a network layout to add switches, ports, VLANs and a second route."),
+        )
+
+
+def single_switch_or_card(design: Design) -> Iterator[Observation]:
+    """NE06: the network between the nodes should have no single point of failure. Cluster validation only warns."""
+    by_switch: defaultdict[str, list[str]] = defaultdict(list)
+    on_one_card = []
+    for node in design.nodes:
+        ports = _cluster_ports(design, node)
+        if (switch := _only_switch(ports)) is not None:
+            by_switch[switch].append(node.id)
+        if len({port.card for port in ports}) == 1:
+            on_one_card.append(node.id)
+    for switch, nodes in by_switch.items():
+        yield Observation(
+            (*nodes, switch),
+            msg(
+                "All cluster networks of {nodes} run through {switch}. Its failure cuts them off from the cluster.",
+                nodes=named(design, nodes),
+                switch=design.name_of(switch),
+            ),
+            msg("Cable each node to two switches."),
+        )
+    if on_one_card:
+        yield Observation(
+            tuple(on_one_card),
+            msg(
+                "One network card carries all cluster networks of {nodes}. Its failure cuts the node off from the "
+                "cluster.",
+                nodes=named(design, on_one_card),
+            ),
+            msg("Use ports of two cards."),
+        )
+
+
+def vm_traffic_without_redundancy(design: Design) -> Iterator[Observation]:
+    """NE07: VMs use the team under the virtual switch, which needs cabled ports on two switches."""
+    teams = {node.id: [port for port in node.team if port.switch] for node in design.nodes if node.ports}
+    if short := tuple(node for node, ports in teams.items() if len(ports) <= 1):
+        yield Observation(
+            short,
+            msg(
+                "The virtual switch of {nodes} has fewer than two cabled ports, so VM traffic has no second path.",
+                nodes=named(design, short),
+            ),
+            msg("Team two ports, and cable them to different switches."),
+        )
+    # NE06 reports a node that has nothing on a second switch.
+    lopsided = tuple(
+        node
+        for node, ports in teams.items()
+        if len(ports) > 1 and _only_switch(ports) and not _only_switch(_cluster_ports(design, design.node(node)))
+    )
+    if lopsided:
+        yield Observation(
+            lopsided,
+            msg(
+                "The teamed ports of {nodes} end on one switch. Its failure disconnects the VMs.",
+                nodes=named(design, lopsided),
+            ),
+            msg("Team two ports, and cable them to different switches."),
+        )
+
+
+def port_without_cable(design: Design) -> Iterator[Observation]:
+    """NE08: a port that is in the team or has an adapter needs a cable. A spare port does not."""
+    if not design.switches:
+        return
+    loose: defaultdict[tuple[str, ...], list[str]] = defaultdict(list)
+    for node in design.nodes:
+        if ports := tuple(port.name for port in node.ports if port.switch is None and node.uses(port)):
+            loose[ports].append(node.id)
+    for ports, nodes in loose.items():
+        yield Observation(
+            tuple(nodes),
+            msg("There is no cable on {ports} of {nodes}.", ports=ports, nodes=named(design, nodes)),
+            msg("Cable each port that is in use to a switch."),
+        )
+    if bare := ids(node for node in design.nodes if not node.ports):
+        yield Observation(
+            bare,
+            msg("No ports are entered for {nodes}, so the cable schedule omits them.", nodes=named(design, bare)),
+            msg("Apply the network layout again."),
+        )
+
+
+def too_few_switch_ports(design: Design) -> Iterator[Observation]:
+    """NE09: a switch needs a port for each cable of the nodes, the peer link and the routes."""
+    used = ports_used(design)
+    for switch in design.switches:
+        if used[switch.id] > switch.ports:
+            yield Observation(
+                (switch.id,),
+                msg(
+                    "{switch} has too few ports: the cables need {used}, and it has {ports}.",
+                    switch=switch.name,
+                    used=used[switch.id],
+                    ports=switch.ports,
+                ),
+                msg("Choose a larger switch, or a layout with fewer ports."),
+            )
+
+
+def routes_on_one_switch(design: Design) -> Iterator[Observation]:
+    """NE10: routes that end on the same switch fail together, however diverse their cables are."""
+    for first, second in site_pairs(design):
+        links = ip_between(design, first.id, second.id)
+        if len(links) <= 1:
+            continue
+        for switch in sorted(set.intersection(*(set(link.switches) for link in links))):
+            yield Observation(
+                (*ids(links), switch),
+                msg(
+                    "All routes between {first} and {second} end on {switch}. Its failure partitions the cluster.",
+                    first=first.name,
+                    second=second.name,
+                    switch=design.name_of(switch),
+                ),
+                msg("End the routes on different switches at each site."),
+            )
+
+
+def cabling_differs(design: Design) -> Iterator[Observation]:
+    """NE11: if the same port goes to different switches, its traffic crosses the peer link and depends on both."""
+    for site in design.sites:
+        nodes = design.nodes_in(site.id)
+        cables = Counter((port.name, port.switch) for node in nodes for port in node.ports if port.switch)
+        usual = {name: switch for (name, switch), _ in reversed(cables.most_common())}
+        odd = ids(node for node in nodes if any(p.switch and p.switch != usual[p.name] for p in node.ports))
+        if odd:
+            yield Observation(
+                odd,
+                msg(
+                    "The ports of {nodes} go to other switches than those of the other nodes at {site}.",
+                    nodes=named(design, odd),
+                    site=site.name,
+                ),
+                msg("Cable the same port of every node to the same switch."),
+            )
+
+
+def network_on_no_route(design: Design) -> Iterator[Observation]:
+    """NE19: a stretched network must be allowed on a link between the sites.
+
+    Replication has a link of its own, and the storage traffic of a pool at one site stays there.
+    """
+    exempt = {NetworkRole.REPLICATION} if spans_racks(design) else {NetworkRole.REPLICATION, NetworkRole.STORAGE}
+    for first, second in site_pairs(design) if design.switches else ():
+        links = ip_between(design, first.id, second.id)
+        if not links or not all(link.networks for link in links):
+            continue
+        carried = {network for link in links for network in link.networks}
+        missing = ids(
+            network
+            for network in design.networks
+            if network.stretched and network.id not in carried and not set(network.roles) <= exempt
+        )
+        if missing:
+            yield Observation(
+                (*missing, *ids(links)),
+                msg(
+                    "No link between {first} and {second} carries {networks}, although its subnet spans both sites.",
+                    first=first.name,
+                    second=second.name,
+                    networks=named(design, missing),
+                ),
+                msg("Allow the network on the links between the sites."),
+            )
+
+
+def oversubscribed_racks(design: Design) -> Iterator[Observation]:
+    """NE20: Azure Local requires as much bandwidth between the racks as the storage ports of one rack have.
+
+    Windows Server states no such figure; ST16 compares the bandwidth with the design's writes.
+    """
+    links = rack_links(design)
+    by_rack: Counter[str] = Counter()
+    for node in design.nodes:
+        nics = (nic for nic in node.nics if NetworkRole.STORAGE in design.network(nic.network).roles)
+        by_rack[node.site] += sum(port.rate_mbit for port in {port for nic in nics for port in node.ports_of(nic)})
+    needed, capacity = max(by_rack.values(), default=0), sum(link.rate_mbit for link in links)
+    if links and capacity < needed:
+        yield Observation(
+            ids(links),
+            msg(
+                "The links between the racks have {capacity}, the storage ports of one rack {needed}. Azure Local "
+                "requires the links to match the ports; Windows Server states no figure.",
+                capacity=rate_text(capacity),
+                needed=rate_text(needed),
+            ),
+            msg("Add bandwidth between the racks, or accept slower storage repairs."),
+        )
+
+
+def _cluster_ports(design: Design, node: Node) -> set[Port]:
+    """Return the cabled ports over which the node can send heartbeats."""
+    nics = (nic for nic in node.nics if design.network(nic.network).is_clustered)
+    return {port for nic in nics for port in node.ports_of(nic) if port.switch}
+
+
+def _only_switch(ports: Iterable[Port]) -> str | None:
+    switches = {port.switch for port in ports}
+    return switches.pop() if len(switches) == 1 else None
+
+
+_E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
+_ASSUMED = Standing.JUDGEMENT
+RULES: tuple[Rule, ...] = (
+    Rule("NE05", _I, msg("No network layout"), no_switches, (), _ASSUMED),
+    Rule("NE06", _W, msg("Node depends on one switch or card"), single_switch_or_card, ("S143",)),
+    Rule("NE07", _W, msg("VM traffic without a second path"), vm_traffic_without_redundancy, (), _ASSUMED),
+    Rule("NE08", _W, msg("Port without a cable"), port_without_cable, (), _ASSUMED),
+    Rule("NE09", _E, msg("Switch with too few ports"), too_few_switch_ports, (), _ASSUMED),
+    Rule("NE10", _W, msg("Routes end on one switch"), routes_on_one_switch, ("S143",)),
+    Rule("NE11", _W, msg("Nodes are cabled differently"), cabling_differs, (), _ASSUMED),
+    Rule("NE19", _W, msg("Stretched network on no link"), network_on_no_route, (), _ASSUMED),
+    Rule("NE20", _I, msg("Links between the racks are oversubscribed"), oversubscribed_racks, ("S88",)),
+)
