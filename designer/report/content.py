@@ -124,7 +124,10 @@ class Column:
 
 @record
 class Cell:
-    """A table cell. ``capital`` capitalises the first letter, for texts that are also used inside sentences."""
+    """A table cell. ``capital`` capitalises the first letter, for texts that are also used inside sentences.
+
+    ``total`` marks the sum of the figures above it, which a workbook writes as a formula.
+    """
 
     text: Text
     tone: Tone = Tone.PLAIN
@@ -132,6 +135,7 @@ class Cell:
     strong: bool = False
     mono: bool = False
     capital: bool = False
+    total: bool = False
 
 
 @record

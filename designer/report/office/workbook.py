@@ -3,6 +3,7 @@
 import io
 import math
 import re
+import zipfile
 from collections.abc import Callable, Iterator
 from functools import cache
 from typing import Any
@@ -42,6 +43,7 @@ Worksheet = Any
 _LONGEST_NAME = 31
 _NOT_IN_NAMES = re.compile(r"[\\/?*\[\]:'\s]+")
 _ESCAPE = re.compile(r"_(?=x[0-9A-Fa-f]{4}_)")
+_UNCALCULATED = re.compile(r'(<c r="(\w+)"[^>]*><f>[^<]*</f>)<v\s*(?:/>|></v>)')
 _NARROWEST, _WIDEST = 9, 60
 _FEWEST_FILTERED = 10
 _ALIGNED = {Align.LEFT: "left", Align.RIGHT: "right", Align.CENTRE: "center"}
@@ -62,15 +64,16 @@ def workbook(
     book = Workbook()
     index = book.active
     taken = {"history"}  # reserved by Excel
-    index.title = _sheet_name(translator.render(msg("Contents")), taken)
+    index.title = _sheet_name((translator.render(msg("Contents")),), taken)
     tables = list(_tables(document.blocks, None, translator))
-    rows, count = [], 0
+    rows, count, totals = [], 0, {}
     for done, (section, table, is_numbered) in enumerate(tables):
         tell(done / (len(tables) + 1))
         count += is_numbered
         caption = translator.render(table.caption)
-        sheet = book.create_sheet(_sheet_name(f"{count} {caption}" if is_numbered else caption, taken))
-        _fill(sheet, table, translator)
+        titles = _titles(caption, section, count if is_numbered else None, translator)
+        sheet = book.create_sheet(_sheet_name(titles, taken))
+        totals[sheet] = _fill(sheet, table, translator)
         rows.append((sheet.title, str(count) if is_numbered else "", caption, _heading(section, translator)))
     _fill_index(index, document, rows, translator)
     for sheet in book:
@@ -81,9 +84,9 @@ def workbook(
         sheet.sheet_properties.pageSetUpPr.fitToPage = True
     target = io.BytesIO()
     book.save(target)
-    data = repacked(
-        target.getvalue(), {"docProps/core.xml": _properties(book, document, translator, reproducible=reproducible)}
-    )
+    parts = _calculated(target, totals)
+    parts["docProps/core.xml"] = _properties(book, document, translator, reproducible=reproducible)
+    data = repacked(target.getvalue(), parts)
     tell(1.0)
     return data
 
@@ -112,24 +115,32 @@ def _heading(section: Section | None, translator: Translator) -> str:
     return f"{section.number} {translator.render(section.title)}".strip() if section else ""
 
 
-def _sheet_name(title: str, taken: set[str]) -> str:
-    """Shorten the title to a name that Excel accepts and that is not ``taken``, in any letter case."""
-    clean = _NOT_IN_NAMES.sub(" ", xml_safe(title)).strip() or "_"
-    name, count = _shortened(clean, _LONGEST_NAME), 1
-    while name.casefold() in taken:
-        count += 1
-        name = f"{_shortened(clean, _LONGEST_NAME - len(str(count)) - 3)} ({count})"
+def _titles(caption: str, section: Section | None, number: int | None, translator: Translator) -> tuple[str, ...]:
+    """Return names for a table's sheet, the most telling first. The last one is always short enough."""
+    titles = (caption, re.split(r"[:,;]\s|\s\(", caption)[0], translator.render(section.title) if section else caption)
+    fallback = translator.render(msg("Table"))
+    return (*titles, fallback) if number is None else tuple(f"{number} {title}" for title in (*titles, fallback))
+
+
+def _sheet_name(titles: tuple[str, ...], taken: set[str]) -> str:
+    """Return the first title that Excel accepts whole, numbered if it is ``taken`` in any letter case."""
+    names = (_unused(_NOT_IN_NAMES.sub(" ", xml_safe(title)).strip() or "_", taken) for title in titles)
+    name = next(name for name in names if len(name.encode("utf-16-le")) <= 2 * _LONGEST_NAME)  # Excel counts UTF-16
     taken.add(name.casefold())
     return name
 
 
-def _shortened(text: str, most: int) -> str:
-    """Excel counts UTF-16 code units."""
-    units = text.encode("utf-16-le")
-    return text if len(units) <= 2 * most else units[: 2 * most - 2].decode("utf-16-le", "ignore").rstrip() + "…"
+def _unused(title: str, taken: set[str]) -> str:
+    name, count = title, 1
+    while name.casefold() in taken:
+        count += 1
+        name = f"{title} ({count})"
+    return name
 
 
-def _fill(sheet: Worksheet, table: Table, translator: Translator) -> None:
+def _fill(sheet: Worksheet, table: Table, translator: Translator) -> dict[str, float]:
+    """Write the table, and return the values of its formulas by cell."""
+    totals = {}
     rows = {number: row for number, row in enumerate(table.rows, start=2) if isinstance(row, tuple)}
     for number, row in enumerate(table.rows, start=2):
         if isinstance(row, GroupRow):
@@ -147,8 +158,11 @@ def _fill(sheet: Worksheet, table: Table, translator: Translator) -> None:
             target = sheet.cell(number, at)
             width = max(width, _put(target, cell, figure, translator))
             target.alignment = _alignment(column.align)
-        sheet.column_dimensions[get_column_letter(at)].width = min(max(width * 1.1 + 3, _NARROWEST), _WIDEST)
-    if len(rows) == len(table.rows) >= _FEWEST_FILTERED:
+            if cell.total and _is_sum_of_column(sheet, target):
+                totals[target.coordinate] = target.value
+                target.value = f"=SUM({target.column_letter}2:{target.column_letter}{number - 1})"
+        sheet.column_dimensions[get_column_letter(at)].width = min(max(width * 1.1 + 4, _NARROWEST), _WIDEST)
+    if len(rows) == len(table.rows) >= _FEWEST_FILTERED and not totals:
         sheet.auto_filter.ref = sheet.dimensions
     notes: list[Text] = [table.note] if table.note else []
     if table.has_assumed():
@@ -157,6 +171,25 @@ def _fill(sheet: Worksheet, table: Table, translator: Translator) -> None:
         _put_text(sheet.cell(number, 1), translator.render(note))
     sheet.freeze_panes = "A2"
     sheet.print_title_rows = "1:1"
+    return totals
+
+
+def _is_sum_of_column(sheet: Worksheet, total: Worksheet) -> bool:
+    """Whether a formula would give the document's total. Rounded figures, and bounds in words, may not add up."""
+    above = [sheet.cell(row, total.column).value for row in range(2, total.row)]
+    figures = [value for value in above if isinstance(value, int | float)]
+    return bool(figures) and isinstance(total.value, int | float) and math.isclose(sum(figures), total.value)
+
+
+def _calculated(saved: io.BytesIO, totals: dict[Worksheet, dict[str, float]]) -> dict[str, bytes]:
+    """Return the sheets with their formulas' results, which previews show and openpyxl cannot write."""
+
+    def with_results(xml: str, results: dict[str, float]) -> str:
+        return _UNCALCULATED.sub(lambda cell: f"{cell[1]}<v>{results[cell[2]]}</v>", xml)
+
+    by_name = {sheet.path.lstrip("/"): results for sheet, results in totals.items() if results}
+    with zipfile.ZipFile(saved) as archive:
+        return {name: with_results(archive.read(name).decode(), results).encode() for name, results in by_name.items()}
 
 
 def _put(target: Worksheet, cell: Cell, number: Quantity | None, translator: Translator) -> int:
@@ -166,7 +199,7 @@ def _put(target: Worksheet, cell: Cell, number: Quantity | None, translator: Tra
     if number is not None and math.isfinite(number.value):
         target.value, target.number_format = number.value, number.number_format(mark)
         shown = f"{number.before}{number.value:,.{number.digits}f}{number.after}{mark}"
-    elif shown:
+    elif shown.strip():
         _put_text(target, shown[:1].upper() + shown[1:] if cell.capital else shown)
     if cell.strong:
         target.font = _BOLD
@@ -216,7 +249,8 @@ def _properties(book: Workbook, document: Document, translator: Translator, *, r
 
 @cache
 def _alignment(align: Align) -> Alignment:
-    return Alignment(horizontal=_ALIGNED[align], vertical="top", wrap_text=True)
+    indent = 0 if align is Align.CENTRE else 1  # keeps a number apart from the text in the next column
+    return Alignment(horizontal=_ALIGNED[align], vertical="top", wrap_text=True, indent=indent)
 
 
 @cache

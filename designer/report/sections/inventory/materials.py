@@ -74,7 +74,8 @@ def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) ->
     if cost is not None:
         columns.append(Column(msg("Cost"), Align.RIGHT))
         total = msg("Total") if cost.is_complete else msg("Total of the priced items")
-        rows.append(("", Cell(total, strong=True), "", Cell(money_text(cost.total, cost.currency), strong=True)))
+        amount = Cell(money_text(cost.total, cost.currency), strong=True, total=True)
+        rows.append(("", Cell(total, strong=True), "", amount))
     table = Table(msg("Equipment, links and licences"), tuple(columns), tuple(rows), _note(design, cost))
     return Section(msg("Bill of materials"), (table,))
 

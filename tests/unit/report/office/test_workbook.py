@@ -67,8 +67,8 @@ def test_each_table_has_a_valid_sheet_that_the_index_links_to():
         "Contents",
         "contents (2)",
         "contents (3)",
-        "1 Links a b x long long long l…",
-        "2 Links a b x long long long l…",
+        "1 Links",
+        "2 Links",
         "History (2)",
     ]
     assert [cell.hyperlink.location for cell in book["Contents"]["A"][1:6]] == [
@@ -84,3 +84,33 @@ def test_a_reproducible_file_has_only_the_document_s_date():
 
     assert data == workbook(document, ENGLISH, reproducible=True)
     assert load_workbook(io.BytesIO(data)).properties.modified.date() == date(2024, 3, 5)
+
+
+def test_a_long_caption_gives_way_to_the_heading_and_is_never_cut():
+    table = Table("long " * 9, (Column("Name"),), (("a",),))
+
+    book = read(Section("Bill of materials", (table,)), Section("longer " * 9, (table, Facts((("a", "b"),)))))
+
+    assert book.sheetnames[1:] == ["1 Bill of materials", "2 Table", "Table"]
+
+
+def test_a_total_is_a_formula_with_its_result():
+    table = Table("Costs", (Column("Cost", Align.RIGHT),), (("30",), ("–",), ("12",), (Cell("42", total=True),)))
+    data = workbook(document_of(table), ENGLISH)
+
+    values = [load_workbook(io.BytesIO(data), data_only=only).worksheets[1]["A5"].value for only in (False, True)]
+
+    assert values == ["=SUM(A2:A4)", 42]
+
+
+def test_a_total_that_the_rounded_figures_miss_stays_the_document_s_number():
+    assert column("1", "1", Cell("3", total=True), align=Align.RIGHT)[-1].value == 3
+
+
+def test_room_to_write_is_an_empty_cell():
+    assert [cell.value for cell in column("\u00a0", "\u00a0\n\u00a0", "a")] == [None, None, "a"]
+
+
+@pytest.mark.parametrize("align", [Align.LEFT, Align.RIGHT])
+def test_cells_keep_a_distance_from_the_next_column(align):
+    assert column("1", align=align)[0].alignment.indent == 1
