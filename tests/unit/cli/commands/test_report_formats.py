@@ -72,3 +72,19 @@ def test_a_bad_template_is_refused(capsys: pytest.CaptureFixture[str], output: s
 
     assert named in capsys.readouterr().err
     assert sorted(path.name for path in Path().iterdir()) == ["a.geocluster", "bad.docx"]
+
+
+def test_the_workbook_lists_every_cable_zone_and_address(tmp_path):
+    project, book = str(tmp_path / "cabled.geocluster"), str(tmp_path / "cabled.xlsx")
+    assert main(["new", project, "--nodes", "5+5", "--storage", "activecluster", "--network", "separate-storage"]) == 0
+
+    assert main(["report", project, "-o", book, "--profile", "lld"]) == 0
+
+    sheets = {sheet.title.lstrip("0123456789 "): sheet for sheet in load_workbook(book)}
+    rows = {name: sum(cell.value is not None for cell in sheet["B"][1:]) for name, sheet in sheets.items()}
+    assert rows["Ethernet cable schedule"] == 10 * 4 + 2 * 2 + 2  # ports, peer links, routes
+    assert rows["SAN zones"] == 10 * 2
+    assert rows["SAN cable schedule"] > 10 * 2
+    assert rows["Node addresses (proposed)"] == 10
+    assert rows["Sources"] > 0
+    assert not [name for name in sheets if "…" in name]
