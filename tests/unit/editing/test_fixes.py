@@ -16,7 +16,7 @@ from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, sound, with_settings
-from tests.support.pool_designs import campus
+from tests.support.pool_designs import campus, stretch
 from tests.unit.analysis.test_rules import CASES, hosts
 
 
@@ -49,6 +49,7 @@ BROKEN: dict[str, Callable[[], Design]] = {rule: CASES[rule][0] for rule in sort
     "QU09": lambda: sound().evolve(witness_paths=sound().witness_paths[:1]),  # a slow path is for a person to shorten
     "MG03": lambda: sound().evolve(network_links=()),  # a slow link is for the architect to replace
     "SD03": lambda: RemoveElements(campus().id, ("s2",)).apply(project(campus())).designs[0],
+    "SD13": lambda: RemoveElements(stretch(3).id, ("s3",)).apply(project(stretch(3))).designs[0],
     "ST17": lambda: sound().evolve(replication_links=()),
 }
 FURTHER: list[tuple[str, Callable[[], Design]]] = [
