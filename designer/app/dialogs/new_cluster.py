@@ -5,6 +5,7 @@ from dataclasses import replace
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from designer.app.dialogs.variants.form import Form, PreviewDialog, choose
+from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.dialogs.variants.node_counts import add_counts_field, parse_counts, variant_facts
 from designer.app.dialogs.variants.storage_fields import StorageFields
@@ -18,6 +19,7 @@ from designer.model.policy import FailoverPolicy
 from designer.model.project import Project, new_project
 from designer.planning.advice import advised, todays_blueprint, witnesses_for
 from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, WitnessPlace, build
+from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.hardware import node_sizes
 from designer.planning.sizing.vm_mix import VM_MIXES
 from designer.report.terms import WITNESS_PLACE
@@ -81,6 +83,7 @@ class NewClusterDialog(PreviewDialog):
         self.distance = form.number(msg("Distance"), 0, _MAX_KM, "km")
         self.distance.setSpecialValueText(self._context.text(msg("not set")))
         self.witness = form.choice(msg("Witness"))
+        self.network = LayoutField(self._context, form)
         form.heading(msg("Virtual machines"))
         self.vms = form.number(msg("Number of VMs"), 0, MAX_VMS)
         self.mix = form.choice(
@@ -121,6 +124,7 @@ class NewClusterDialog(PreviewDialog):
         choose(self.era, blueprint.era.value)
         self.storage.show_choice(blueprint.era, blueprint.storage)
         self._offer_what_applies()
+        self.network.show_layout(blueprint.network)
         choose(self.witness, blueprint.witness.value)
         choose(self.node_size, "")
         choose(self.mix, "" if blueprint.mix is None else blueprint.mix.id)
@@ -139,6 +143,7 @@ class NewClusterDialog(PreviewDialog):
         form, era = self._form, Era(self.era.currentData())
         self.storage.follow(era)
         product = self.storage.chosen
+        self.network.follow(layout_for(product, era))
         places = ((place.value, WITNESS_PLACE[place]) for place in witnesses_for(era, product))
         form.fill(self.witness, places, fallback=WitnessPlace.THIRD.value)
         sizes = ((repr(size), size.label) for size in node_sizes(era))
@@ -165,6 +170,7 @@ class NewClusterDialog(PreviewDialog):
                 policy=FailoverPolicy.AUTO if self.policy.isHidden() else FailoverPolicy(self.policy.currentData()),
                 wording=self._context.wording,
                 storage=self.storage.choice(primary, secondary),
+                network=self.network.chosen,
                 spread=self.spread.isChecked(),
                 distance_km=self.distance.value(),
                 node_size=node_sizes(era)[size_at - 1] if size_at else None,

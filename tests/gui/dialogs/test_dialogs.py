@@ -7,6 +7,7 @@ from designer import __version__
 from designer.app.dialogs.about import PARTS, AboutDialog
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.dialogs.preferences import PreferencesDialog
+from designer.app.dialogs.variants.form import choose
 from designer.app.services.preferences import Theme
 
 
@@ -69,3 +70,17 @@ def test_the_wizard_names_the_customer_and_the_sites_and_titles_the_document(con
 
     assert (project.document.title, project.document.customer) == ("Hyper-V failover cluster", "Contoso")
     assert [[site.name for site in design.sites[:2]] for design in project.designs] == [["Leeds", "York"]] * 2
+
+
+def test_the_wizards_network_layout_suits_the_product_until_another_is_chosen(context, qtbot) -> None:
+    dialog = NewClusterDialog(context)
+    qtbot.addWidget(dialog)
+
+    for product, layout in (("storage-replica", "separate-storage"), ("srdf-metro", "converged")):
+        choose(dialog.storage.product, product)
+        assert dialog.project().designs[0].network_layout == layout
+
+    choose(dialog.network.box, "")
+    choose(dialog.storage.product, "storage-replica")
+    assert dialog.project().designs[0].switches == ()
+    assert "not part of the design" in dialog.network.meaning.text()

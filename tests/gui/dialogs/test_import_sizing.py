@@ -107,6 +107,18 @@ def test_only_the_ticked_clusters_and_vms_are_taken(open_wizard, tmp_path):
     assert sorted(vm.name for vm in wizard.command().design.vms) == ["file-008", "sql-004", "web-005"]
 
 
+def test_the_new_cluster_gets_the_chosen_network_layout(open_wizard, tmp_path):
+    wizard = open_wizard(inventory(tmp_path, 5))
+    for _ in range(2):
+        click(wizard.next)
+
+    pick(wizard.target.product, "storage-replica")
+    assert wizard.command().design.network_layout == "separate-storage"
+    pick(wizard.target.network.box, "converged")
+
+    assert {len(node.ports) for node in wizard.command().design.nodes} == {2}
+
+
 def test_variants_are_typed_and_unticked(open_wizard, tmp_path):
     wizard = open_wizard(inventory(tmp_path, 10))
     for _ in range(2):

@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QListWidget, QSizePolicy, 
 
 from designer.app.dialogs.import_wizard.selection_page import size_text
 from designer.app.dialogs.variants.form import Form, choose
+from designer.app.dialogs.variants.layout_field import LayoutField
 from designer.app.dialogs.variants.node_counts import parse_counts
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
@@ -33,6 +34,7 @@ from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.advice import products_for, witnesses_for
 from designer.planning.blueprint import WitnessPlace
+from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.hardware import node_sizes
 from designer.report.terms import WITNESS_PLACE
 
@@ -90,6 +92,7 @@ class TargetPage(QWidget):
         self.product = form.choice(msg("Storage product"))
         self.volumes = form.number(msg("Number of CSVs"), 0, _MAX_VOLUMES)
         self.witness = form.choice(msg("Witness"))
+        self.network = LayoutField(self._context, form)
         form.heading(msg("Nodes"))
         self.node_size = form.choice(msg("Node size"))
         self.node_memory = form.number(msg("Memory per node"), 0, _MAX_GIB, "GiB")
@@ -157,6 +160,7 @@ class TargetPage(QWidget):
             growth_percent=self.growth.value(),
             vcpus_per_core=self.ratio.value(),
             headroom_percent=self.headroom.value(),
+            network=self.network.chosen,
             volumes=self.volumes.value() or None if product.uses_csv else None,
         )
 
@@ -165,6 +169,7 @@ class TargetPage(QWidget):
         products = ((product.id, product.label) for product in products_for(era))
         form.fill(self.product, products)
         product = self._product()
+        self.network.follow(layout_for(product, era))
         places = ((place.value, WITNESS_PLACE[place]) for place in witnesses_for(era, product))
         form.fill(self.witness, (("", msg("automatic")), *places))
         sizes = ((repr(size), size.label) for size in node_sizes(era))

@@ -49,7 +49,7 @@ class Form(QWidget):
         head.setContentsMargins(0, 8 if self._rows.rowCount() else 0, 0, 0)
         self._rows.addRow(head)
 
-    def add(self, label: Message, field: QWidget) -> None:
+    def add(self, label: Message | str, field: QWidget) -> None:
         name = QLabel(self._context.text(label))
         name.setMinimumWidth(self._widths[0])
         name.setBuddy(field)
@@ -57,13 +57,14 @@ class Form(QWidget):
         field.setFixedWidth(self._widths[1])
         self._rows.addRow(name, field)
 
-    def note(self, text: Message, *, is_wide: bool = False) -> None:
+    def note(self, text: Message, *, is_wide: bool = False) -> QLabel:
         """Add a hint under the last field, or across both columns."""
         label = plain_label(self._context, text, points=9.0, role=Role.FAINT, wrap=is_wide)
         if is_wide:
             self._rows.addRow(label)
         else:
             self._rows.addRow("", label)
+        return label
 
     def offer(self, field: QWidget, *, applies: bool) -> None:
         """Show or hide the field's row."""
@@ -89,7 +90,7 @@ class Form(QWidget):
         self.add(label, field)
         return field
 
-    def choice(self, label: Message, entries: Entries = ()) -> QComboBox:
+    def choice(self, label: Message | str, entries: Entries = ()) -> QComboBox:
         box = QComboBox()
         box.setMaxVisibleItems(14)
         self.fill(box, entries)

@@ -1,0 +1,39 @@
+"""The choice of a new cluster's network layout."""
+
+from PySide6.QtCore import QSignalBlocker
+
+from designer.app.dialogs.variants.form import Form
+from designer.app.services.context import AppContext
+from designer.help.field_labels import field_label
+from designer.help.network_help import LAYOUT_MEANINGS, layout_name
+from designer.model.switch import NetworkLayout
+
+_LAYOUTS = tuple(LAYOUT_MEANINGS)
+
+
+class LayoutField:
+    """A combo box with a line that explains it. It follows the suitable layout until the user picks another."""
+
+    def __init__(self, context: AppContext, form: Form) -> None:
+        self._context = context
+        self._suitable: NetworkLayout | None = None
+        self.box = form.choice(
+            field_label("network_layout"), ((str(layout or ""), layout_name(layout)) for layout in _LAYOUTS)
+        )
+        self.meaning = form.note(LAYOUT_MEANINGS[None], is_wide=True)
+
+    @property
+    def chosen(self) -> NetworkLayout | None:
+        return _LAYOUTS[self.box.currentIndex()]
+
+    def follow(self, suitable: NetworkLayout) -> None:
+        """Update the field after any change in the form."""
+        layout = suitable if self.chosen is self._suitable else self.chosen
+        self._suitable = suitable
+        self.show_layout(layout)
+
+    def show_layout(self, layout: NetworkLayout | None) -> None:
+        with QSignalBlocker(self.box):
+            self.box.setCurrentIndex(_LAYOUTS.index(layout))
+        self.meaning.setText(self._context.text(LAYOUT_MEANINGS[layout]))
+        self.box.setAccessibleDescription(self.meaning.text())
