@@ -1,16 +1,13 @@
 """The overview, the network view and the storage view as figures."""
 
-from functools import cache
-
 from designer.base.texts import msg
 from designer.drawing.diagram.compose import PictureOptions
-from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_in
-from designer.drawing.graphics.scene import Scene
+from designer.drawing.diagram.legibility import LARGEST_TEXT, PAPER_TEXT, fitting_scale, least_text_at
 from designer.drawing.views.view import View, compose_view
 from designer.report.content import Block, Figure, Landscape
 from designer.report.evidence import Evidence
-from designer.report.paper import LANDSCAPE, PORTRAIT, Sheet
-from designer.report.sections.variants import alt_text, caption_of
+from designer.report.paper import PORTRAIT
+from designer.report.sections.variants import alt_text, caption_of, common_scale
 
 _CAPTION_ROOM = 50.0
 _CAPTIONS = {
@@ -20,23 +17,13 @@ _CAPTIONS = {
 
 
 def view_figure(evidence: Evidence, view: View) -> Block:
-    """Place the view in the text if it is legible there in full detail, and otherwise on a landscape page."""
-    design = evidence.chosen.design
-
-    @cache
-    def scene(least_text: float) -> Scene:
-        options = PictureOptions(least_text=least_text)
-        return compose_view(design, view, evidence.ruler, evidence.translator, options=options)
-
-    def fitted(sheet: Sheet) -> tuple[float, float]:
-        room = sheet.room_width, sheet.room_height - _CAPTION_ROOM
-        least = least_text_in(lambda least: scene(least).bounds, *room, PAPER_TEXT)
-        return least, min(1.0, fitting_scale(scene(least).bounds, *room))
-
-    least, scale = fitted(PORTRAIT)
-    is_wide = bool(least) and fitted(LANDSCAPE)[1] > scale
-    if is_wide:
-        least, scale = fitted(LANDSCAPE)
-    texts = (caption_of(design), alt_text(design)) if view is View.OVERVIEW else (_CAPTIONS[view],) * 2
-    figure = Figure(scene(least), *texts, scale=scale)
-    return Landscape((figure,)) if is_wide else figure
+    """The overview gets a landscape page. The other views are compact, which is legible in the text column."""
+    chosen = evidence.chosen
+    if view is View.OVERVIEW:
+        scale = common_scale((chosen,), brief=True)
+        scene = chosen.diagram(least_text_at(scale, PAPER_TEXT))
+        return Landscape((Figure(scene, caption_of(chosen.design), alt_text(chosen.design), scale),))
+    options = PictureOptions(least_text=LARGEST_TEXT)
+    scene = compose_view(chosen.design, view, evidence.ruler, evidence.translator, options=options)
+    scale = min(1.0, fitting_scale(scene.bounds, PORTRAIT.room_width, PORTRAIT.room_height - _CAPTION_ROOM))
+    return Figure(scene, _CAPTIONS[view], _CAPTIONS[view], scale)

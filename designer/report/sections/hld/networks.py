@@ -34,7 +34,7 @@ def networks_section(design: Design, view: tuple[Block, ...] = (), *, briefly: b
         *((sentences(*said),) if (said := (*_subnets(design), *_paths(design))) else ()),
     )
     hosts = None if briefly else host_networking_section(design)
-    return Section(msg("Networks"), (*map(Paragraph, texts), *tables, *view, *filter(None, (hosts,))))
+    return Section(msg("Networks"), (*map(Paragraph, texts), *view, *tables, *filter(None, (hosts,))))
 
 
 def directory_section(design: Design) -> Section | None:

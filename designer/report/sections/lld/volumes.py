@@ -3,6 +3,7 @@
 from designer.base.texts import msg, sentences
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.report.appendices import LONG_ROWS
 from designer.report.content import Align, Cell, Column, Table, Text
 from designer.storage.capacity.logs import logs_by_volume
 from designer.storage.lookup import pool_of
@@ -13,16 +14,17 @@ _GIB_PER_UNIT_KIB = 4096
 _LEAST_UNIT_KIB = 4
 
 
-def volume_layout(design: Design) -> Table:
+def volume_layout(design: Design, *, compact: bool = True) -> Table:
     """File systems and allocation units are those with which the runbook formats the volumes."""
     logs = logs_by_volume(design)
     hosts = {lun_id: vm.node for vm in reversed(design.vms) for lun_id in vm.luns}
+    is_long = compact and len(design.luns) > LONG_ROWS
     rows = tuple(
         (
             Cell(lun.name, strong=True),
             msg("{value}\u00a0GiB", value=lun.r1.size_gib),
             *_format(design, lun),
-            "C:\\ClusterStorage\\*" if lun.csv else msg("cluster disk"),
+            f"C:\\ClusterStorage\\{'*' if is_long else lun.name}" if lun.csv else msg("cluster disk"),
             _owner(design, lun, hosts.get(lun.id)),
             ", ".join(map(design.name_of, logs.get(lun.id, ()))) or "–",
         )
@@ -37,14 +39,13 @@ def volume_layout(design: Design) -> Table:
         Column(msg("Owner")),
         Column(msg("Log volumes"), share=2),
     )
+    has_folders = any(lun.csv for lun in design.luns)
     note = sentences(
         msg("The allocation unit is Windows' default; the storage vendor's guide may ask for another."),
-        msg(
-            "* is the volume's name. Where Windows calls the folder Volume1, Volume2 and so on, rename it before "
-            "creating VMs."
-        )
-        if any(lun.csv for lun in design.luns)
+        msg("Where Windows calls a volume's folder Volume1, Volume2 and so on, rename it before creating VMs.")
+        if has_folders
         else None,
+        msg("* is the volume's name.") if has_folders and is_long else None,
     )
     shown = None if logs else -1
     return Table(msg("Volume layout"), columns[:shown], tuple(row[:shown] for row in rows), note)
