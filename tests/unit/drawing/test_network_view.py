@@ -14,10 +14,10 @@ from designer.drawing.symbols.display_state import Condition, Health
 from designer.model.design import Design
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, S2D_STRETCH, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
+from designer.report.paper import PORTRAIT
 from tests.support.cabled_designs import cabled, network_view, on_one_switch
 from tests.support.pictures import drawn, sample_designs, texts_in, words_of
 
-A4_TEXT_WIDTH = 595 - 2 * 57
 COMPACT = 16.0
 USUAL = cabled(3, ACTIVECLUSTER)
 
@@ -51,7 +51,7 @@ def test_nothing_overlaps_or_is_clipped_and_the_compact_view_is_legible_on_paper
         compact = network_view(design, least=COMPACT, translator=translator(language))
         assert_clean(compact)
         smallest = min(text.size for item in compact.items for text, _ in texts_in(item))
-        assert smallest * A4_TEXT_WIDTH / compact.bounds.width >= PAPER_TEXT
+        assert smallest * PORTRAIT.room_width / compact.bounds.width >= PAPER_TEXT
 
 
 def test_every_node_switch_route_and_network_of_the_samples_can_be_selected():
@@ -78,7 +78,7 @@ def test_a_cable_runs_from_its_switch_to_the_node():
 def test_ports_outside_the_team_are_listed_with_their_networks():
     shown = " ".join(words(network_view(cabled(1, STORAGE_REPLICA, NetworkLayout.SEPARATE_STORAGE)), "p1"))
     assert "vSwitch (SET) Management VLAN 10" in shown
-    assert "NIC3 Replication VLAN 40" in shown
+    assert "NIC3 Replication A VLAN 40" in shown
 
 
 def test_equal_nodes_are_drawn_once_and_an_oddly_cabled_one_on_its_own():
