@@ -53,7 +53,7 @@ def route_fields(design: Design, link: NetworkLink) -> tuple[FieldSpec, ...]:
         for first, first_name in switch_options(design, link.a)
         for second, second_name in switch_options(design, link.b)
     )
-    entries = (((), msg("Any switch")), *pairs)
+    entries: tuple[tuple[object, Message | str], ...] = (((), msg("Any switch")), *pairs)
     return (FieldSpec("switches", EditorKind.CHOICE, entries=entries, scope=f"{link.a} {link.b}"),) if pairs else ()
 
 
