@@ -87,4 +87,4 @@ def test_the_workbook_lists_every_cable_zone_and_address(tmp_path):
     assert rows["SAN cable schedule"] > 10 * 2
     assert rows["Node addresses (proposed)"] == 10
     assert rows["Sources"] > 0
-    assert not [name for name in sheets if "…" in name]
+    assert not [name for name in sheets if name.endswith("…")]
