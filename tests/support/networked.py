@@ -1,11 +1,17 @@
 """Designs with a network layout."""
 
+from designer.assets.loader import sample_bytes
+from designer.editing.commands.connections import Disconnect
+from designer.editing.commands.elements import RenameElement
+from designer.editing.commands.network import SetNetworkLayout
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
+from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
+from designer.persistence.codec import decode
 from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.network.layouts import layout_for
@@ -23,6 +29,16 @@ def with_two_vms(product: str, layout: str, era: Era = Era.W2025) -> Design:
     """Return 2+2 with a workload small enough to build against the mocks."""
     storage = StorageChoice(product_named(product), volumes=2)
     return build(Blueprint(2, 2, WitnessPlace.THIRD, era=era, vms=2, storage=storage, network=NetworkLayout(layout)))
+
+
+def sample_on_one_lan(name: str) -> Project:
+    """Return a sample without its switches and its second route."""
+    project = decode(sample_bytes(name), name)
+    for design in project.designs:
+        project = SetNetworkLayout(design.id, None).apply(project)
+        project = Disconnect(design.id, ("link-lan-b",)).apply(project)
+        project = RenameElement(design.id, "link-lan", "LAN").apply(project)
+    return project
 
 
 def cabling(design: Design, node_id: str) -> list[str | None]:

@@ -5,7 +5,6 @@ from designer.base.texts import Message, msg
 from designer.editing.support.lookups import in_design
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import MergeKey, refusing
-from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
@@ -18,7 +17,6 @@ class SetNetworkLayout:
 
     design_id: str
     layout: NetworkLayout | None
-    words: DefaultNames = ENGLISH_NAMES
 
     @property
     def merge_key(self) -> MergeKey:

@@ -18,7 +18,7 @@ _VLANS = range(2, 4095)
 
 
 def _add_layout(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature
-    steps.do(SetNetworkLayout(steps.design_id, suitable_layout(steps.design), steps.words))
+    steps.do(SetNetworkLayout(steps.design_id, suitable_layout(steps.design)))
     return msg("Add switches, ports and VLANs")
 
 

@@ -71,7 +71,7 @@ def test_the_new_id_is_that_of_the_element_not_of_what_it_brings() -> None:
 
 
 def test_a_removed_link_stays_removed_until_two_nodes_are_connected() -> None:
-    project = drawn("node@site-s vm", Disconnect(DESIGN, ("link-lan",)).apply(drawn(TWO_PLUS_ONE)))
+    project = drawn("node@site-s vm", Disconnect(DESIGN, ("link-lan", "link-lan-b")).apply(drawn(TWO_PLUS_ONE)))
     assert project.design(DESIGN).network_links == ()
 
     project = Connect(DESIGN, "p1", "s1").apply(project)

@@ -16,6 +16,7 @@ from designer.report.sections.failures import failures_section
 from designer.report.sections.planned_tests import planned_tests
 from designer.report.sections.registers import registers_section
 from designer.report.sections.summary import summary_section
+from tests.support.networked import sample_on_one_lan
 
 
 def plain(text: object) -> str:
@@ -42,7 +43,7 @@ def gathered(project: Project) -> Evidence:
 @pytest.fixture(scope="module")
 def replica() -> Evidence:
     """Storage Replica with an RPO target of 0, where a cut of the only LAN loses writes, and a risk entered by hand."""
-    project = sample("storage-replica")
+    project = sample_on_one_lan("storage-replica")
     entered = RegisterEntry(id="r-1", kind=RegisterKind.RISK, text="The servers arrive late.")
     return gathered(project.evolve(registers=(entered, *project.registers)))
 

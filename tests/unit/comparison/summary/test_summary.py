@@ -12,6 +12,7 @@ from designer.comparison.summary.key_rows import Topic, key_caveats, key_rows
 from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix, row
+from tests.support.networked import sample_on_one_lan
 
 
 @cache
@@ -71,7 +72,8 @@ def test_failures_with_different_effects_stay_apart():
 
 
 def test_a_race_shows_its_worse_ending():
-    (link,) = next(key for key in key_rows(compared("storage-replica")) if key.topic is Topic.LINK).answers
+    rows = key_rows(compare(sample_on_one_lan("storage-replica")))
+    (link,) = next(key for key in rows if key.topic is Topic.LINK).answers
 
     assert (str(link.text), link.tone) == ("Split-brain risk", Judgement.BAD)
     assert "data may be lost" in str(link.note)
