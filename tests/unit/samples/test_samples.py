@@ -21,8 +21,10 @@ from designer.resilience.evaluation.verdict import evaluate
 from tests.support.sample_projects import all_projects, file_of
 
 NAMES = [sample.name for sample in SAMPLES]
-USUAL = {"QU14", "NE02", "QU15"}
-"""One LAN for everything, memory sent in clear, and the time to notice a dead node: true of every sample."""
+USUAL = {"NE02", "QU15"}
+"""Memory sent in clear, and the time to notice a dead node: true of every sample."""
+WITH_NETWORKS = {"active-active", "storage-replica", "s2d-campus"}
+"""The others have one LAN for everything (QU14)."""
 
 MACHINE_PATH = re.compile(r"(?<![\w.])(?<!\w/)(?:[~.]{0,2}/\w|[A-Za-z]:[\\/]|\\\\\w|file:)")
 """How a path of one machine starts: at a root, a home, a drive, a server's share."""
@@ -34,7 +36,7 @@ EXPECTED: dict[tuple[str, str], set[str]] = {
     ("active-active", "three-plus-three"): set(),
     ("active-active", "four-plus-two"): {"QU04", "QU05"},
     ("active-active", "two-plus-two"): set(),
-    ("storage-replica", "two-plus-two"): {"SF03"},
+    ("storage-replica", "two-plus-two"): set(),
     ("s2d-campus", "one-plus-one"): {"QU18", "CL06", "ME11", "SD11"},
     ("s2d-campus", "two-plus-two"): {"QU18"},
     ("quorum", "one-plus-one-share"): {"CL06"},
@@ -96,7 +98,8 @@ def test_unknown_sample_is_refused_by_name():
 def test_findings_are_those_that_the_sample_is_there_for(name, design_id):
     found = analyse(opened(name).design(design_id))
 
-    assert {finding.rule for finding in found} == EXPECTED[name, design_id] | USUAL
+    one_lan = set() if name in WITH_NETWORKS else {"QU14"}
+    assert {finding.rule for finding in found} == EXPECTED[name, design_id] | USUAL | one_lan
 
 
 def test_every_design_of_the_samples_is_judged_here():
