@@ -117,7 +117,7 @@ def _heading(section: Section | None, translator: Translator) -> str:
 
 def _titles(caption: str, section: Section | None, number: int | None, translator: Translator) -> tuple[str, ...]:
     """Return names for a table's sheet, the most telling first. The last one is always short enough."""
-    titles = (caption, re.split(r"[:,;]\s|\s\(", caption)[0], translator.render(section.title) if section else caption)
+    titles = (caption, caption.partition(": ")[0], translator.render(section.title) if section else caption)
     fallback = translator.render(msg("Table"))
     return (*titles, fallback) if number is None else tuple(f"{number} {title}" for title in (*titles, fallback))
 
