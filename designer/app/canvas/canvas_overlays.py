@@ -56,7 +56,7 @@ class CanvasOverlays(QObject):
         self.tip = Tip(view.viewport())
         self.align_bar = AlignBar(context, actions, view.viewport())
         self.layer_notice = LayerNotice(controller.layers, context, view.viewport())
-        self.view_switch = ViewSwitch(context, actions, view.viewport())
+        self.view_switch = ViewSwitch(context, actions, view)
         self._flash_timer = QTimer(self)
         self._flash_timer.setSingleShot(True)
         self._flash_timer.setInterval(_FLASH_MS)
@@ -170,7 +170,7 @@ class CanvasOverlays(QObject):
         design = self._controller.design
         if design is None:
             return
-        yield self.view_switch.geometry()
+        yield self.view_switch.geometry().translated(-self._view.viewport().pos())
         for element_id in bounds.places(design):
             if (item := self._symbol_of(element_id)) is not None:
                 box = item.outline.bounds()

@@ -1,6 +1,7 @@
 """Composes the diagram of the current variant, or of a tool's preview, with finding badges and layer visibility."""
 
 from dataclasses import replace
+from functools import partial
 
 from PySide6.QtCore import QObject, Signal
 
@@ -25,8 +26,8 @@ from designer.editing.undo.command import Command
 from designer.model.design import Design
 from designer.model.project import Project
 
-_COMPACT_BELOW = 1000
-"""The width of the canvas, in pixels, below which the network and storage views are compact."""
+_COMPACT_BELOW = 0.95
+"""The network and storage views are compact if their full form would fit the canvas's width only below this scale."""
 _SWITCH_ROOM = 24.0
 
 
@@ -48,6 +49,7 @@ class DrawnVariant(QObject):
         """Fast path for drags in large diagrams: the command with a zero offset, and the scene that it shifts."""
         self._proposed: Command | None = None
         self._least_text = 0.0
+        self._full_width = 0.0
         self.shown_view = View.OVERVIEW
         view.settled.connect(self._compose_for_scale)
         view.scale_changed.connect(self._follow_zoom)
@@ -171,7 +173,7 @@ class DrawnVariant(QObject):
         """Return the least text size. Outside the overview it changes the layout, so it does not follow the zoom."""
         if self.is_overview:
             return least_text_at(self._view.current_scale)
-        return LARGEST_TEXT if self._view.viewport().width() < _COMPACT_BELOW else 0.0
+        return LARGEST_TEXT if self._view.viewport().width() < _COMPACT_BELOW * self._full_width else 0.0
 
     def _follow_zoom(self) -> None:
         if not (self._view.canvas.is_hasty and self._view.canvas.keeps_pixels):  # a large one waits for a rest
@@ -191,9 +193,11 @@ class DrawnVariant(QObject):
         """Return the scene without finding badges, cached per design."""
         if self._plain is None or self._plain[0] is not design:
             lettering = self._context.lettering
-            options = PictureOptions(least_text=self._least_text)
-            scene = compose_view(design, self.shown_view, lettering.ruler, lettering.translator, options=options)
-            self._plain = design, scene
+            draw = partial(compose_view, design, self.shown_view, lettering.ruler, lettering.translator)
+            if not self.is_overview:
+                self._full_width = draw().bounds.width
+                self._least_text = self._wanted_text()
+            self._plain = design, draw(options=PictureOptions(least_text=self._least_text))
         return self._plain[1]
 
     def _drag_large(self, command: MoveElements | MoveIntoSite) -> bool:

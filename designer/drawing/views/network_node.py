@@ -8,13 +8,13 @@ from functools import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
-from designer.drawing.graphics.geometry import Point, Rect, around, polyline
+from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style, baseline
 from designer.drawing.graphics.marks import Mark, card, line
 from designer.drawing.graphics.scene import SceneItem
 from designer.drawing.symbols.link import cross
-from designer.drawing.views.frame import DIM, NAME, PLAIN, Frame, NodeSet
+from designer.drawing.views.frame import DIM, NAME, PLAIN, RADIUS, Frame, NodeSet
 from designer.model.link import Network
 from designer.model.node import Node
 from designer.model.switch import Port, Teaming
@@ -99,7 +99,8 @@ class NodeCard:
         if self.frame.is_down(self.nodes.first.id):
             marks += cross(Point(box.right - 16, box.bottom - 27))
         item = self.frame.node_item(self.nodes, rect, marks)
-        return replace(item, bounds=around((item.bounds, *(tab.grown(1) for _, tab in self.tabs(rect)))))
+        with_tabs = around((rect, *(tab.grown(1) for _, tab in self.tabs(rect))))
+        return replace(item, bounds=item.bounds.united(with_tabs), outline=rounded_rectangle(with_tabs, RADIUS))
 
     def _team(self, box: Rect) -> Iterator[Mark]:
         if not self.nodes.first.team:

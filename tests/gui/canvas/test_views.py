@@ -99,3 +99,12 @@ def test_copy_and_export_take_the_view_that_is_shown(window: MainWindow, qtbot: 
 
     assert b"Fabric A" in QApplication.clipboard().mimeData().data("image/svg+xml").data()
     assert "Fabric A" in target.read_text(encoding="utf-8")
+
+
+def test_a_narrow_canvas_draws_equal_nodes_once(window: MainWindow, qtbot: QtBot) -> None:
+    window.resize(1900, 900)
+    qtbot.waitUntil(lambda: "P2" in words_of(window.canvas.picture))
+
+    window.resize(1024, 640)
+
+    qtbot.waitUntil(lambda: "P1, P2" in words_of(window.canvas.picture))
