@@ -287,13 +287,24 @@ def _label(path: str) -> Message | str:
 def _with_value(owner: Frozen, path: str, value: Value, what: Message | str) -> Any:  # noqa: ANN401 - the owner's own type
     """Return ``owner`` with the field at the path replaced."""
     try:
-        return _replaced(owner, path.split("."), value, what)
+        after = _replaced(owner, path.split("."), value, what)
     except ValueError as error:
         misfit = field_error_of(error)
         if misfit is None:
             raise
         message = msg("{what}: {field} {problem}.", what=what, field=_label(path), problem=misfit.problem)
         raise refusal("value-refused", message) from error
+    is_recabled = path.startswith("ports") or path.endswith(".port")
+    return _at_port_speeds(after) if is_recabled and isinstance(after, Node) else after
+
+
+def _at_port_speeds(node: Node) -> Node:
+    """Give each adapter the speed of the slowest port that can carry it, since migration times read the adapter's."""
+    nics = (
+        nic.evolve(rate_mbit=min((port.rate_mbit for port in node.ports_of(nic)), default=nic.rate_mbit))
+        for nic in node.nics
+    )
+    return node.evolve(nics=tuple(nics))
 
 
 def replaced(element: Element, path: str, value: Value, what: Message | str) -> Element:

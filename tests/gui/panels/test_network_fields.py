@@ -109,6 +109,14 @@ def test_nodes_are_recabled_together_only_within_a_site(inspector, controller):
     assert _paths(inspector).isdisjoint({"ports.1.switch", "wwpns"})
 
 
+def test_adapters_run_at_the_speed_of_their_slowest_port(inspector, controller):
+    controller.select(("p1",))
+
+    _type(inspector, "ports.0.rate_mbit", "10 Gbit/s")
+
+    assert {nic.rate_mbit for nic in controller.design.node("p1").nics} == {10_000}
+
+
 def test_an_empty_address_shows_the_proposal_of_its_node(inspector, controller):
     for node, address in (("p1", "10.0.10.11"), ("p2", "10.0.10.12")):
         controller.select((node,))
