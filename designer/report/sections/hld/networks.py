@@ -27,7 +27,7 @@ def networks_section(design: Design, view: tuple[Block, ...] = (), *, briefly: b
     Unless ``briefly``, host networking is included, and the subnets are left to the address plan.
     """
     tables = network_tables(design, with_subnets=briefly)
-    if not tables:
+    if not tables and not design.switches:
         return None
     texts = (
         sentences(*_switching(design)),

@@ -59,7 +59,8 @@ def infrastructure_section(studied: AnalysedDesign, *, briefly: bool = False, wi
 
 def network_tables(design: Design, *, with_subnets: bool = True) -> tuple[Table, ...]:
     """The cluster networks and the inter-site IP links with their firewall ports, where the design has any."""
-    networks = (_networks(design, with_subnets=with_subnets),) if design.networks else ()
+    is_listed = design.networks and (with_subnets or not design.switches)  # else with the hosts' adapters
+    networks = (_networks(design, with_subnets=with_subnets),) if is_listed else ()
     return (*networks, _network_links(design), _ports(design)) if design.network_links else networks
 
 

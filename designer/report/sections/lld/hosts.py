@@ -7,8 +7,8 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text, rate_text
 from designer.model.design import Design
 from designer.model.link import Network, Rdma
-from designer.model.node import Nic, Node
 from designer.model.switch import Teaming
+from designer.planning.network.hosts import HostAdapter, HostNetwork, cluster_role, host_networks
 from designer.planning.network.qos import QOS_SOURCE, Traffic, traffic_classes
 from designer.report.citations import citations
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
@@ -26,22 +26,23 @@ _TRAFFIC = {
     Traffic.SMB_DIRECT: "SMB Direct",
     Traffic.DEFAULT: msg("All other traffic"),
 }
+_CLUSTER_USE = {0: "None", 1: "Cluster", 3: "ClusterAndClient"}
+"""Windows' names for the values of a cluster network's ``Role``."""
 _Facts = tuple[tuple[Text, Text], ...]
 
 
 def host_networking_section(design: Design) -> Section | None:
     """One description for all nodes that are configured alike; None if no node has ports."""
     alike: defaultdict[tuple[_Facts, tuple[Row, ...]], list[str]] = defaultdict(list)
-    for node in design.nodes:
-        if node.ports:
-            alike[tuple(_team(node)), tuple(_adapter(design, node, nic) for nic in node.nics)].append(node.id)
+    for host in host_networks(design):
+        alike[tuple(_team(host)), tuple(map(_adapter, host.adapters))].append(host.node.id)
     columns = (
-        Column(msg("Network")),
-        Column(msg("Adapter"), share=3),
+        Column(msg("Adapter"), share=2),
+        Column(msg("Type"), share=2),
         Column("VLAN", Align.RIGHT),
         Column("MTU", Align.RIGHT),
         Column("RDMA"),
-        Column(msg("Default gateway")),
+        Column(msg("Cluster use")),
     )
     blocks: list[Block] = []
     for (team, adapters), nodes in alike.items():
@@ -51,7 +52,8 @@ def host_networking_section(design: Design) -> Section | None:
     return Section(msg("Host networking"), (*blocks, _qos(design))) if blocks else None
 
 
-def _team(node: Node) -> Iterator[tuple[Text, Text]]:
+def _team(host: HostNetwork) -> Iterator[tuple[Text, Text]]:
+    node = host.node
     cards: defaultdict[tuple[int, int], list[str]] = defaultdict(list)
     for port in node.ports:
         cards[port.card, port.rate_mbit].append(port.name)
@@ -63,22 +65,22 @@ def _team(node: Node) -> Iterator[tuple[Text, Text]]:
     if not node.team:
         return
     members = ", ".join(port.name for port in node.team)
-    yield msg("Team"), msg("{ports}: {method}, switch-independent", ports=members, method=_TEAMING[node.teaming])
-    if node.teaming is Teaming.SET and min(port.rate_mbit for port in node.team) >= _FAST_MBIT:
+    yield msg("Team"), msg("{ports}: {method}, switch-independent", ports=members, method=_TEAMING[host.teaming])
+    if host.teaming is Teaming.SET and min(port.rate_mbit for port in node.team) >= _FAST_MBIT:
         yield msg("Load balancing"), sentences(msg("{value}", value="Hyper-V Port"), *citations((QOS_SOURCE,)))
     yield msg("Virtual switch"), node.virtual_switch or "–"
 
 
-def _adapter(design: Design, node: Node, nic: Nic) -> Row:
-    network = next(network for network in design.networks if network.id == nic.network)
-    if any(port.name == nic.port for port in node.team):
-        kind = msg("virtual, on the team, mapped to {port}", port=nic.port)
-    elif node.ports_of(nic) == node.team:
-        kind = msg("virtual, on the team")
+def _adapter(adapter: HostAdapter) -> Row:
+    network = adapter.network
+    if not adapter.is_virtual:
+        kind = msg("{value} ({origin})", value=msg("physical port {port}", port=adapter.port), origin=network.name)
+    elif adapter.port:
+        kind = msg("virtual, on the team, mapped to {port}", port=adapter.port)
     else:
-        kind = msg("physical port {port}", port=nic.port)
-    gateway = msg("yes") if network.gateway else msg("no")
-    return Cell(network.name, strong=True), kind, vlan_text(network), str(network.mtu), RDMA[network.rdma], gateway
+        kind = msg("virtual, on the team")
+    rdma, use = RDMA[network.rdma if adapter.has_rdma else Rdma.NONE], _CLUSTER_USE[cluster_role(network)]
+    return Cell(adapter.alias, strong=True), kind, vlan_text(network), str(network.mtu), rdma, use
 
 
 def vlan_text(network: Network) -> Text:
