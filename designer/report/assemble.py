@@ -192,7 +192,9 @@ def _storage(evidence: Evidence, *, briefly: bool, compact: bool) -> Block:
     design = evidence.chosen.design
     section = storage_section(evidence.chosen, briefly=briefly)
     view = (view_figure(evidence, View.STORAGE),) if design.luns and design.nodes else ()
-    details = () if briefly else (volume_layout(design, compact=compact), *san_sections(design, compact=compact))
+    details: tuple[Block, ...] = (
+        () if briefly else (volume_layout(design, compact=compact), *san_sections(design, compact=compact))
+    )
     return replace(section, blocks=(*section.blocks, *view, *details))
 
 

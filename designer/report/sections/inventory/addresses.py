@@ -30,7 +30,7 @@ def addresses_section(studied: AnalysedDesign, *, by_hand: bool = False, compact
         return None
     plan = address_plan(design)
     blocks: list[Block] = []
-    has_proposals = any(planned.is_proposed for planned in (*plan.subnets.values(), *plan.addresses.values()))
+    has_proposals = any(planned.is_proposed for found in (plan.subnets, plan.addresses) for planned in found.values())
     if has_proposals and not by_hand:
         intro = sentences(
             msg("What is marked as proposed has not been assigned yet."),

@@ -74,7 +74,11 @@ def node_records_section(studied: AnalysedDesign) -> Section:
         records = tuple(_shared_record(record, names) for record, names in alike.items())
     else:
         records = tuple(
-            Section(node.name, (Facts((*_record(design, node), *_load(design, node))),)) for node in design.nodes
+            Section(
+                node.name,
+                (Facts(((msg("Site"), design.name_of(node.site)), *_record(design, node), *_load(design, node))),),
+            )
+            for node in design.nodes
         )
     intro = Paragraph(msg("The following records give the designed configuration of each node."))
     return Section(msg("Node configuration"), (intro, *records))
@@ -394,7 +398,6 @@ def _record(design: Design, node: Node) -> _Record:
     )
     drives = msg("{n} × {rate}", n=node.drives, rate=msg("{value}\u00a0GiB", value=node.drive_gib))
     return (
-        (msg("Site"), design.name_of(node.site)),
         (
             msg("Operating system"),
             msg("{system}, {edition}", system=facts(node.os).label, edition=EDITION[node.edition]),

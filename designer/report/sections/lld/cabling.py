@@ -12,7 +12,7 @@ from designer.planning.network.switch_ports import PortNeeds, number_ranges, swi
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.row_grouping import name_ranges
 
-_MOST_LISTED = 24
+_MOST_LISTED = 16
 """A printed schedule with more cables has a row for each series."""
 _WWPN_WIDTH = 112.0
 _SERIES = msg(

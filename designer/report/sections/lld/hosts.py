@@ -16,12 +16,12 @@ from designer.report.row_grouping import name_ranges
 from designer.report.terms import RDMA
 
 _FAST_MBIT = 10_000
-_TEAMING = {
+_TEAMING: dict[Teaming, Text] = {
     Teaming.SET: "Switch Embedded Teaming (SET)",
     Teaming.LBFO: "NIC Teaming (LBFO)",
     Teaming.VENDOR: msg("the adapter vendor's teaming software"),
 }
-_TRAFFIC = {
+_TRAFFIC: dict[Traffic, Text] = {
     Traffic.CLUSTER: msg("Cluster heartbeat"),
     Traffic.SMB_DIRECT: "SMB Direct",
     Traffic.DEFAULT: msg("All other traffic"),

@@ -12,7 +12,7 @@ from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, 
 from designer.report.row_grouping import name_ranges
 from designer.resilience.evaluation.name_lists import named
 
-_MOST_LISTED = 16
+_MOST_LISTED = 8
 _POLICIES = {ArrayFamily.FLASHARRAY: ("Round Robin", "S241"), ArrayFamily.ONTAP: ("Round Robin with Subset", "S242")}
 """The MPIO load-balancing policies that vendors publish, with their sources."""
 

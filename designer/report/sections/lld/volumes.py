@@ -25,11 +25,15 @@ def volume_layout(design: Design, *, compact: bool = True) -> Table:
             msg("{value}\u00a0GiB", value=lun.r1.size_gib),
             *_format(design, lun),
             f"C:\\ClusterStorage\\{'*' if is_long else lun.name}" if lun.csv else msg("cluster disk"),
-            _owner(design, lun, hosts.get(lun.id)),
+            msg("its VM's node")
+            if is_long and not lun.csv and lun.id in hosts
+            else _owner(design, lun, hosts.get(lun.id)),
             ", ".join(map(design.name_of, logs.get(lun.id, ()))) or "–",
         )
         for lun in design.luns
     )
+    if is_long and len({row[1:] for row in rows}) == 1:
+        rows = ((Cell(msg("Every volume"), strong=True), *rows[0][1:]),)
     columns = (
         Column(msg("Volume"), share=2),
         Column(msg("Size"), Align.RIGHT),
