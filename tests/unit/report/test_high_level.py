@@ -115,7 +115,7 @@ def test_the_summary_fills_one_page_and_loses_no_text(paper: Paper, words: int):
         pages = [page.get_textpage().get_text_range() for page in pdf]
 
     (summary,) = (page for page in pages if "RPO in the worst" in page)
-    assert all(part in summary for part in ("Management summary", "at a glance", "Key risks", "Decision requested"))
+    assert all(part in summary for part in ("Management summary", "Key risks", "Decision requested"))
     assert all(any(end in page for page in pages) for end in ("need-end", "ask-end"))
 
 

@@ -1,6 +1,5 @@
 """The document says only what holds for its design, and marks what is assumed."""
 
-from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -13,13 +12,13 @@ from designer.model.defaults.names import at_site_text, mediator_text
 from designer.persistence.codec import decode
 from designer.report.content import Block, Cell, Figure, Table, texts_in, walk
 from designer.report.evidence import Evidence, gather
-from designer.report.paper import sheets_of
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.availability import availability_section
 from designer.report.sections.capacity import capacity_section
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.requirements import requirements_table
 from designer.report.sections.summary import summary_section
+from tests.support.networked import sample_on_one_lan
 
 
 @cache
@@ -36,7 +35,7 @@ def text_of(block: Block) -> str:
 
 
 def test_the_split_brain_of_storage_replica_is_admitted_and_marked_as_assumed():
-    replica = sample("storage-replica")
+    replica = gather(sample_on_one_lan("storage-replica"), ENGLISH, BundledRuler())
 
     assert "a brief split brain is possible" in text_of(architecture_section(replica.chosen))
     assert "are lost. This is assumed" in text_of(summary_section(replica, ()))
@@ -83,9 +82,5 @@ def test_default_names_read_as_words_inside_a_sentence():
     assert [plain(mediator_text(name)) for name in ("Mediator", "Pure1")] == ["the mediator", "Pure1"]
 
 
-def test_on_a_small_page_the_summary_gives_up_its_diagram():
-    usual = sample("active-active")
-    small = replace(usual, sheet=replace(sheets_of(usual.project.document.template.paper)[0], height=560.0))
-
-    assert any(isinstance(block, Figure) for block in summary_section(usual, ()).blocks)
-    assert not any(isinstance(block, Figure) for block in summary_section(small, ()).blocks)
+def test_the_summary_leaves_the_diagram_to_the_architecture_chapter():
+    assert not any(isinstance(block, Figure) for block in summary_section(sample("active-active"), ()).blocks)
