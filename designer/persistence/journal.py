@@ -2,11 +2,13 @@
 
 Each open project has one journal, an append-only file of records. A record is a full snapshot of the project on one
 line, preceded by its length and SHA-256 digest. The last intact record is used, so a torn write loses only that write.
+Only the first record holds the document's images; when they change, the file is replaced.
 """
 
 import hashlib
 import json
 import os
+from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
 from typing import BinaryIO
@@ -14,6 +16,7 @@ from typing import BinaryIO
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.model.project import Project
+from designer.model.project_data.authoring import StoredImage
 from designer.persistence.codec import MAX_BYTES, decode, encode, encode_on_one_line
 from designer.persistence.files import write_atomically
 from designer.persistence.process_lock import is_present
@@ -31,6 +34,7 @@ _MAGIC = b"geocluster-journal 1 "
 _RECORDS_KEPT = 8
 _DIGEST_LENGTH = 64
 _HEAD_MAX = 4096
+_HAS_IMAGES = b'"images":[{'
 
 
 @record
@@ -73,32 +77,36 @@ class Journal:
         self._base = ""
         self._records = 0
         self._last = b""
+        self._images: tuple[StoredImage, ...] = ()
 
     def write(self, project: Project, *, base: str = "") -> None:
         """Append a snapshot; ``base`` is the digest of the project file as last loaded or saved.
 
         Raises ``OSError``; earlier records remain intact.
         """
-        if base != self._base:  # the base is in the header, so the file must be rewritten
-            self._base, self._records, self._last = base, 0, b""
-        body = encode_on_one_line(project)
+        images = project.document.images
+        if (base, images) != (self._base, self._images):  # both are at the start, so the file must be rewritten
+            self._base, self._images, self._records, self._last = base, images, 0, b""
+        body = encode_on_one_line(_with_images(project, ()))
         if body == self._last and self.path.exists():
             return
-        record = _record(body)
-        head = _head(self._origin, self._run, base)
+
+        def beginning() -> bytes:
+            return _head(self._origin, self._run, base) + _record(encode_on_one_line(project) if images else body)
+
         # After a failed write the end of the journal is unknown, so the next write replaces the file.
         records, self._records = self._records, 0
         # Append before compacting: fsync on a slow disk can take many seconds, and the record must already be in the
         # journal if the process is killed meanwhile.
         if not self.path.exists():
             self.path.parent.mkdir(parents=True, exist_ok=True)
-            self._append(head + record)
+            self._append(beginning())
             records = 1
         elif records:
-            self._append(record)
+            self._append(_record(body))
             records += 1
         if not 0 < records <= _RECORDS_KEPT:
-            write_atomically(head + record, self.path)
+            write_atomically(beginning(), self.path)
             records = 1
         self._records = records
         self._last = body
@@ -159,13 +167,15 @@ def read_journal(path: Path) -> Recoverable | None:
         written_at = path.stat().st_mtime
         with path.open("rb") as file:
             origin, run, base = _read_head(file)
-            body = _last_body(file)
+            bodies = list(_bodies(file))
     except (OSError, ValueError):
         return None
-    if body is None:
+    if not bodies:
         return None
     try:
-        project = decode(body, path.name)
+        project = decode(bodies[-1], path.name)
+        if len(bodies) > 1 and _HAS_IMAGES in bodies[0]:
+            project = _with_images(project, decode(bodies[0], path.name).document.images)
     except DesignerError:
         return None
     return Recoverable(path, origin, project, written_at, run, base)
@@ -174,6 +184,11 @@ def read_journal(path: Path) -> Recoverable | None:
 def discard(path: Path) -> None:
     """Delete a journal if it exists."""
     with_retries(partial(path.unlink, missing_ok=True))
+
+
+def _with_images(project: Project, images: tuple[StoredImage, ...]) -> Project:
+    details = project.document
+    return project if details.images == images else project.evolve(document=details.evolve(images=images))
 
 
 def _head(origin: Path | None, run: str, base: str) -> bytes:
@@ -196,17 +211,16 @@ def _read_head(file: BinaryIO) -> tuple[Path | None, str, str]:
     return Path(place) if place else None, run, base
 
 
-def _last_body(file: BinaryIO) -> bytes | None:
-    """Return the body of the last record before the end of the file or the first corrupt record."""
-    last: bytes | None = None
+def _bodies(file: BinaryIO) -> Iterator[bytes]:
+    """Yield the body of each record up to the end of the file or the first corrupt record."""
     while True:
         length_text, _, digest = file.readline(_DIGEST_LENGTH + 24).rstrip(b"\n").partition(b" ")
         if not length_text.isdigit() or len(digest) != _DIGEST_LENGTH or int(length_text) > MAX_BYTES:
-            return last
+            return
         body = file.read(int(length_text))
         if hashlib.sha256(body).hexdigest().encode() != digest or file.read(1) != b"\n":
-            return last
-        last = body
+            return
+        yield body
 
 
 def _has_unsaved_work(recoverable: Recoverable) -> bool:

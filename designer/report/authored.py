@@ -18,7 +18,7 @@ def authored_chapter(
     The architect's text opens the chapter, and its headed sections close it. In the summary all of it comes last.
     """
     text = details.text_of(key)
-    written = _parsed(translator.render(text.markdown))
+    written = _parsed(translator.render(text.markdown), details)
     blocks = pruned(tuple(block for block in generated if block is not None))
     first = next((block for block in walk(blocks) if isinstance(block, Section)), None)
     if first is None:
@@ -31,12 +31,12 @@ def authored_chapter(
     return () if is_empty and not written else blocks
 
 
-def _parsed(markdown: str) -> tuple[Block, ...]:
+def _parsed(markdown: str, details: DocumentDetails) -> tuple[Block, ...]:
     if not markdown.strip():
         return ()
     from designer.report.markdown import blocks_of  # noqa: PLC0415 - most chapters have no text
 
-    return blocks_of(markdown)
+    return blocks_of(markdown, details.images)
 
 
 def _replaced(blocks: tuple[Block, ...], old: Section, new: Section) -> tuple[Block, ...]:

@@ -1,51 +1,25 @@
 """The template's colours and logo, prepared for any output format."""
 
 import base64
-import io
 
 from designer.base.errors import ReportFailed
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.project_data.authoring import MAX_LOGO_BYTES, Template
+from designer.report.images import Bitmap, decoded
 
 TEXT_CONTRAST = 4.5
 """WCAG 2's minimum contrast ratio for normal text."""
 _MAX_LOGO_PIXELS = 16_000_000
 
 
-@record
-class Logo:
-    """A PNG or JPEG file and its size in pixels."""
-
-    data: bytes
-    width: int
-    height: int
-
-    def fitted(self, width: float, height: float) -> tuple[float, float]:
-        """Return the largest size within a box that keeps the proportions."""
-        scale = min(width / self.width, height / self.height)
-        return self.width * scale, self.height * scale
-
-
-def read_logo(data: bytes) -> Logo:
+def read_logo(data: bytes) -> Bitmap:
     """Check an image file; raises ``ReportFailed`` if it is too large, damaged, or neither PNG nor JPEG."""
-    from PIL import Image  # noqa: PLC0415 - only branded documents need it
-
     if len(data) > MAX_LOGO_BYTES:
         raise logo_too_large()
-    try:
-        with Image.open(io.BytesIO(data), formats=("PNG", "JPEG")) as image:
-            if image.width * image.height > _MAX_LOGO_PIXELS:
-                raise logo_too_large()
-            image.load()
-            return Logo(data, image.width, image.height)
-    except Image.DecompressionBombError as error:
-        raise logo_too_large() from error
-    except (OSError, ValueError, SyntaxError) as error:
-        raise _unreadable() from error
+    return Bitmap(data, *decoded(data, _MAX_LOGO_PIXELS, logo_too_large, _unreadable).size)
 
 
-def logo_of(template: Template) -> Logo | None:
+def logo_of(template: Template) -> Bitmap | None:
     """Return the template's logo, if it has one; raises ``ReportFailed`` for a damaged one."""
     if not template.logo:
         return None

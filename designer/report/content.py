@@ -12,6 +12,7 @@ from designer.base.record import record
 from designer.base.texts import Message
 from designer.drawing.graphics.scene import Scene
 from designer.model.project_data.authoring import Template
+from designer.report.images import Bitmap
 
 Text = str | Message
 _UNBRANDED = Template()
@@ -184,6 +185,15 @@ class Figure:
 
 
 @record
+class Illustration:
+    """An image of the architect's, numbered with the figures."""
+
+    bitmap: Bitmap
+    caption: Text
+    alt: Text
+
+
+@record
 class Frame:
     """One storyboard frame: diagram, time, events and explanation.
 
@@ -316,6 +326,7 @@ Block = (
     | Table
     | Facts
     | Figure
+    | Illustration
     | Storyboard
     | Prose
     | NestedList
@@ -461,7 +472,7 @@ def _texts_of_block(block: Block) -> Iterator[Text]:  # noqa: C901, PLR0912 - on
         case Facts():
             for name, value in block.items:
                 yield from (name, value.text if isinstance(value, Cell) else value)
-        case Figure():
+        case Figure() | Illustration():
             yield from (block.caption, block.alt)
         case Storyboard():
             yield block.caption

@@ -1,6 +1,6 @@
 """Convert the architect's Markdown (CommonMark with tables) to content blocks.
 
-Raw HTML stays text, an image is replaced by its description, and nothing is ever fetched.
+Raw HTML stays text, images come from the project, and nothing is ever fetched.
 """
 
 from collections.abc import Iterator, Sequence
@@ -9,10 +9,14 @@ from dataclasses import replace
 from markdown_it import MarkdownIt
 from markdown_it.tree import SyntaxTreeNode as Node
 
+from designer.base.texts import msg
+from designer.model.project_data.authoring import StoredImage
 from designer.report.content import (
     Align,
     Block,
+    Callout,
     Code,
+    Illustration,
     ListEntry,
     NestedList,
     PlainTable,
@@ -20,39 +24,79 @@ from designer.report.content import (
     Section,
     Span,
     Spans,
+    Tone,
     plain_text,
 )
+from designer.report.images import Bitmap, bitmap_of
 
 _SCHEMES = ("http://", "https://", "mailto:")
 _ALIGNS = {"text-align:right": Align.RIGHT, "text-align:center": Align.CENTRE}
 _LISTS = ("bullet_list", "ordered_list")
 _MAX_NESTING = 60
 _LONGEST_HEADING = 200
+_LONGEST_NAME, _LONGEST_CAPTION = 80, 300
 _PLAIN = Span("")
 
 
-def blocks_of(markdown: str) -> tuple[Block, ...]:
+def blocks_of(markdown: str, images: Sequence[StoredImage] = ()) -> tuple[Block, ...]:
     """Return the text before the first heading, then a section for each heading; lower headings nest in it."""
-    parser = MarkdownIt("commonmark", {"html": False, "maxNesting": _MAX_NESTING}).enable("table")
     try:
-        return _sections(Node(parser.parse(markdown)).children)
+        return _sections(_tree(markdown).children, images)
     except RecursionError:  # emphasis nested hundreds deep
         return (Prose((Span(markdown),)),)
 
 
-def _sections(nodes: Sequence[Node]) -> tuple[Block, ...]:
+def missing_images(markdown: str, images: Sequence[StoredImage]) -> tuple[str, ...]:
+    """Return the names and addresses of the images that are printed as placeholders."""
+    try:
+        names = dict.fromkeys(str(node.attrs["src"]) for node in _image_nodes(_tree(markdown)))
+    except RecursionError:
+        return ()
+    return tuple(_shortened(name) for name in names if _bitmap(name, images) is None)
+
+
+def _tree(markdown: str) -> Node:
+    parser = MarkdownIt("commonmark", {"html": False, "maxNesting": _MAX_NESTING}).enable("table")
+    return Node(parser.parse(markdown))
+
+
+def _image_nodes(parent: Node) -> Iterator[Node]:
+    return (node for node in parent.walk() if node.type == "image")
+
+
+def _bitmap(name: str, images: Sequence[StoredImage]) -> Bitmap | None:
+    return next((bitmap_of(image) for image in images if image.name == name), None)
+
+
+def _shortened(text: str, most: int = _LONGEST_NAME) -> str:
+    return text if len(text) <= most else text[:most] + "…"
+
+
+def _illustrations(parent: Node, images: Sequence[StoredImage]) -> Iterator[Block]:
+    """Yield a figure or a placeholder for each image. Its title, or else its caption, is the alternative text."""
+    for node in _image_nodes(parent):
+        name, caption = str(node.attrs["src"]), _shortened(plain_text(_spans(node)).strip(), _LONGEST_CAPTION)
+        if bitmap := _bitmap(name, images):
+            yield Illustration(bitmap, caption, str(node.attrs.get("title", "")) or caption or msg("Image"))
+        else:
+            problem = msg("The image “{name}” is not in the project or is damaged.", name=_shortened(name))
+            yield Callout(title=caption or msg("Image"), text=problem, tone=Tone.CAUTION)
+
+
+def _sections(nodes: Sequence[Node], images: Sequence[StoredImage]) -> tuple[Block, ...]:
     found: list[Block] = []
     at = 0
     while at < len(nodes):
         node = nodes[at]
         at += 1
         if not _is_heading(node):
-            found += _blocks(node)
+            found += (*_blocks(node), *_illustrations(node, images))
             continue
         start = at
         while at < len(nodes) and not (_is_heading(nodes[at]) and nodes[at].tag <= node.tag):
             at += 1
-        title, inside = plain_text(_spans(node)).strip(), _sections(nodes[start:at])
+        title = plain_text(_spans(node)).strip()
+        inside = (*_illustrations(node, images), *_sections(nodes[start:at], images))
         found += [Section(title, inside)] if title else inside
     return tuple(found)
 
@@ -64,7 +108,7 @@ def _is_heading(node: Node) -> bool:
 
 def _blocks(node: Node) -> Iterator[Block]:
     match node.type:
-        case "paragraph" | "heading" if spans := _spans(node):
+        case "paragraph" | "heading" if plain_text(spans := _spans(node)).strip():
             yield Prose(spans)
         case "fence" | "code_block" if node.content.strip():
             yield Code(node.content.rstrip("\n").expandtabs(4))
@@ -127,6 +171,8 @@ def _styled(parent: Node, style: Span) -> Iterator[Span]:
                 yield replace(style, text=node.content, code=True)
             case "softbreak" | "hardbreak":
                 yield replace(style, text=" " if node.type == "softbreak" else "\n")
+            case "image":  # printed after the block
+                pass
             case "strong":
                 yield from _styled(node, replace(style, bold=True))
             case "em":

@@ -11,6 +11,7 @@ from designer.comparison.compare import compare
 from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.report.markdown import missing_images
 from designer.report.outline import chapter_title, omitted_chapters, ordered_chapters
 from designer.report.profile import Profile
 from designer.report.user_texts import own_texts
@@ -67,6 +68,8 @@ def _placeholders(project: Project, profile: Profile) -> Iterator[Message]:
             continue
         if text.is_own and not text.markdown.strip():
             yield msg("The chapter “{title}” has no text and is left out.", title=title)
+        for name in missing_images(text.markdown, details.images):
+            yield msg("Missing image in the chapter “{title}”: {name}", title=title, name=name)
         for excerpt in _excerpts(f"{text.title}\n{text.markdown}"):
             yield msg("Placeholder in the chapter “{title}”: {excerpt}", title=title, excerpt=excerpt)
     others = own_texts(project.evolve(document=details.evolve(chapters=())))

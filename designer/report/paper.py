@@ -7,6 +7,7 @@ from designer.model.project_data.authoring import Paper
 
 A4_WIDTH, A4_HEIGHT = 595.276, 841.89
 LETTER_WIDTH, LETTER_HEIGHT = 612.0, 792.0
+IMAGE_SHARE = 0.7
 
 
 @record
@@ -28,6 +29,11 @@ class Sheet:
     def room_height(self) -> float:
         """The height of the text area."""
         return self.height - self.top - self.bottom
+
+    @property
+    def image_height(self) -> float:
+        """The most that an image takes, which leaves room for a heading and the caption."""
+        return IMAGE_SHARE * self.room_height
 
 
 PORTRAIT = Sheet(A4_WIDTH, A4_HEIGHT, side=60, top=82, bottom=66)

@@ -4,15 +4,16 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import MergeKey, refusing
 from designer.model.project import Project
-from designer.model.project_data.authoring import ChapterText, Outline
+from designer.model.project_data.authoring import ChapterText, Outline, StoredImage
 
 
 @record
 class SetChapterText:
-    """Set the Markdown of a chapter."""
+    """Set the Markdown of a chapter. Those of ``images`` that it names are stored, and unused ones dropped."""
 
     chapter: str
     markdown: str
+    images: tuple[StoredImage, ...] = ()
 
     @property
     def merge_key(self) -> MergeKey:
@@ -24,7 +25,8 @@ class SetChapterText:
     @refusing
     def apply(self, project: Project) -> Project:
         details = project.document
-        return project.evolve(document=details.with_text(details.text_of(self.chapter).evolve(markdown=self.markdown)))
+        text = details.text_of(self.chapter).evolve(markdown=self.markdown)
+        return project.evolve(document=details.with_text(text).with_used_images(self.images))
 
 
 @record
@@ -46,7 +48,8 @@ class ArrangeChapters:
 
     @refusing
     def apply(self, project: Project) -> Project:
-        return project.evolve(document=project.document.evolve(chapters=self.chapters, outlines=self.outlines))
+        details = project.document.evolve(chapters=self.chapters, outlines=self.outlines)
+        return project.evolve(document=details.with_used_images())
 
 
 @record

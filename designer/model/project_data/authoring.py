@@ -1,17 +1,22 @@
-"""What the architect adds to the document: chapter texts, the order of chapters, and the template."""
+"""What the architect adds to the document: chapter texts, their images, the order of chapters, and the template."""
 
+import base64
 from enum import StrEnum
-from typing import Annotated, Literal
+from typing import Annotated, Literal, Self
 
 from pydantic import Field
 
+from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
+from designer.base.texts import msg
 
 OWN_PREFIX = "own-"
 MAX_MARKDOWN = 100_000
 MAX_TITLE = MAX_COMPANY = 120
 MAX_FOOTER = 200
 MAX_LOGO_BYTES = 512 * 1024
+MAX_IMAGES_BYTES = 10 * 1024 * 1024
+"""The limit for all images of a project together."""
 
 ChapterKey = Annotated[str, Field(pattern=r"^[a-z][a-z0-9-]{0,39}$")]
 """The name of a generated chapter, or ``own-`` and a number for one that the architect added."""
@@ -29,6 +34,29 @@ class ChapterText(Frozen):
     @property
     def is_own(self) -> bool:
         return self.chapter.startswith(OWN_PREFIX)
+
+
+class StoredImage(Frozen):
+    """A PNG or JPEG file in Base64, which a chapter's text shows with ``![caption](name)``."""
+
+    name: str = Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9._-]{0,79}$")
+    data: str = Field(pattern=_PNG_OR_JPEG, repr=False)
+
+    @classmethod
+    def of(cls, name: str, file: bytes) -> Self:
+        return cls(name=name, data=base64.b64encode(file).decode())
+
+
+def check_images_fit(images: tuple[StoredImage, ...]) -> None:
+    """Raise ``IntegrityBroken`` if the images exceed ``MAX_IMAGES_BYTES``."""
+    if sum(len(image.data) for image in images) * 3 // 4 > MAX_IMAGES_BYTES:
+        raise IntegrityBroken(
+            "images-too-large",
+            msg(
+                "A project holds at most {most}\u00a0MiB of images. Remove an image or choose a smaller one.",
+                most=MAX_IMAGES_BYTES // 1024**2,
+            ),
+        )
 
 
 class Outline(Frozen):

@@ -11,7 +11,14 @@ from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.texts import Message, Translator, msg, msg_in
-from designer.model.project_data.authoring import MAX_MARKDOWN, ChapterText, Outline, Template
+from designer.model.project_data.authoring import (
+    MAX_MARKDOWN,
+    ChapterText,
+    Outline,
+    StoredImage,
+    Template,
+    check_images_fit,
+)
 from designer.model.project_data.priorities import Weight
 
 
@@ -103,7 +110,8 @@ class DocumentDetails(Frozen):
 
     ``translations`` let one project produce the document in several languages. They are keyed by source text, so
     editing a text drops its translations. ``summary`` states the need, and ``decision_asked`` what the client is asked
-    to decide. ``chapters`` are shared by all document types; ``outlines`` arrange them for each.
+    to decide. ``chapters`` are shared by all document types; ``outlines`` arrange them for each. ``images``
+    are those that the chapters show.
     """
 
     title: str = Field(default="", max_length=200)
@@ -121,15 +129,25 @@ class DocumentDetails(Frozen):
     chapters: tuple[ChapterText, ...] = ()
     outlines: tuple[Outline, ...] = ()
     template: Template = Template()
+    images: tuple[StoredImage, ...] = ()
 
     @model_validator(mode="after")
     def _check_unique(self) -> Self:
-        for keys in ([text.chapter for text in self.chapters], [outline.profile for outline in self.outlines]):
+        for keys in (
+            [text.chapter for text in self.chapters],
+            [outline.profile for outline in self.outlines],
+            [image.name for image in self.images],
+        ):
             for key, count in Counter(keys).items():
                 if count > 1:
                     raise IntegrityBroken(
                         "id-twice", msg("The id “{id}” occurs {n} times in the project.", id=key, n=count)
                     )
+        return self
+
+    @model_validator(mode="after")
+    def _check_images_fit(self) -> Self:
+        check_images_fit(self.images)
         return self
 
     def text_of(self, chapter: str) -> ChapterText:
@@ -142,6 +160,12 @@ class DocumentDetails(Frozen):
         """Add or replace a chapter's text. An empty one is kept only for an own chapter."""
         found = {known.chapter: known for known in (*self.chapters, text)}
         return self.evolve(chapters=tuple(one for one in found.values() if one.is_own or one.title or one.markdown))
+
+    def with_used_images(self, offered: Iterable[StoredImage] = ()) -> "DocumentDetails":
+        """Keep the images that a chapter names, of those stored and those offered."""
+        known = {image.name: image for image in (*self.images, *offered)}
+        used = (image for name, image in known.items() if any(name in text.markdown for text in self.chapters))
+        return self.evolve(images=tuple(used))
 
     def own_words(self, language: str) -> dict[str, str]:
         """Return the translations into one language, by source text."""

@@ -1,9 +1,11 @@
 """ReportLab flowables: bookmarked headings, contents lines, figures, callouts and storyboards."""
 
+import io
 from collections.abc import Sequence
 from math import fsum
 
 from reportlab.lib.styles import ParagraphStyle
+from reportlab.lib.utils import ImageReader
 from reportlab.pdfbase.pdfdoc import PDFDictionary
 from reportlab.pdfgen.canvas import Canvas
 from reportlab.platypus import Flowable, KeepTogether, Paragraph, Spacer, TableStyle
@@ -12,6 +14,7 @@ from reportlab.platypus import Table as PdfTable
 from designer.drawing.graphics.ink import PRINT, Face, Role
 from designer.drawing.graphics.scene import Scene
 from designer.report.content import Callout, Frame, Tone
+from designer.report.images import Bitmap
 from designer.report.paper import Sheet
 from designer.report.typesetting.marks import draw_marks
 from designer.report.typesetting.styles import (
@@ -182,6 +185,26 @@ class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
         left = self._room / 2 - box.centre.x * self._scale
         top = box.bottom * self._scale
         draw_marks(self.canv, self._scene.marks, PRINT, left=left, top=top, scale=self._scale)
+
+
+class BitmapPicture(Flowable):  # type: ignore[misc]  # reportlab has no types
+    """An image with alternative text, centred in a box and reduced to fit it."""
+
+    def __init__(self, bitmap: Bitmap, alt: str, width: float, height: float) -> None:
+        super().__init__()
+        self._bitmap = bitmap
+        self._alt = alt
+        self._room = width
+        self._size = bitmap.printed_size(width, height)
+
+    def wrap(self, _available_width: float, _available_height: float) -> tuple[float, float]:
+        return self._room, self._size[1]
+
+    def draw(self) -> None:
+        image, left = ImageReader(io.BytesIO(self._bitmap.data)), (self._room - self._size[0]) / 2
+        self.canv.addLiteral(f"/Span <</Alt <FEFF{self._alt.encode('utf-16-be', 'replace').hex()}>>> BDC")
+        self.canv.drawImage(image, left, 0, *self._size, mask="auto")
+        self.canv.addLiteral("EMC")
 
 
 def callout(block: Callout, setter: Typesetter, width: float) -> Flowable:

@@ -40,6 +40,7 @@ from designer.report.content import (
     Document,
     Facts,
     Figure,
+    Illustration,
     KeyFigures,
     Landscape,
     NestedList,
@@ -58,6 +59,7 @@ from designer.report.typesetting.brand import brand_of
 from designer.report.typesetting.commands import checklist_flowable, commands_flowable
 from designer.report.typesetting.flowables import (
     Anchored,
+    BitmapPicture,
     ContentsLine,
     Kept,
     Picture,
@@ -329,6 +331,8 @@ class _Story:
                 return [facts_flowable(block, setter, width)]
             case Figure():
                 return [self._figure(block)]
+            case Illustration():
+                return [self._illustration(block)]
             case Storyboard():
                 return self._storyboard(block)
             case PageBreak():
@@ -384,6 +388,11 @@ class _Story:
         scale = min(figure.scale if figure.scale is not None else 1.0, fitting)
         return Kept([gap(4), Picture(figure.scene, scale, sheet.room_width), self._figure_caption(figure.caption)])
 
+    def _illustration(self, block: Illustration) -> Flowable:
+        alt = self._setter.plain(block.alt, Face.REGULAR)
+        picture = BitmapPicture(block.bitmap, alt, self._sheet.room_width, self._sheet.image_height)
+        return Kept([gap(4), picture, self._figure_caption(block.caption)])
+
     def _storyboard(self, story: Storyboard) -> list[Flowable]:
         sheet = self._sheet
         widest = max(frame.scene.bounds.width for frame in story.frames)
@@ -426,7 +435,7 @@ class _Story:
                     )
                 )
         blocks = list(walk(self._document.blocks))
-        figures = [block.caption for block in blocks if isinstance(block, Figure | Storyboard)]
+        figures = [block.caption for block in blocks if isinstance(block, Figure | Illustration | Storyboard)]
         tables = [block.caption for block in blocks if isinstance(block, Table)]
         lists = [
             (title, listed)

@@ -45,11 +45,10 @@ def test_short_table_rows_are_filled():
     ("markdown", "shown"),
     [
         ('<img src="logo.png"> &lt;', '<img src="logo.png"> <'),
-        ("![rack](https://example.com/rack.png)", "rack"),
         ("[notes](notes.txt)", "notes"),
     ],
 )
-def test_html_images_and_local_links_are_plain_text(markdown, shown):
+def test_html_and_local_links_are_plain_text(markdown, shown):
     (prose,) = blocks_of(markdown)
 
     assert plain_text(prose.spans) == shown

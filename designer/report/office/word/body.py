@@ -22,6 +22,7 @@ from designer.report.content import (
     Document,
     Facts,
     Figure,
+    Illustration,
     KeyFigures,
     Landscape,
     Look,
@@ -44,7 +45,7 @@ from designer.report.office.word.pages import PageSetup
 from designer.report.office.word.styles import HEADING_LEVELS
 from designer.report.office.word.stylesheet import LIST_LEVELS, LIST_STEP
 from designer.report.office.word.tables import Line, add_facts, add_grid, add_key_figures, add_plain_table, add_table
-from designer.report.paper import LANDSCAPE
+from designer.report.paper import IMAGE_SHARE, LANDSCAPE
 from designer.report.picture import images
 
 _DPI = 288
@@ -152,6 +153,8 @@ class Body:
                 add_facts(flow, block)
             case Figure():
                 self._figure(block)
+            case Illustration():
+                self._illustration(block)
             case Storyboard():
                 self._storyboard(block)
             case PageBreak():
@@ -217,6 +220,12 @@ class Body:
         drawn = self._picture(figure.scene, scale, figure.alt)
         self._flow.add("Figure", drawn, height=figure.scene.bounds.height * scale)
         self._caption(self._figures, "caption", figure.caption)
+
+    def _illustration(self, block: Illustration) -> None:
+        width, height = self._flow.room
+        size = block.bitmap.printed_size(width, IMAGE_SHARE * height)
+        self._flow.add("Figure", self._image(block.bitmap.data, size, self._flow.text(block.alt)), height=size[1])
+        self._caption(self._figures, "caption", block.caption)
 
     def _storyboard(self, story: Storyboard) -> None:
         flow = self._flow

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.base.record import record
 from designer.base.texts import Translator, msg
-from designer.report.content import Block, Figure, Landscape, Section, Storyboard, Table, walk
+from designer.report.content import Block, Figure, Illustration, Landscape, Section, Storyboard, Table, walk
 from designer.report.office.word.flow import KEEP_WITH_NEXT, Flow
 from designer.report.office.word.markup import FIELD_END, TAB, field, field_start, run
 
@@ -60,7 +60,7 @@ class ContentsWriter:
         ]
         self._add_field(f'TOC \\o "1-{_LEVELS}" \\h \\z \\u', headings)
         blocks = list(walk(self._blocks))
-        kinds = ((msg("Figures"), Figure | Storyboard), (msg("Tables"), Table))
+        kinds = ((msg("Figures"), Figure | Illustration | Storyboard), (msg("Tables"), Table))
         for (title, kind), series in zip(kinds, sequences(flow.translator), strict=True):
             captions = [block.caption for block in blocks if isinstance(block, kind)]
             entries = [

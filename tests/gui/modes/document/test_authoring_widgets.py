@@ -2,11 +2,12 @@
 
 import pytest
 from PIL import Image
-from PySide6.QtCore import QModelIndex, Qt
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtCore import QMimeData, QModelIndex, QPointF, Qt, QUrl
+from PySide6.QtGui import QDropEvent, QImage
+from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
 from designer.app.action_handlers.variant import VariantHandlers
-from designer.app.modes.document import file_choice, template_dialog
+from designer.app.modes.document import chapter_editor, file_choice, template_dialog
 from designer.app.modes.document.document_page import DocumentPage
 from designer.app.modes.document.final_dialog import FinalDialog
 from designer.app.modes.document.reason_dialog import ReasonDialog
@@ -91,6 +92,49 @@ def test_a_chapter_is_added_named_moved_and_removed(qtbot, page, controller):
     assert _order(controller) == before
     controller.undo()
     assert page.chapters.list.item(0).text() == "Support"
+
+
+def test_an_inserted_image_is_stored_and_undone(qtbot, page, controller, tmp_path, monkeypatch):
+    editor = page.settings.editor
+    Image.new("RGB", (60, 20), "red").save(tmp_path / "Rack_A.png")
+    monkeypatch.setattr(chapter_editor, "ask_file", lambda *_: tmp_path / "Rack_A.png")
+
+    editor.insert_image.click()
+    qtbot.waitUntil(lambda: bool(controller.project.document.images))
+
+    (image,) = controller.project.document.images
+    assert editor.area.text() == f"![Rack A]({image.name})\n\n"
+    controller.undo()
+    assert (controller.project.document.images, editor.area.text()) == ((), "")
+
+
+def test_a_pasted_image_survives_cutting_and_pasting_its_reference(page, controller):
+    editor = page.settings.editor
+    picture = QImage(30, 20, QImage.Format.Format_RGB32)
+    picture.fill(0)
+    QApplication.clipboard().setImage(picture)
+    counts = []
+
+    for edit in (editor.area.paste, editor.area.cut, editor.area.paste):
+        editor.area.selectAll()
+        edit()
+        editor.commit()
+        counts.append(len(controller.project.document.images))
+    QApplication.clipboard().clear()
+
+    assert counts == [1, 0, 1]
+
+
+def test_a_dropped_file_that_is_no_image_is_refused(qtbot, page, tmp_path):
+    editor = page.settings.editor
+    (tmp_path / "notes.png").write_text("notes")
+    data = QMimeData()
+    data.setUrls([QUrl.fromLocalFile(tmp_path / "notes.png")])
+
+    editor.area.dropEvent(QDropEvent(QPointF(5, 5), Qt.DropAction.CopyAction, data, _LEFT, Qt.KeyboardModifier(0)))
+
+    qtbot.waitUntil(lambda: "PNG or JPEG" in editor.refusal.text())
+    assert (editor.refusal.isHidden(), editor.area.text()) == (False, "")
 
 
 def test_a_dragged_row_is_stored(page, controller):

@@ -19,9 +19,17 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project_data.authoring import Paper, Template
 from designer.report import content as c
+from designer.report.images import Bitmap
 from designer.report.office.archive import repacked
 from designer.report.office.word.writer import word
 from tests.support.content_trees import box_scene, document_of
+
+
+def png(size=(40, 10)) -> bytes:
+    target = io.BytesIO()
+    Image.new("RGB", size, "red").save(target, "PNG")
+    return target.getvalue()
+
 
 TABLE = c.Table(
     "Nodes",
@@ -46,7 +54,14 @@ EVERY_BLOCK = document_of(
             c.NestedList((c.ListEntry(BOLD), c.ListEntry((c.Span("inner"),), 1, 3))),
             c.Code("a < b"),
             c.PlainTable((BOLD,), ((BOLD,),), (c.Align.CENTRE,)),
-            c.Section("Inner", (TABLE, c.Figure(box_scene(), "Sites", "Two sites with a link"))),
+            c.Section(
+                "Inner",
+                (
+                    TABLE,
+                    c.Figure(box_scene(), "Sites", "Two sites with a link"),
+                    c.Illustration(Bitmap(png((2000, 500)), 2000, 500), "Rack", "A rack"),
+                ),
+            ),
             c.Landscape((c.Storyboard("Move", "Frames", (c.Frame(1, box_scene(), "Copy", "0 s", ("a",), "why"),)),)),
             c.Landscape((c.Paragraph("still turned"),)),
         ),
@@ -72,12 +87,6 @@ def saved(file) -> bytes:
 def part(data: bytes, name: str) -> bytes:
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         return archive.read(name)
-
-
-def png() -> bytes:
-    target = io.BytesIO()
-    Image.new("RGB", (40, 10), "red").save(target, "PNG")
-    return target.getvalue()
 
 
 def styles_by_text(file) -> dict[str, str]:
@@ -143,7 +152,7 @@ def test_captions_count_in_the_language_of_the_document():
     file = read(language=translator("cs"))
 
     fields = [text.split()[1] for text in file.element.body.xpath(".//w:instrText/text()") if "SEQ" in text]
-    assert fields == ["Tabulka", "Obrázek", "Obrázek"]
+    assert fields == ["Tabulka", "Obrázek", "Obrázek", "Obrázek"]
     assert set(file.styles.element.xpath(".//w:lang/@w:val")) == {"cs-CZ"}
 
 

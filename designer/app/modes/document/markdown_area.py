@@ -1,0 +1,69 @@
+"""A text area for Markdown that takes images from files, the clipboard and drops."""
+
+import re
+from collections.abc import Callable
+from pathlib import Path
+
+from PySide6.QtCore import QBuffer, QMimeData, Signal
+from PySide6.QtGui import QImage, QTextCursor
+
+from designer.app.modes.document.text_area import TextArea
+from designer.base.errors import DesignerError
+from designer.model.project_data.authoring import StoredImage
+from designer.persistence.files import read_bytes, shown_name
+from designer.report.images import MAX_FILE_BYTES, MAX_PIXELS, image_too_large, stored_image
+
+
+class MarkdownArea(TextArea):
+    """``admit`` receives each image before its reference is typed, and may raise ``DesignerError`` to refuse it."""
+
+    refused = Signal(object)
+    """Carries the ``DesignerError``."""
+
+    def __init__(self, admit: Callable[[StoredImage], None], default_caption: str) -> None:
+        super().__init__()
+        self._admit = admit
+        self._default_caption = default_caption
+
+    def insert_file(self, path: Path) -> None:
+        caption = " ".join(re.sub(r"[\\\[\]_*`<>]", " ", Path(shown_name(path)).stem).split())
+        self._insert(lambda: read_bytes(path, shown_name(path), MAX_FILE_BYTES, lambda _: image_too_large()), caption)
+
+    def canInsertFromMimeData(self, source: QMimeData) -> bool:
+        return source.hasImage() or bool(_files(source)) or super().canInsertFromMimeData(source)
+
+    def insertFromMimeData(self, source: QMimeData) -> None:
+        if files := _files(source):
+            for path in files:
+                self.insert_file(path)
+        elif source.hasImage() and (source.hasUrls() or not source.hasText()):  # Office adds a picture to copied text
+            self._insert(lambda: _png(QImage(source.imageData())), "")
+        else:
+            super().insertFromMimeData(source)
+
+    def _insert(self, read: Callable[[], bytes], caption: str) -> None:
+        """Type the reference as a paragraph of its own."""
+        try:
+            image = stored_image(read())
+            self._admit(image)
+        except DesignerError as refusal:
+            self.refused.emit(refusal)
+            return
+        cursor = self.textCursor()
+        cursor.clearSelection()
+        cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock)
+        gap = "\n\n" if cursor.block().text() else ""
+        cursor.insertText(f"{gap}![{caption or self._default_caption}]({image.name})\n\n")
+        self.setTextCursor(cursor)
+
+
+def _files(source: QMimeData) -> list[Path]:
+    return [Path(url.toLocalFile()) for url in source.urls() if url.isLocalFile()]
+
+
+def _png(image: QImage) -> bytes:
+    if image.width() * image.height() > MAX_PIXELS:
+        raise image_too_large()
+    file = QBuffer()
+    image.save(file, "PNG")  # type: ignore[call-overload]  # PySide's stub asks for bytes, which it refuses
+    return bytes(file.data().data())
