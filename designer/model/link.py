@@ -48,6 +48,11 @@ class Network(Frozen):
         return set(self.roles) == {NetworkRole.VM}
 
     @property
+    def is_routed(self) -> bool:
+        """Whether each site has a subnet with a route to the other's. A pool's storage traffic is never routed."""
+        return not self.stretched and set(self.roles) != {NetworkRole.STORAGE}
+
+    @property
     def is_clustered(self) -> bool:
         """Whether the cluster uses the network, and so sends heartbeats over it."""
         return not set(self.roles) <= {NetworkRole.VM, NetworkRole.REPLICATION}

@@ -51,7 +51,8 @@ def _cells(network: Network, plan: AddressPlan) -> _Cells:
     carried = msg("{items}", items=tuple(map(name_of_choice, network.roles)))
     if network.rdma is not Rdma.NONE:
         carried = msg("{name} · {facts}", name=carried, facts=name_of_choice(network.rdma))
-    reach = msg_in("a network", "stretched") if network.stretched else msg_in("a network", "routed")
+    apart = msg_in("a network", "routed") if network.is_routed else msg_in("a network", "not connected")
+    reach = msg_in("a network", "stretched") if network.stretched else apart
     return (
         network.name,
         str(network.vlan or _NONE),

@@ -5,6 +5,7 @@ from collections.abc import Set
 
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.link import NetworkRole
 from designer.model.node import Node
 from designer.model.note import remaining_waivers
 from designer.model.storage.product import StorageProduct
@@ -90,13 +91,15 @@ def _with_networks(design: Design, layout: NetworkLayout, old: LayoutNetworks) -
     kept = [wanted.get(network.id, network) for network in design.networks if network.id not in gone]
     new = [network for key, network in wanted.items() if key not in design.by_id and key not in had]
     networks = (*kept, *new) if design.network_layout else with_vlans((*kept, *new))
-    carried = tuple(network.id for network in new)
+    storage = [network for network in networks if NetworkRole.STORAGE in network.roles]
+    carried = tuple(network.id for network in (*new, *storage))
+    dropped = gone | {network.id for network in storage if not (network.stretched or network.is_routed)}
     return _forgetting(design, gone).evolve(
         network_layout=layout,
         networks=tuple(sorted(networks, key=lambda network: network.vlan or 0)),
         nodes=tuple(node.evolve(nics=tuple(n for n in node.nics if n.network not in gone)) for node in design.nodes),
         network_links=tuple(
-            link.evolve(networks=(*(key for key in link.networks if key not in gone), *carried))
+            link.evolve(networks=tuple(key for key in dict.fromkeys((*link.networks, *carried)) if key not in dropped))
             for link in design.network_links
         ),
     )

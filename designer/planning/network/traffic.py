@@ -76,6 +76,8 @@ def networks_for(design: Design, layout: NetworkLayout) -> LayoutNetworks:
 
     def settled(network: Network) -> Network:
         known = found.get(network.id)
+        if known is not None and NetworkRole.STORAGE in network.roles:
+            known = known.evolve(stretched=network.stretched)
         if known is not None and (design.network_layout is not None or known.vlan is not None):
             return known
         name = next_id(f"{network.name} ", names) if network.name in names else network.name
@@ -107,7 +109,8 @@ def with_vlans(networks: Collection[Network]) -> tuple[Network, ...]:
 
 
 def _usual_networks(needs: Needs, layout: NetworkLayout) -> LayoutNetworks:
-    storage = _STORAGE if needs.storage else ()
+    # Pools that Storage Replica joins keep their own traffic at their site.
+    storage = tuple(network.evolve(stretched=not needs.replication) for network in _STORAGE) if needs.storage else ()
     replication = _REPLICATION if needs.replication else ()
     cluster = (_CLUSTER, _MIGRATION)
     if layout is NetworkLayout.CONVERGED:

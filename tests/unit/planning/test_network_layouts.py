@@ -10,7 +10,7 @@ from designer.model.era import Era
 from designer.model.link import Network, NetworkRole
 from designer.model.node import Nic
 from designer.model.note import Note
-from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, S2D_STRETCH, STORAGE_REPLICA
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout, Teaming
 from designer.planning.advice import usual_choice
@@ -154,3 +154,13 @@ def test_a_removed_layout_can_be_set_again() -> None:
 
 def _on(design: Design, product: StorageProduct) -> Design:
     return with_storage(design, usual_choice(product, 2, 2))
+
+
+def test_storage_traffic_crosses_the_routes_only_within_one_pool() -> None:
+    campus, stretch = networked(S2D_CAMPUS, SEPARATE_STORAGE), networked(S2D_STRETCH, SEPARATE_STORAGE)
+    split = with_storage(campus, usual_choice(S2D_STRETCH, 2, 2))
+    joined = with_storage(stretch, usual_choice(S2D_CAMPUS, 2, 2))
+
+    for design, crosses in ((campus, True), (stretch, False), (split, False), (joined, True)):
+        assert design.network("net-storage-a").stretched is crosses
+        assert ["net-storage-a" in link.networks for link in design.network_links] == [crosses, crosses]

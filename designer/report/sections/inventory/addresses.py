@@ -59,7 +59,7 @@ def _subnets(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table:
     )
     rows = tuple(row for network in design.networks for row in _subnet_rows(design, plan, network, by_hand=by_hand))
     note = msg("A subnet for one site needs a route to its counterpart at the other.")
-    is_routed = len(rows) > len(design.networks)
+    is_routed = len(rows) > len(design.networks) and any(network.is_routed for network in design.networks)
     return Table(
         msg("VLANs and subnets") if has_vlans(design) else msg("Subnets"), columns, rows, note if is_routed else ""
     )
