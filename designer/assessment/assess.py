@@ -1,6 +1,7 @@
 """All conclusions about one design, computed once (docs/model/assessment.md)."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.bom.costs import CostFigure, costs
@@ -51,24 +52,40 @@ class Assessment:
 
 def assess(design: Design, project: Project, rows: Sequence[Row] | None = None) -> Assessment:
     """Assess a design with the project's figures. ``rows`` is its failure matrix, if the caller has it already."""
-    singles = single_effects(design)
-    downtime, blackout = annual_minutes(design, project.reliability), worst_blackout(design)
-    headroom = worst_headroom(design)
-    risks: tuple[Risk, ...] = ()
-    if downtime is not None:
-        likelihood = Likelihood(downtime_of(design, project.reliability).study.wiring)
-        risks = remaining_risks(design, matrix(design) if rows is None else rows, likelihood)
+    return with_downtime(assess_without_downtime(design, project), project, rows)
+
+
+def assess_without_downtime(design: Design, project: Project) -> Assessment:
+    """The quick part of :func:`assess`: it lacks the annual downtime, the availability target and the risks."""
+    singles, blackout, headroom = single_effects(design), worst_blackout(design), worst_headroom(design)
     return Assessment(
         design=design,
         singles=singles,
         site_then_node=site_then_node(design),
-        targets=check_targets(design, singles, blackout=blackout, headroom=headroom, downtime=downtime),
-        risks=risks,
-        downtime=downtime,
+        targets=check_targets(design, singles, blackout=blackout, headroom=headroom, downtime=None),
+        risks=(),
+        downtime=None,
         blackout=blackout,
         headroom=headroom,
         demand=demand_of(design),
         settings=changed_settings(design),
         hardware=hardware_of(design),
         cost=costs(design, project.prices),
+    )
+
+
+def with_downtime(begun: Assessment, project: Project, rows: Sequence[Row] | None = None) -> Assessment:
+    """Complete the result of :func:`assess_without_downtime`."""
+    design = begun.design
+    downtime = annual_minutes(design, project.reliability)
+    if downtime is None:
+        return begun
+    likelihood = Likelihood(downtime_of(design, project.reliability).study.wiring)
+    return replace(
+        begun,
+        targets=check_targets(
+            design, begun.singles, blackout=begun.blackout, headroom=begun.headroom, downtime=downtime
+        ),
+        risks=remaining_risks(design, matrix(design) if rows is None else rows, likelihood),
+        downtime=downtime,
     )

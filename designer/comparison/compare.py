@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from designer.assessment.assess import Assessment, assess
+from designer.assessment.assess import Assessment, assess, assess_without_downtime, with_downtime
 from designer.assessment.downtime import SHIPPED
 from designer.assessment.effects import site_then_node
 from designer.assessment.rack_words import SiteText, worded_for
@@ -75,18 +75,22 @@ def compare(
     *,
     progress: Callable[[float], None] | None = None,
     counting: Callable[[float], None] | None = None,
+    early: Callable[[tuple[Scorecard, ...]], None] | None = None,
 ) -> Comparison:
     """Compare the given designs in order, by default all of them.
 
     ``progress`` receives the fraction of failures evaluated (above 0, up to 1); then ``counting`` receives the fraction
-    of designs that are assessed (0 to 1). Raises ``UnknownElement`` for an unknown id.
+    of designs that are assessed (0 to 1). Before both, ``early`` receives the scorecards, whose assessments still lack
+    the annual downtime. Raises ``UnknownElement`` for an unknown id.
     """
     designs = project.designs if design_ids is None else tuple(project.design(design_id) for design_id in design_ids)
-    columns = _assessed(
-        _columns(designs, project.reliability, project.prices, progress), project, counting or (lambda _share: None)
-    )
+    cards = scorecards([assess_without_downtime(design, project) for design in designs])
+    if early is not None:
+        early(cards)
+    columns = _columns(designs, project.reliability, project.prices, progress)
+    columns = _assessed(columns, cards, project, counting or (lambda _share: None))
     criteria = tuple(_with_advice(_criterion(measure, columns), columns) for measure in _MEASURES)
-    cards = scorecards([column.assessment for column in columns])
+    cards = tuple(replace(card, assessment=column.assessment) for card, column in zip(cards, columns, strict=True))
     return with_priorities(Comparison(columns, criteria, _failures(columns), None, cards), project.priorities)
 
 
@@ -124,11 +128,13 @@ def _columns(
     return tuple(columns)
 
 
-def _assessed(columns: tuple[Column, ...], project: Project, progress: Callable[[float], None]) -> tuple[Column, ...]:
+def _assessed(
+    columns: tuple[Column, ...], cards: Sequence[Scorecard], project: Project, progress: Callable[[float], None]
+) -> tuple[Column, ...]:
     progress(0.0)
     done = []
-    for column in columns:
-        done.append(replace(column, assessed=assess(column.design, project, column.rows)))
+    for column, card in zip(columns, cards, strict=True):
+        done.append(replace(column, assessed=with_downtime(card.assessment, project, column.rows)))
         progress(len(done) / len(columns))
     return tuple(done)
 

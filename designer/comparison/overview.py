@@ -6,6 +6,7 @@ from designer.analysis.figures.memory import MemoryAfter, memory_figures
 from designer.base.record import record
 from designer.comparison.annual_downtime import AnnualDowntime, yearly
 from designer.comparison.compare import Comparison, compare
+from designer.comparison.summary.key_rows import KeyRow, rows_before_downtime
 from designer.model.project import Project
 
 
@@ -19,14 +20,21 @@ class Overview:
 
 
 def overview(
-    project: Project, design_ids: Sequence[str], progress: Callable[[float], None] = lambda _: None
+    project: Project,
+    design_ids: Sequence[str],
+    progress: Callable[[float], None] = lambda _: None,
+    early: Callable[[tuple[KeyRow, ...]], None] = lambda _: None,
 ) -> Overview:
-    """``progress`` receives the fraction done. Raises ``UnknownElement`` for an unknown design id."""
+    """``progress`` receives the fraction done, and ``early`` the rows as they stand before the annual downtime.
+
+    Raises ``UnknownElement`` for an unknown design id.
+    """
     comparison = compare(
         project,
         design_ids,
         progress=lambda share: progress(share / 2),
         counting=lambda share: progress((1 + share) / 2),
+        early=lambda cards: early(rows_before_downtime(cards)),
     )
     designs = [column.design for column in comparison.columns]
     return Overview(

@@ -3,10 +3,12 @@
 from collections.abc import Sequence
 from enum import IntEnum
 
+from designer.analysis.bom.costs import CostFigure
 from designer.analysis.finding import Severity
 from designer.analysis.run import RULES, analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import Effect, FailureKind
+from designer.assessment.hardware import hardware_of
 from designer.assessment.outcome_words import changes_site
 from designer.assessment.targets import TargetCheck
 from designer.base.record import record
@@ -85,9 +87,15 @@ class Scorecard:
 def scorecards(assessments: Sequence[Assessment]) -> tuple[Scorecard, ...]:
     """Return one scorecard for each variant of a comparison."""
     built = [assessment for assessment in assessments if assessment.design.nodes]
-    is_price_comparable = len(set(map(_price_scope, built))) == 1
+    prices = comparable_prices([(assessment.design, assessment.cost) for assessment in assessments])
     by_core = {bool(assessment.hardware.licensed_cores) for assessment in built}
-    return tuple(_scorecard(assessment, by_core, is_price_comparable=is_price_comparable) for assessment in assessments)
+    return tuple(_scorecard(assessment, by_core, price) for assessment, price in zip(assessments, prices, strict=True))
+
+
+def comparable_prices(costed: Sequence[tuple[Design, CostFigure | None]]) -> tuple[int | None, ...]:
+    """Return each variant's total cost, or None for all unless the totals cover the same parts."""
+    is_comparable = len({_price_scope(design, cost) for design, cost in costed if design.nodes}) == 1
+    return tuple(round(cost.total) if cost is not None and is_comparable else None for _, cost in costed)
 
 
 def failure_of(design: Design, effect: Effect | None) -> Failure | None:
@@ -96,19 +104,19 @@ def failure_of(design: Design, effect: Effect | None) -> Failure | None:
     return Failure(effect, _recovery(design, effect), effect.stopped_count, len(effect.left_off))
 
 
-def _price_scope(assessment: Assessment) -> object:
+def _price_scope(design: Design, cost: CostFigure | None) -> object:
     """Return what a total covers. Totals with gaps compare only if the gaps hide no difference between the variants."""
-    cost, hardware = assessment.cost, assessment.hardware
     if cost is None:
         return None
-    lacks_servers = not set(cost.unpriced).isdisjoint(assessment.design.node_ids)
-    lacks_licences = any(subject not in assessment.design.by_id for subject in cost.unpriced)
+    hardware = hardware_of(design)
+    lacks_servers = not set(cost.unpriced).isdisjoint(design.node_ids)
+    lacks_licences = any(subject not in design.by_id for subject in cost.unpriced)
     gaps = frozenset(cost.unpriced), lacks_servers and hardware.lots, lacks_licences and hardware.licences
     return cost.currency, cost.years, gaps
 
 
-def _scorecard(assessment: Assessment, by_core: set[bool], *, is_price_comparable: bool) -> Scorecard:
-    design, singles, cost = assessment.design, assessment.singles, assessment.cost
+def _scorecard(assessment: Assessment, by_core: set[bool], price: int | None) -> Scorecard:
+    design, singles = assessment.design, assessment.singles
     fits = (memory_left(design, effect.verdict).fit for effect in singles.of(FailureKind.SITE))
     return Scorecard(
         assessment=assessment,
@@ -120,7 +128,7 @@ def _scorecard(assessment: Assessment, by_core: set[bool], *, is_price_comparabl
         fit=max(fits, default=Fit.ENOUGH),
         errors=_open_findings(design, Severity.ERROR),
         warnings=_open_findings(design, Severity.WARNING),
-        price=round(cost.total) if cost is not None and is_price_comparable else None,
+        price=price,
         licensed_cores=assessment.hardware.licensed_cores if all(by_core) else 0,
         server_licences=0 if any(by_core) else assessment.hardware.licences,
     )

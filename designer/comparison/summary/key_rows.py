@@ -1,12 +1,14 @@
 """The rows of the overview, in words. They show the figures that rank the variants, and no others."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from math import inf
 
 from designer.analysis.availability.texts import nines_text
+from designer.analysis.bom.costs import CostFigure, costs
 from designer.analysis.rules.products import figures_note
 from designer.assessment.effects import FailureKind
+from designer.assessment.hardware import Hardware, hardware_of
 from designer.assessment.outcome_words import Judgement, io_pause_note, joined
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.targets import exceeds_rto
@@ -17,10 +19,21 @@ from designer.comparison.compare import Comparison
 from designer.comparison.criterion import HEADROOM
 from designer.comparison.memory_left import Fit
 from designer.comparison.ranking.measures import Topic, downtime_s, free_percent, time_text
-from designer.comparison.ranking.scorecard import Failure, Recovery, Scorecard
+from designer.comparison.ranking.scorecard import Failure, Recovery, Scorecard, comparable_prices
 from designer.model.design import Design
+from designer.model.project_data.prices import PriceList
 
-__all__ = ["Answer", "KeyRow", "Topic", "failure_answer", "key_caveats", "key_rows"]
+__all__ = [
+    "Answer",
+    "KeyRow",
+    "Topic",
+    "design_caveats",
+    "failure_answer",
+    "first_rows",
+    "key_caveats",
+    "key_rows",
+    "rows_before_downtime",
+]
 
 
 @record
@@ -39,7 +52,7 @@ class Answer:
 
 @record
 class KeyRow:
-    """``scope`` says in lower case what exactly is measured; ``answers`` are in column order."""
+    """``scope`` says in lower case what exactly is measured; ``answers`` are in column order, or none if pending."""
 
     topic: Topic
     title: Message
@@ -53,26 +66,41 @@ def key_rows(comparison: Comparison) -> tuple[KeyRow, ...]:
     The targets are left out if there are none, and the findings if all variants have the same.
     """
     cards = comparison.scorecards
-    omitted = {
-        Topic.TARGETS: not any(card.targets for card in cards),
-        Topic.WARNINGS: len({(card.errors, card.warnings) for card in cards}) <= 1,
+    answers = {topic: _answers(topic, cards) for topic in _topics(cards)}
+    for topic, criterion_id in _EXPLAINED_BY.items():
+        cells = comparison.criterion(criterion_id).cells
+        answers[topic] = [replace(found, reason=cell.reason) for found, cell in zip(answers[topic], cells, strict=True)]
+    return _rows([card.design for card in cards], answers)
+
+
+def first_rows(designs: Sequence[Design], prices: PriceList) -> tuple[KeyRow, ...]:
+    """Return the rows before any failure is evaluated: only hardware and cost have answers."""
+    lots, figures = [hardware_of(design) for design in designs], [costs(design, prices) for design in designs]
+    totals = comparable_prices(list(zip(designs, figures, strict=True)))
+    known = {
+        Topic.HARDWARE: list(map(_hardware, lots)),
+        Topic.COST: _with_best(totals, list(map(_cost, lots, figures, totals))),
     }
-    designs = [card.design for card in cards]
-    return tuple(
-        KeyRow(
-            topic,
-            worded_for(title, *designs),
-            worded_for(scope, *designs),
-            _with_best(topic, cards, _answers(comparison, answer, criterion_id)),
-        )
-        for topic, title, scope, answer, criterion_id in _ROWS
-        if not omitted.get(topic)
-    )
+    return _rows(designs, {topic: known.get(topic, ()) for topic in Topic})
+
+
+def rows_before_downtime(cards: Sequence[Scorecard]) -> tuple[KeyRow, ...]:
+    """Return the rows of the ``early`` scorecards of ``compare``; those that need the downtime have no answers."""
+    pending = {Topic.DOWNTIME}
+    if any(card.design.cluster.targets.availability_percent is not None for card in cards):
+        pending.add(Topic.TARGETS)
+    answers = {topic: () if topic in pending else _answers(topic, cards) for topic in _topics(cards)}
+    return _rows([card.design for card in cards], answers)
 
 
 def key_caveats(comparison: Comparison) -> tuple[Message, ...]:
     """Return the sentences that must stand below the rows: design errors that the figures assume to be corrected."""
-    notes = (figures_note(column.design) for column in comparison.columns)
+    return design_caveats([column.design for column in comparison.columns])
+
+
+def design_caveats(designs: Sequence[Design]) -> tuple[Message, ...]:
+    """Return those of :func:`key_caveats` that are known before anything is evaluated."""
+    notes = map(figures_note, designs)
     return tuple(dict.fromkeys(note for note in notes if note is not None))
 
 
@@ -106,44 +134,53 @@ def failure_answer(design: Design, kind: FailureKind, failure: Failure | None) -
     return Answer(text, _explanation(design, failure), note, tone, effect.event)
 
 
-def _answers(comparison: Comparison, answer: Callable[[Scorecard], Answer], criterion_id: str | None) -> list[Answer]:
-    """A row with a criterion of its own takes that criterion's explanation."""
-    answers = list(map(answer, comparison.scorecards))
-    if criterion_id is None:
-        return answers
-    cells = comparison.criterion(criterion_id).cells
-    return [replace(found, reason=cell.reason) for found, cell in zip(answers, cells, strict=True)]
+def _topics(cards: Sequence[Scorecard]) -> list[Topic]:
+    omitted = {
+        Topic.TARGETS: not any(card.targets for card in cards),
+        Topic.WARNINGS: len({(card.errors, card.warnings) for card in cards}) <= 1,
+    }
+    return [topic for topic in Topic if not omitted.get(topic)]
 
 
-def _with_best(topic: Topic, cards: Sequence[Scorecard], answers: Sequence[Answer]) -> tuple[Answer, ...]:
-    """Mark the lowest cost and downtime, which have no rating of their own."""
-    figures = [(card.price or 0) if topic is Topic.COST else downtime_s(card) for card in cards]
-    texts = [str(answer.text) for answer in answers]
-    if topic not in {Topic.COST, Topic.DOWNTIME} or not all(figures) or len(set(texts)) <= 1:
-        return tuple(answers)
-    best = texts[figures.index(min(figures))]
+def _rows(designs: Sequence[Design], answers: Mapping[Topic, Sequence[Answer]]) -> tuple[KeyRow, ...]:
     return tuple(
-        replace(answer, tone=answer.tone or Judgement.GOOD) if str(answer.text) == best else answer
-        for answer in answers
+        KeyRow(topic, worded_for(title, *designs), worded_for(scope, *designs), tuple(answers[topic]))
+        for topic, (title, scope, _) in _ROWS.items()
+        if topic in answers
     )
 
 
-def _hardware(card: Scorecard) -> Answer:
-    hardware = card.assessment.hardware
-    return Answer(hardware.size_text, hardware.size_text, joined(hardware.licence_text, _memory_in_total(card)))
+def _answers(topic: Topic, cards: Sequence[Scorecard]) -> Sequence[Answer]:
+    _, _, answer = _ROWS[topic]
+    answers = list(map(answer, cards))
+    if topic is Topic.COST:
+        return _with_best([card.price for card in cards], answers)
+    return _with_best(list(map(downtime_s, cards)), answers) if topic is Topic.DOWNTIME else answers
 
 
-def _memory_in_total(card: Scorecard) -> Message | None:
-    hardware = card.assessment.hardware
-    return msg("{memory} in total", memory=memory_text(hardware.memory_mib)) if len(hardware.lots) == 1 else None
+def _with_best(figures: Sequence[float | None], answers: Sequence[Answer]) -> Sequence[Answer]:
+    """Mark the lowest cost or downtime, which have no rating of their own."""
+    texts = [str(answer.text) for answer in answers]
+    if not all(figures) or len(set(texts)) <= 1:
+        return answers
+    best = texts[figures.index(min(filter(None, figures)))]
+    return [
+        replace(answer, tone=answer.tone or Judgement.GOOD) if str(answer.text) == best else answer
+        for answer in answers
+    ]
 
 
-def _cost(card: Scorecard) -> Answer:
-    cost, licences = card.assessment.cost, card.assessment.hardware.quantity_text
+def _hardware(hardware: Hardware) -> Answer:
+    in_total = msg("{memory} in total", memory=memory_text(hardware.memory_mib)) if len(hardware.lots) == 1 else None
+    return Answer(hardware.size_text, hardware.size_text, joined(hardware.licence_text, in_total))
+
+
+def _cost(hardware: Hardware, cost: CostFigure | None, price: int | None) -> Answer:
+    licences = hardware.quantity_text
     if cost is None:
         return Answer(msg("Not priced"), licences, licences)
     period = msg_n("over {n} year", "over {n} years", cost.years)
-    return Answer(cost.text, licences, joined(period, licences if card.price is not None else msg("not comparable")))
+    return Answer(cost.text, licences, joined(period, licences if price is not None else msg("not comparable")))
 
 
 def _targets(card: Scorecard) -> Answer:
@@ -245,39 +282,38 @@ def _blank(reason: Message) -> Answer:
 
 _TONES = {True: Judgement.GOOD, False: Judgement.BAD, None: None}
 _WORST = msg("worst case")
-_ROWS: tuple[tuple[Topic, Message | SiteText, Message | SiteText, Callable[[Scorecard], Answer], str | None], ...] = (
-    (Topic.HARDWARE, msg("Hardware"), SiteText(msg("both sites"), msg("both racks")), _hardware, "licences"),
-    (Topic.COST, msg("Cost"), msg("as entered"), _cost, "cost"),
-    (Topic.TARGETS, msg("Targets"), msg("any single failure"), _targets, None),
-    (
-        Topic.NODE,
-        msg("A node fails"),
-        _WORST,
-        lambda card: failure_answer(card.design, FailureKind.NODE, card.node),
-        None,
+_ROWS: dict[Topic, tuple[Message | SiteText, Message | SiteText, Callable[[Scorecard], Answer]]] = {
+    Topic.HARDWARE: (
+        msg("Hardware"),
+        SiteText(msg("both sites"), msg("both racks")),
+        lambda card: _hardware(card.assessment.hardware),
     ),
-    (
-        Topic.SITE,
+    Topic.COST: (
+        msg("Cost"),
+        msg("as entered"),
+        lambda card: _cost(card.assessment.hardware, card.assessment.cost, card.price),
+    ),
+    Topic.TARGETS: (msg("Targets"), msg("any single failure"), _targets),
+    Topic.NODE: (msg("A node fails"), _WORST, lambda card: failure_answer(card.design, FailureKind.NODE, card.node)),
+    Topic.SITE: (
         SiteText(msg("A site fails"), msg("A rack fails")),
         _WORST,
         lambda card: failure_answer(card.design, FailureKind.SITE, card.site),
-        None,
     ),
-    (
-        Topic.LINK,
+    Topic.LINK: (
         msg("One link is cut"),
         msg("LAN or replication"),
         lambda card: failure_answer(card.design, FailureKind.LINK, card.link),
-        None,
     ),
-    (
-        Topic.SITE_THEN_NODE,
-        SiteText(msg("A site, then a node"), msg("A rack, then a node")),
-        _WORST,
-        _site_then_node,
-        None,
-    ),
-    (Topic.HEADROOM, msg("Memory headroom"), msg("after the worst failure"), _headroom, HEADROOM),
-    (Topic.DOWNTIME, msg("Downtime per VM"), msg("estimated"), _downtime, "minutes-per-year"),
-    (Topic.WARNINGS, msg("Other findings"), msg("not in the rows above"), _findings, None),
-)
+    Topic.SITE_THEN_NODE: (SiteText(msg("A site, then a node"), msg("A rack, then a node")), _WORST, _site_then_node),
+    Topic.HEADROOM: (msg("Memory headroom"), msg("after the worst failure"), _headroom),
+    Topic.DOWNTIME: (msg("Downtime per VM"), msg("estimated"), _downtime),
+    Topic.WARNINGS: (msg("Other findings"), msg("not in the rows above"), _findings),
+}
+_EXPLAINED_BY = {
+    Topic.HARDWARE: "licences",
+    Topic.COST: "cost",
+    Topic.HEADROOM: HEADROOM,
+    Topic.DOWNTIME: "minutes-per-year",
+}
+"""The criterion whose explanation a row takes once the comparison is complete."""

@@ -1,0 +1,44 @@
+"""The rows that are known early say what the finished comparison says, in the same places."""
+
+import pytest
+
+from designer.comparison.compare import compare
+from designer.comparison.overview import overview
+from designer.comparison.summary.key_rows import Topic, first_rows, key_rows
+from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
+
+
+def project_with(availability_percent=None):
+    designs = [build(Blueprint(*nodes, vms=2)) for nodes in ((1, 1), (2, 1))]
+    targets = designs[0].cluster.targets.evolve(availability_percent=availability_percent)
+    return Project(designs=tuple(design.evolve(cluster=design.cluster.evolve(targets=targets)) for design in designs))
+
+
+def shown(rows):
+    return {row.topic: [(cell.text, cell.note, cell.tone, cell.event) for cell in row.answers] for row in rows}
+
+
+@pytest.mark.parametrize(("target", "last"), [(None, [Topic.DOWNTIME]), (99.9999, [Topic.TARGETS, Topic.DOWNTIME])])
+def test_an_early_row_is_pending_or_final(target, last):
+    project, told = project_with(target), []
+
+    found = overview(project, [design.id for design in project.designs], early=told.append)
+
+    final, (second,) = shown(key_rows(found.comparison)), map(shown, told)
+    first = shown(first_rows(project.designs, project.prices))
+    assert first == {topic: final[topic] if topic in {Topic.HARDWARE, Topic.COST} else [] for topic in Topic}
+    assert list(second.items()) == [(topic, [] if topic in last else cells) for topic, cells in final.items()]
+
+
+def test_the_scorecards_come_before_the_long_parts_of_the_work():
+    order = []
+
+    compare(
+        project_with(),
+        early=lambda cards: order.append([card.assessment.downtime for card in cards]),
+        progress=order.append,
+        counting=order.append,
+    )
+
+    assert order[0] == [None, None]
