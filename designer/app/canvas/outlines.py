@@ -7,11 +7,12 @@ from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.drawing.graphics.ink import Role
+from designer.drawing.views.view import View
 from designer.editing.next_steps import NextStep, next_steps
 
 
 class Outlines(QObject):
-    """Follows the design and the view. The outlines give way to a tool and its preview."""
+    """Follows the design and the view. The outlines belong to the overview, and give way to a tool and its preview."""
 
     def __init__(self, canvas: DesignCanvas, controller: DocumentController, context: AppContext) -> None:
         super().__init__(canvas)
@@ -41,7 +42,7 @@ class Outlines(QObject):
 
     def _place(self) -> None:
         canvas, view = self._canvas, self._canvas.view
-        is_free = canvas.tool_name == "select" and not canvas.is_previewing
+        is_free = canvas.shown_view is View.OVERVIEW and canvas.tool_name == "select" and not canvas.is_previewing
         for step_id, button in self.buttons.items():
             box = self._steps[step_id].outline if step_id in self._steps else None
             if box is not None:

@@ -32,6 +32,7 @@ class ActionState:
     has_run: bool = False
     is_recommended: bool = False
     has_both_sites: bool = False
+    uses_arrays: bool = True
 
 
 LINK_KINDS = frozenset({"ReplicationLink", "NetworkLink", "SanLink", "WitnessPath"})
@@ -64,6 +65,10 @@ def needs_both_sites(now: ActionState) -> Message | None:
 
 def needs_canvas(now: ActionState) -> Message | None:
     return needs_design(now) or (None if now.mode is Mode.DESIGN else msg("Available in Design mode only."))
+
+
+def needs_arrays(now: ActionState) -> Message | None:
+    return needs_canvas(now) or (None if now.uses_arrays else msg("This variant keeps its volumes in storage pools."))
 
 
 def needs_diagram(now: ActionState) -> Message | None:
@@ -324,7 +329,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("insert.site", msg("Site"), (), "building", needs_canvas, "S"),
     ActionSpec("insert.third_site", msg("Third site"), (), "building-community", needs_canvas),
     ActionSpec("insert.node", msg("Node"), (), "server", needs_canvas, "N"),
-    ActionSpec("insert.array", msg("Array"), (), "database", needs_canvas, "A"),
+    ActionSpec("insert.array", msg("Array"), (), "database", needs_arrays, "A"),
     ActionSpec("insert.lun", msg_in("palette", "LUN pair"), (), "stack-2", needs_canvas),
     ActionSpec("insert.mediator", msg("Mediator"), (), "target", needs_canvas),
     ActionSpec("insert.vm", msg("Virtual machine"), (), "box", needs_canvas, "M"),

@@ -20,6 +20,7 @@ from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.comparison.compare import compare
 from designer.comparison.summary.key_rows import Topic, key_rows
+from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.project import Project
@@ -144,6 +145,17 @@ def test_a_drawn_two_plus_one_has_no_error_and_plays_a_live_migration_within_twe
     assert window.each.guide.summary.isVisible()
     assert not window.each.guide.steps.isVisible()
     assert not any(button.isVisible() for button in window.outlines.buttons.values())
+
+
+def test_the_outlines_of_missing_parts_are_only_in_the_overview(mouse: Mouse) -> None:
+    mouse.take_step("sites")
+    buttons, shown = mouse.window.outlines.buttons.values(), {}
+
+    for view in (View.NETWORK, View.STORAGE, View.OVERVIEW):
+        mouse.window.canvas.show_view(view)
+        shown[view] = any(button.isVisible() for button in buttons)
+
+    assert shown == {View.NETWORK: False, View.STORAGE: False, View.OVERVIEW: True}
 
 
 def test_failures_are_unrated_until_a_vm_runs_and_then_follow_the_drawing(mouse: Mouse) -> None:

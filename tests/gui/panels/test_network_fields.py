@@ -267,3 +267,4 @@ def test_a_design_on_pools_shows_nothing_about_arrays(open_window):
     assert paths.isdisjoint({"fabrics", "platform", "wwpns"})
     assert window.rail.buttons["node"].isVisible()
     assert not window.rail.buttons["array"].isVisible()
+    assert not window.actions_set.action("insert.array").isEnabled()
