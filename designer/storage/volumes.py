@@ -2,13 +2,16 @@
 
 from collections import Counter
 from collections.abc import Iterable
+from itertools import cycle
 
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.node import Node
 from designer.storage.access import replication_up
 from designer.storage.lookup import kind_of
 from designer.storage.pair import PairCondition, apply_consistency_groups
 from designer.storage.pool_repair import lost_stores
+from designer.storage.selection import mirrored_volumes
 from designer.topology.down import Down
 
 
@@ -45,6 +48,20 @@ def owner_site(design: Design, lun: LunPair) -> str | None:
         return source
     vms = Counter(design.node(vm.node).site for vm in design.vms if lun.id in vm.luns)
     return max((source, *vms), key=lambda site_id: vms[site_id])
+
+
+def spread_owners(design: Design, luns: Iterable[LunPair], site_id: str) -> dict[str, Node]:
+    """Assign the volumes, by id, to the site's nodes in turn."""
+    return dict(zip((lun.id for lun in luns), cycle(design.nodes_in(site_id)), strict=False))
+
+
+def planned_owners(design: Design) -> dict[str, Node]:
+    """Return the nodes to which the runbook gives the active-active CSVs, by id. Windows places the other CSVs."""
+    homes = {lun: owner_site(design, lun) for lun in mirrored_volumes(design) if lun.csv}
+    owners: dict[str, Node] = {}
+    for site in design.sites:
+        owners |= spread_owners(design, (lun for lun, home in homes.items() if home == site.id), site.id)
+    return owners
 
 
 def is_data_lost(design: Design, down: Down, lun_ids: Iterable[str]) -> bool:

@@ -25,7 +25,9 @@ from designer.model.array import Array, model_name
 from designer.model.link import ReplicationLink
 from designer.model.pool import StoragePool
 from designer.model.site import Site
+from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
+from designer.storage.arbitration import witness_mirror
 from designer.storage.capacity.pool_capacity import capacity_of
 
 _SITE_WIDTH, _GAP, _COMPACT_GAP = 410.0, 170.0, 128.0
@@ -71,12 +73,15 @@ class _StorageView:
             shelves = [shelf for shelf in band if shelf is not None]
             rows = self._rows(shelves)
             height = _STORE_HEAD + sum(self._height(row) + _ROW_GAP for row in rows) + _INSET - _ROW_GAP
+            holders = [shelf for shelf in shelves if self._holds_witness(shelf)]
+            height += _TILE_HEAD + _ROW_GAP if holders else 0
             for shelf in shelves:
                 box = self._boxes[shelf.site]
                 cards[shelf] = rect = Rect(box.x + PADDING, top, box.width - 2 * PADDING, height)
                 yield self._store(shelf, rect)
                 yield from self.paths.array_items(shelf.store.id, rect, box)
             yield from self._volumes(rows, cards, top)
+            yield from (item for shelf in holders for item in self._witness(shelf, cards[shelf]))
             top += height + _STORE_GAP
         bottom = top - _STORE_GAP + PADDING if cards else top
         for site, box in self._boxes.items():
@@ -205,6 +210,25 @@ class _StorageView:
         lun_id = volumes.first.id
         item = placed(f"{lun_id}@{shelf.key}", tuple(marks), rect, 5, element_id=lun_id, part_of=shelf.key)
         return replace(item, members=tuple(lun.id for lun in volumes.luns), hint=volumes.titles[0])
+
+    def _holds_witness(self, shelf: _Shelf) -> bool:
+        """Whether the disk witness, or its mirror, is on this array."""
+        design = self.frame.design
+        witness = design.witness
+        if witness is None or witness.kind is not WitnessKind.DISK:
+            return False
+        mirror = witness_mirror(design)
+        return shelf.store.id in ({witness.array} if mirror is None else mirror.arrays)
+
+    def _witness(self, shelf: _Shelf, store: Rect) -> Iterator[SceneItem]:
+        """Yield the disk witness as the last tile of its array."""
+        lettering, witness = self.frame.lettering, self.frame.design.witness
+        if witness is None:
+            return
+        rect = Rect(store.x + _INSET, store.bottom - _INSET - _TILE_HEAD, store.width - 2 * _INSET, _TILE_HEAD)
+        name = lettering.line(witness.name, Point(_INSET, 18), _VOLUME, room=rect.width - 2 * _INSET)
+        marks = self.frame.panel(witness.id, rect.width, rect.height, Role.THIRD), name
+        yield placed(f"{witness.id}@{shelf.key}", marks, rect, RADIUS, element_id=witness.id, part_of=shelf.key)
 
     # Between the sites
 

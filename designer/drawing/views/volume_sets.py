@@ -16,7 +16,7 @@ from designer.model.workload import VirtualMachine
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.lookup import kind_of
-from designer.storage.volumes import owner_site
+from designer.storage.volumes import owner_site, planned_owners
 
 _MOST_ROWS = 6
 _GIB_PER_TIB = 1024
@@ -81,10 +81,11 @@ class VolumeSet:
         if vms:
             yield vms_text(vms)
         if home == site_id:
-            yield msg("owner at this site")
+            planned = planned_owners(design)
+            node_ids = {planned[lun.id].id for lun in self.luns if lun.id in planned}
+            yield self._owners_text(node_ids) if node_ids else msg("owner at this site")
         elif vms and not self.first.csv:
-            owners = self._owners({vm.node for vm in vms})
-            yield msg("owners {nodes}", nodes=owners.name) if owners.count else msg("owner {node}", node=owners.name)
+            yield self._owners_text({vm.node for vm in vms})
 
     def arrow_texts(self) -> tuple[Message | str, ...]:
         """Return the labels of the arrow, longest first: the state unless it replicates, else mode and entered rate."""
@@ -98,10 +99,11 @@ class VolumeSet:
         rate = msg("{value}\u00a0MiB/s", value=Decimal(sum(rates), 1, keep_zeros=False))
         return msg("{name} · {facts}", name=mode, facts=rate), mode
 
-    def _owners(self, node_ids: set[str]) -> NodeSet:
+    def _owners_text(self, node_ids: set[str]) -> Message:
         nodes = self.frame.design.nodes
         places = [at for at, node in enumerate(nodes) if node.id in node_ids]
-        return NodeSet(tuple(nodes[at] for at in places), places[-1] - places[0] < len(places))
+        owners = NodeSet(tuple(nodes[at] for at in places), places[-1] - places[0] < len(places))
+        return msg("owners {nodes}", nodes=owners.name) if owners.count else msg("owner {node}", node=owners.name)
 
 
 def volume_sets(frame: Frame) -> tuple[VolumeSet, ...]:

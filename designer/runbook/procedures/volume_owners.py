@@ -15,7 +15,7 @@ from designer.runbook.steps import Step
 from designer.runbook.timing.rehearsal import Move
 from designer.storage.lookup import spans_racks
 from designer.storage.selection import mirrored_volumes
-from designer.storage.volumes import owner_site
+from designer.storage.volumes import owner_site, spread_owners
 
 _SOURCES = ("S46", "S140")
 
@@ -53,13 +53,13 @@ def _volumes(design: Design) -> list[LunPair]:
 def _step(
     design: Design, dialect: Dialect, volumes: list[LunPair], site: Site, *, away: tuple[str, ...] = ()
 ) -> Iterator[Step]:
-    nodes = design.nodes_in(site.id)
-    if not (volumes and nodes):
+    owners = spread_owners(design, volumes, site.id)
+    if not owners:
         return
     is_followed = is_site_aware(design, dialect)
     yield Step(
         msg("Move the Cluster Shared Volumes to {site}", site=site.name),
-        (cmdlets.move_volumes({lun.name: nodes[index % len(nodes)] for index, lun in enumerate(volumes)}),),
+        (cmdlets.move_volumes({lun.name: owners[lun.id] for lun in volumes}),),
         (cmdlets.show_shared_volumes(),),
         msg("Nodes at {site} own these volumes.", site=site.name),
         notes=tuple(_affinity_notes(site, away)) if is_followed else (),

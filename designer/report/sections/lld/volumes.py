@@ -7,7 +7,7 @@ from designer.report.appendices import LONG_ROWS
 from designer.report.content import Align, Cell, Column, Table, Text
 from designer.storage.capacity.logs import logs_by_volume
 from designer.storage.lookup import pool_of
-from designer.storage.volumes import owner_site
+from designer.storage.volumes import owner_site, planned_owners
 
 _GIB_PER_UNIT_KIB = 4096
 """NTFS has at most 2³² allocation units, so each KiB of the unit allows 4 TiB."""
@@ -17,7 +17,8 @@ _LEAST_UNIT_KIB = 4
 def volume_layout(design: Design, *, compact: bool = True) -> Table:
     """File systems and allocation units are those with which the runbook formats the volumes."""
     logs = logs_by_volume(design)
-    hosts = {lun_id: vm.node for vm in reversed(design.vms) for lun_id in vm.luns}
+    hosts = {lun_id: vm.node for vm in reversed(design.vms) for lun_id in vm.luns if not design.lun(lun_id).csv}
+    hosts |= {lun_id: node.id for lun_id, node in planned_owners(design).items()}
     is_long = compact and len(design.luns) > LONG_ROWS
     rows = tuple(
         (
@@ -63,8 +64,8 @@ def _format(design: Design, lun: LunPair) -> tuple[Text, Text]:
 
 
 def _owner(design: Design, lun: LunPair, host: str | None) -> Text:
-    """A cluster disk follows its VM; any node of the owning site can own a Cluster Shared Volume."""
-    if host is not None and not lun.csv:
+    """A cluster disk follows its VM; a CSV that the runbook does not place has any owner at its site."""
+    if host is not None:
         return design.name_of(host)
     site = owner_site(design, lun)
     return msg("any node") if site is None else msg("any node at {site}", site=design.name_of(site))

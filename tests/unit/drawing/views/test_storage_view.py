@@ -19,7 +19,7 @@ from designer.model.era import Era
 from designer.model.link import SanLink
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for
 from tests.support.pictures import RULER, line_crosses, texts_in, words_of
@@ -100,7 +100,7 @@ def test_a_volume_with_standby_paths_shows_its_vms_and_owner_where_they_run():
     scene, away = drawn(design), design.luns[1]
 
     assert arrowheads(scene, away.id) == {1}
-    assert words(scene, f"{away.id}@array-s")[-1].endswith("4 VMs · owner at this site")
+    assert words(scene, f"{away.id}@array-s")[-1].endswith("4 VMs · owner S1")
 
 
 def test_equal_luns_and_nodes_are_drawn_once_and_an_odd_one_apart():
@@ -152,3 +152,13 @@ def test_a_finding_on_a_lun_is_marked_on_its_row():
     finding = SimpleNamespace(severity="error", subjects=(design.luns[7].id,), message=msg("Storage"), waived=False)
 
     assert [badge.key for badge in badges_of(design, drawn(design), [finding])] == [f"{design.luns[0].id}@array-p"]
+
+
+@pytest.mark.parametrize(("product", "arrays"), [("srdf-ce", ["array-p"]), ("activecluster", ["array-p", "array-s"])])
+def test_a_disk_witness_is_a_tile_of_each_array_that_holds_it(product, arrays):
+    storage = StorageChoice(PRODUCTS[product])
+    design = build(Blueprint(2, 2, WitnessPlace.DISK, era=PRODUCTS[product].usual_era, storage=storage))
+    scene = drawn(design)
+
+    assert [item.part_of for item in scene.items if item.element_id == "witness"] == arrays
+    assert_tidy(design, scene)
