@@ -109,7 +109,8 @@ def _saved_scenario(arguments: Namespace, project: Project, design: Design) -> S
     if _has_events(arguments):
         raise UsageError("scenario-mixed", msg("--scenario cannot be combined with other migrations or failures."))
     name = arguments.scenario
-    found = next((scenario for scenario in project.scenarios if name in {scenario.id, scenario.name}), None)
+    named = (scenario for scenario in project.scenarios if name in {scenario.id, scenario.name})
+    found = min(named, key=lambda scenario: scenario.design not in {None, design.id}, default=None)
     if found is None:
         known = tuple(scenario.id for scenario in project.scenarios)
         message = (

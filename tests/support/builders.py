@@ -53,6 +53,7 @@ from designer.editing.commands.reshape import AddDerivedDesign, AddShape, AddVar
 from designer.editing.commands.resources import AddResource, RemoveResource, ReplaceResource, SetDependencies
 from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.storage_product import ChangeStorage
+from designer.editing.commands.switches import SetPeer
 from designer.editing.commands.variants import (
     AddDesign,
     AddEmptyDesign,
@@ -415,6 +416,7 @@ DESIGN_COMMANDS = (
     "RemoveDependency",
     "ChangeStorage",
     "SetNetworkLayout",
+    "SetPeer",
     "SetPlatform",
     "LinkSites",
     "WireStorage",
@@ -557,6 +559,7 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
     group = st.lists(standing, unique=True, min_size=1, max_size=9).map(tuple)
     sites, notes, vms, luns, nodes = (_ids_of(design, name) for name in ("sites", "notes", "vms", "luns", "nodes"))
     links = _mostly([link.id for link in design.links()])
+    switches = _mostly([switch.id for switch in design.switches])
     movable = st.lists(nodes, min_size=1, max_size=2).map(tuple)
     points = st.lists(st.tuples(_coordinates, _coordinates), max_size=3).map(tuple)
     rules = st.sampled_from(["QU01", "ST01"])
@@ -604,6 +607,7 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "MoveVms": st.builds(MoveVms, this, st.lists(vms, min_size=1, max_size=3, unique=True).map(tuple), nodes),
         "SwapSiteRoles": st.just(SwapSiteRoles(design.id)),
         "SetNetworkLayout": st.builds(SetNetworkLayout, this, st.none() | st.sampled_from(NetworkLayout)),
+        "SetPeer": st.builds(SetPeer, this, switches, st.none() | switches),
         "ChangeStorage": st.builds(
             ChangeStorage, this, st.builds(StorageChoice, st.sampled_from(OFFERED), st.integers(0, 2))
         ),

@@ -10,6 +10,7 @@ from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
+from designer.model.project_data.part_kinds import ethernet_rates
 from designer.model.site import Site
 from designer.model.switch import Switch
 
@@ -56,11 +57,6 @@ def servers(design: Design) -> tuple[Lot[Node], ...]:
         )
 
     return _lots(design.nodes, made_of)
-
-
-def ethernet_rates(node: Node) -> tuple[int, ...]:
-    """Return the speeds of the node's physical ports in Mbit/s, ascending. Without ports, each adapter is one."""
-    return tuple(sorted([port.rate_mbit for port in node.ports] or [nic.rate_mbit for nic in node.nics]))
 
 
 def switches(design: Design) -> tuple[Lot[Switch], ...]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from enum import StrEnum
 
 from designer.analysis.bom.licences import licence_counts, unit_name
-from designer.analysis.bom.materials import arrays, ethernet_rates, fabric_sites, lines, servers, switches
+from designer.analysis.bom.materials import arrays, fabric_sites, lines, servers, switches
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
@@ -13,6 +13,7 @@ from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
+from designer.model.project_data.part_kinds import server_kind, spelled_kind, switch_kind
 from designer.model.project_data.prices import NO_PRICE, Price
 from designer.model.site import SiteRole
 from designer.model.switch import Switch
@@ -90,7 +91,7 @@ def witness_text(witness: Witness) -> Message | None:
 
 def licence_sum_kind(design: Design) -> str:
     """Return the kind of the part that stands for all the design's licences."""
-    return _kind("all-licences", design.id)
+    return spelled_kind("all-licences", design.id)
 
 
 def _network_adapters(node: Node) -> Iterator[Message]:
@@ -109,29 +110,20 @@ def _listed(whole: Message, *details: Message | None) -> Message:
     return whole
 
 
-def _kind(*specification: object) -> str:
-    """Spell out a specification. Projects store the result, so its form must not change."""
-    return "/".join("" if value is None else str(value) for value in specification)
-
-
 def _servers(design: Design) -> Iterator[Part]:
     for lot in servers(design):
         node = lot.example
-        processors = node.cpu_family, f"{node.sockets}x{node.cores_per_socket}"
-        hbas = f"{node.hbas}x{node.hba_rate_mbit}" if node.hbas else None
-        nics = "+".join(map(str, ethernet_rates(node)))
-        title, drives = server_text(node), None
+        title = server_text(node)
         if node.drives and design.pools:
-            drives = f"{node.drives}x{node.drive_gib}"
             title = _listed(title, msg("{n} × drive {size}\u00a0GiB", n=node.drives, size=node.drive_gib))
-        kind = _kind("server", *processors, node.memory_mib, hbas, nics, drives)
+        kind = server_kind(design, node)
         yield Part(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, Price(once=node.cost))
 
 
 def _arrays(design: Design) -> Iterator[Part]:
     for lot in arrays(design):
         array = lot.example
-        kind = _kind("array", model_name(array), array.storage_processors, array.usable_gib)
+        kind = spelled_kind("array", model_name(array), array.storage_processors, array.usable_gib)
         yield Part(kind, PartGroup.ARRAYS, _array_text(array), len(lot.parts), lot.ids, Price(once=array.cost))
 
 
@@ -146,7 +138,7 @@ def _array_text(array: Array) -> Message:
 def _switches(design: Design) -> Iterator[Part]:
     for lot in switches(design):
         switch = lot.example
-        kind = _kind("switch", switch.ports, "pfc" if switch.pfc else None)
+        kind = switch_kind(switch)
         yield Part(kind, PartGroup.SWITCHES, switch_text(switch), len(lot.parts), lot.ids, Price(once=switch.cost))
 
 
@@ -156,7 +148,7 @@ def _links(design: Design) -> Iterator[Part]:
         kind, title = _link_kind(design, link)
         distance = msg("{n}\u00a0km", n=link.distance_km) if link.distance_km else None
         yield Part(
-            _kind(kind, link.rate_mbit, link.distance_km),
+            spelled_kind(kind, link.rate_mbit, link.distance_km),
             PartGroup.LINKS,
             _listed(title, rate_text(link.rate_mbit), distance),
             1,
@@ -168,7 +160,7 @@ def _links(design: Design) -> Iterator[Part]:
 def _link_kind(design: Design, link: ReplicationLink | NetworkLink) -> tuple[str, Message]:
     if isinstance(link, ReplicationLink):
         title = msg_n("Replication link with {n} path", "Replication link with {n} paths", link.paths)
-        return _kind("replication-link", link.paths), title
+        return spelled_kind("replication-link", link.paths), title
     if any(design.site(end).role is SiteRole.THIRD for end in (link.a, link.b)):
         return "third-site-link", msg("Network link to the third site")
     return "network-link", msg("Inter-site network link")
@@ -182,7 +174,7 @@ def _licences(design: Design) -> Iterator[Part]:
         return
     for licence in licence_counts(design):
         title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
-        kind = _kind("licence", licence.product, licence.metric.value)
+        kind = spelled_kind("licence", licence.product, licence.metric.value)
         yield Part(kind, PartGroup.LICENCES, title, licence.count, (licence.product,))
 
 
@@ -192,7 +184,7 @@ def _others(design: Design) -> Iterator[Part]:
     if design.mediator is not None:
         yield Part(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1)
     if (witness := design.witness) is not None and (title := witness_text(witness)) is not None:
-        yield Part(_kind("witness", witness.kind.value), PartGroup.OTHER, title, 1, (witness.id,))
+        yield Part(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, 1, (witness.id,))
     if paths := tuple(path.id for path in design.witness_paths):
         yield Part("witness-link", PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
     yield Part(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")

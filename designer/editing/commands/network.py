@@ -2,6 +2,7 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.support.layout_effects import with_carried_prices, with_carried_scenarios
 from designer.editing.support.lookups import in_design
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import MergeKey, refusing
@@ -27,7 +28,9 @@ class SetNetworkLayout:
 
     @refusing
     def apply(self, project: Project) -> Project:
-        return without_stale_scenarios(project, in_design(project, self.design_id, self._changed))
+        changed = without_stale_scenarios(project, in_design(project, self.design_id, self._changed))
+        before = project.design(self.design_id)
+        return with_carried_scenarios(with_carried_prices(changed, before), before)
 
     def _changed(self, design: Design) -> Design:
         return without_network(design) if self.layout is None else with_network(design, self.layout)

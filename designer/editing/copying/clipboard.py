@@ -25,6 +25,7 @@ from designer.model.design import Design, Element
 from designer.model.layout import Place, Route
 from designer.model.project import Project
 from designer.model.site import Site
+from designer.model.switch import NetworkLayout
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 
@@ -63,6 +64,7 @@ def _document(design: Design, chosen: set[str]) -> dict[str, Any]:
         "places": [_to_json(place) for element_id, place in known.items() if element_id in ids],
         "routes": [_to_json(route) for route in design.layout.routes if route.link in ids],
         "background": sorted(background),
+        "network_layout": design.network_layout,
     }
     if design.witness is not None and design.witness.id in ids:
         document["witness"] = _to_json(design.witness)
@@ -202,9 +204,11 @@ def fragment_of(text: str) -> Fragment | None:
         background = frozenset(str(key) for key in document.get("background", ()))
         along = frozenset(str(key) for key in document.get("along", ()))
         halves = tuple(LunPair.model_validate_json(json.dumps(lun)) for lun in document.get("halves", ()))
+        layout = NetworkLayout(word) if (word := document.get("network_layout")) else None
     except (ValueError, TypeError, AttributeError, RecursionError):
         return None
-    return Fragment(tuple(elements), tuple(places), tuple(routes), background, along, halves) if elements else None
+    fragment = Fragment(tuple(elements), tuple(places), tuple(routes), background, along, halves, layout)
+    return fragment if elements else None
 
 
 def _fragment_caption(fragment: Fragment) -> Message | str:

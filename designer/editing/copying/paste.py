@@ -43,10 +43,11 @@ from designer.model.node import Nic, Node
 from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.site import Site
-from designer.model.switch import Switch
+from designer.model.switch import NetworkLayout, Switch
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.host_ports import uncabled
+from designer.planning.network.layouts import with_network
 from designer.storage.follow_vms import with_storage_following
 from designer.topology.address_plan import claims_of, unclaimed
 
@@ -79,7 +80,8 @@ class Fragment:
 
     ``background`` lists networks and consistency groups that are added only to a design that has none. ``along`` lists
     VMs and their dependants that are pasted only if the design can hold them. ``halves`` are LUNs that had a copy on an
-    array in the fragment; that copy is restored where the design's LUN lacks it.
+    array in the fragment; that copy is restored where the design's LUN lacks it. A design whose first nodes these are
+    takes their ``network_layout``, unless it has one.
     """
 
     elements: tuple[Element, ...]
@@ -88,6 +90,7 @@ class Fragment:
     background: frozenset[str] = frozenset()
     along: frozenset[str] = frozenset()
     halves: tuple[LunPair, ...] = ()
+    network_layout: NetworkLayout | None = None
 
 
 def pasted(design: Design, fragment: Fragment, *, offset: tuple[int, int] | None, inside: str | None) -> Design:
@@ -117,6 +120,8 @@ def pasted(design: Design, fragment: Fragment, *, offset: tuple[int, int] | None
         quorum = after.cluster.quorum.evolve(mode=QUORUM_MODES[witness.kind])
         after = after.evolve(cluster=after.cluster.evolve(quorum=quorum))
     after = with_storage_following(after, {element.id for element in added if isinstance(element, VirtualMachine)})
+    if new_nodes and not design.nodes and design.network_layout is None and fragment.network_layout is not None:
+        after = with_network(after, fragment.network_layout)
     return _with_layout(after, fragment, receiver, offset)
 
 

@@ -15,11 +15,8 @@ def without_stale_scenarios(before: Project, after: Project) -> Project:
     return after if len(kept) == len(after.scenarios) else after.evolve(scenarios=kept)
 
 
-def _is_usable(scenario: Scenario, project: Project) -> bool:
-    return any(_fits(scenario, design) for design in project.designs if scenario.design in {None, design.id})
-
-
-def _fits(scenario: Scenario, design: Design) -> bool:
+def fits(scenario: Scenario, design: Design) -> bool:
+    """Whether the design has every element that the scenario names."""
     movement = scenario.movement
     named = [] if movement is None else [movement.vm, movement.to, movement.node, movement.lun]
     named += [action.target for action in scenario.actions if action.kind is ActionKind.CANCEL]
@@ -32,3 +29,7 @@ def _fits(scenario: Scenario, design: Design) -> bool:
     if any(key not in {None, EVERY_MOVEMENT} and key not in design.by_id for key in named):
         return False
     return movement is None or movement.lun is None or getattr(design.by_id[movement.lun], "csv", False)
+
+
+def _is_usable(scenario: Scenario, project: Project) -> bool:
+    return any(fits(scenario, design) for design in project.designs if scenario.design in {None, design.id})

@@ -19,6 +19,7 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era
 from designer.model.project import Project
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, STORAGE_REPLICA
 from designer.model.storage.product import StorageProduct
@@ -119,3 +120,40 @@ def test_a_diff_names_the_switches_and_the_route_that_a_layout_adds() -> None:
     plain = build(Blueprint(2, 2))
     added = difference(plain, edited(plain, SetNetworkLayout(ID, NetworkLayout.CONVERGED))).added
     assert set(added) == {*AT_P, *AT_S, "net-vms", "link-lan-b"}
+
+
+def test_a_cluster_pasted_into_an_empty_design_keeps_its_layout() -> None:
+    source = networked()
+    design = edited(Design(id=ID, label="Empty"), Paste(ID, copy(source, [site.id for site in source.sites])))
+
+    assert design.network_layout is source.network_layout
+    assert (cabling(design, "p1"), cabling(design, "s2")) == (AT_P, AT_S)
+    assert (design.networks, routes(design)) == (source.networks, routes(source))
+
+
+def with_scenario(target: str, *designs: Design) -> Project:
+    scenario = Scenario(id="cut", name="Cut", actions=(Action(kind=ActionKind.FAIL, target=target),))
+    return Project(designs=designs, scenarios=(scenario,))
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("link:link-lan", "link:link-lan+link:link-lan-b"),
+        ("node:p1>link:link-lan~loss=2", "node:p1>link:link-lan~loss=2+link:link-lan-b~loss=2"),
+        ("node:p1 then node:p2", "node:p1 then node:p2"),
+    ],
+)
+def test_a_saved_fault_of_the_lan_strikes_both_routes_of_a_new_layout(old: str, new: str) -> None:
+    project = SetNetworkLayout(ID, NetworkLayout.CONVERGED).apply(with_scenario(old, build(Blueprint(2, 2))))
+    assert [(scenario.design, scenario.actions[0].target) for scenario in project.scenarios] == [(None, new)]
+
+
+def test_a_variant_without_the_layout_keeps_its_own_copy_of_a_shared_lan_cut() -> None:
+    other = build(Blueprint(1, 1))
+    project = with_scenario("link:link-lan", build(Blueprint(2, 2)), other)
+
+    scenarios = SetNetworkLayout(ID, NetworkLayout.CONVERGED).apply(project).scenarios
+
+    targets = {scenario.design: scenario.actions[0].target for scenario in scenarios}
+    assert targets == {ID: "link:link-lan+link:link-lan-b", other.id: "link:link-lan"}

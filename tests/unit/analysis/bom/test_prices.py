@@ -4,6 +4,7 @@ from designer.analysis.bom.costs import costs
 from designer.analysis.bom.price_rows import PriceRow, price_rows
 from designer.base.texts import ENGLISH
 from designer.comparison.sweep import evaluate_shape, sweep_of
+from designer.editing.commands.network import SetNetworkLayout
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.model.era import Era
 from designer.model.project import Project
@@ -132,3 +133,19 @@ def test_a_server_is_bought_with_its_physical_ports_and_not_its_virtual_adapters
 
     assert converged.kind.endswith("/25000+25000/")
     assert ENGLISH.render(separate.title).endswith("2 × NIC 25\u00a0Gbit/s with 2 ports")
+
+
+def test_servers_keep_their_price_when_a_layout_changes_their_ports():
+    project = enter(variants(), "server", 10_000.0)
+
+    changed = SetNetworkLayout(project.designs[0].id, NetworkLayout.SEPARATE_ALL).apply(project)
+
+    assert totals(changed) == [4 * 10_000, 6 * 10_000]
+
+
+def test_a_layout_does_not_overwrite_the_price_of_its_servers():
+    project = enter(cabled(NetworkLayout.SEPARATE_ALL), "server", 12_000.0)
+    design_id = project.designs[0].id
+    project = enter(SetNetworkLayout(design_id, NetworkLayout.CONVERGED).apply(project), "server", 10_000.0)
+
+    assert totals(SetNetworkLayout(design_id, NetworkLayout.SEPARATE_ALL).apply(project)) == [4 * 12_000]

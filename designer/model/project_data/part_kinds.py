@@ -1,0 +1,26 @@
+"""The kinds under which the price list knows servers and switches. Projects store them, so their form is fixed."""
+
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.switch import Switch
+
+
+def spelled_kind(*specification: object) -> str:
+    return "/".join("" if value is None else str(value) for value in specification)
+
+
+def server_kind(design: Design, node: Node) -> str:
+    processors = node.cpu_family, f"{node.sockets}x{node.cores_per_socket}"
+    hbas = f"{node.hbas}x{node.hba_rate_mbit}" if node.hbas else None
+    nics = "+".join(map(str, ethernet_rates(node)))
+    drives = f"{node.drives}x{node.drive_gib}" if node.drives and design.pools else None
+    return spelled_kind("server", *processors, node.memory_mib, hbas, nics, drives)
+
+
+def switch_kind(switch: Switch) -> str:
+    return spelled_kind("switch", switch.ports, "pfc" if switch.pfc else None)
+
+
+def ethernet_rates(node: Node) -> tuple[int, ...]:
+    """Return the speeds of the node's physical ports in Mbit/s, ascending. Without ports, each adapter is one."""
+    return tuple(sorted([port.rate_mbit for port in node.ports] or [nic.rate_mbit for nic in node.nics]))
