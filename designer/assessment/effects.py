@@ -33,7 +33,7 @@ from designer.resilience.cluster.fault_syntax import (
 )
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.single_failures import failing_elements, left_down, worse_ending
-from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_next
+from designer.resilience.evaluation.verdict import Verdict, can_lose_data, evaluate, evaluate_next
 from designer.storage.failover_table import DataLoss
 from designer.storage.pool_repair import lost_stores
 
@@ -82,6 +82,11 @@ class Effect:
     def loses_data(self) -> bool:
         """Whether writes that a VM saw acknowledged can be lost."""
         return self.verdict.data_loss is not DataLoss.NONE
+
+    @property
+    def is_harmful(self) -> bool:
+        """Whether VMs stay down or lose data."""
+        return self.loses_data or not self.is_automatic
 
     @property
     def left_off(self) -> tuple[str, ...]:
@@ -134,9 +139,12 @@ def site_then_node_effects(design: Design) -> tuple[Effect, ...]:
 
 @cached_per_design
 def failure_then_site_effects(design: Design) -> tuple[Effect, ...]:
-    """Evaluate the loss of each site while a node elsewhere, an arbiter, its link or a link between sites is down."""
+    """Evaluate the loss of each site while a node elsewhere, an arbiter, its link or a link between sites is down.
+
+    A sequence is left out if one of its failures is harmful alone and the other cannot add data loss to that.
+    """
     singles = single_effects(design)
-    sites = [parse_target(lost.event, design)[0] for lost in singles.of(FailureKind.SITE)]
+    sites = [(parse_target(lost.event, design)[0], lost) for lost in singles.of(FailureKind.SITE)]
     witness_paths = {path.id for path in design.witness_paths}
     effects = []
     for kind, earlier in singles.by_kind:
@@ -145,10 +153,16 @@ def failure_then_site_effects(design: Design) -> tuple[Effect, ...]:
             home = design.node(first[0].id).site if kind is FailureKind.NODE else None
             effects += [
                 effect_of(design, (first, site), evaluate_next(design, earlier.verdict, site))
-                for site in sites
-                if site[0].id != home
+                for site, alone in sites
+                if site[0].id != home and _can_add_harm(design, earlier, site, alone)
             ]
     return tuple(effects)
+
+
+def _can_add_harm(design: Design, earlier: Effect, site: Instant, site_alone: Effect) -> bool:
+    if earlier.loses_data or site_alone.loses_data:
+        return False
+    return not (earlier.is_harmful or site_alone.is_harmful) or can_lose_data(design, earlier.verdict.after, site)
 
 
 def site_then_node(design: Design) -> Effect | None:

@@ -1,7 +1,7 @@
 """The risks that remain: failures that leave VMs down or lose data, each with its cause, consequence and remedy."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import groupby
 from math import inf
 
@@ -64,10 +64,6 @@ class _Harm:
     effect: Effect
     cause: Cause
 
-    @property
-    def losses(self) -> frozenset[Loss]:
-        return frozenset(loss for instant in self.instants for loss in instant)
-
 
 def remaining_risks(design: Design, rows: Iterable[Row], likelihood: Likelihood) -> tuple[Risk, ...]:
     """Return the risks: single failures first, then combinations; within each, data loss first, then by downtime.
@@ -80,12 +76,13 @@ def remaining_risks(design: Design, rows: Iterable[Row], likelihood: Likelihood)
         *site_then_node_effects(design),
         *failure_then_site_effects(design),
     )
-    distinct: dict[tuple[Instant, ...], _Harm] = {}
-    for harm in (_harm(design, effect) for effect in effects if _harms(effect.verdict)):
+    distinct: dict[tuple[Instant, ...], Effect] = {}
+    for effect in (effect for effect in effects if effect.is_harmful):
+        instants = tuple(tuple(_by_element(design, instant)) for instant in parse_target(effect.event, design))
         # Where replication shares the host fabric, the loss of that fabric already includes it.
-        if all(loss.kind is not LossKind.FABRIC_SHARED for loss in harm.losses):
-            distinct.setdefault(harm.instants, harm)
-    merged = _merged(design, _minimal(list(distinct.values())))
+        if all(loss.kind is not LossKind.FABRIC_SHARED for loss in _losses(instants)):
+            distinct.setdefault(instants, effect)
+    merged = _merged(design, (_harm(design, instants, distinct[instants]) for instants in _minimal(distinct)))
     risks = (*(_risk(design, groups, likelihood) for groups in merged), *_campus(design))
     return tuple(sorted(risks, key=lambda risk: _weight(design, risk), reverse=True))
 
@@ -110,11 +107,10 @@ def _harms(verdict: Verdict) -> bool:
     return ending.data_loss is not DataLoss.NONE or bool(left_down(ending))
 
 
-def _harm(design: Design, effect: Effect) -> _Harm:
+def _harm(design: Design, instants: tuple[Instant, ...], effect: Effect) -> _Harm:
     """Attribute the effect to a stale copy, which costs most, or else to the obstacle that most of its VMs meet."""
     causes = Counter(cause_of(design, effect.verdict, vm) for vm in _harmed(effect))
     is_stale = effect.verdict.data_loss is DataLoss.SINCE_SUSPEND
-    instants = tuple(tuple(_by_element(design, instant)) for instant in parse_target(effect.event, design))
     return _Harm(instants, effect, Cause.STALE_COPY if is_stale else causes.most_common(1)[0][0])
 
 
@@ -128,21 +124,26 @@ def _by_element(design: Design, instant: Instant) -> Iterator[Loss]:
         yield from failing(design.nodes_in(loss.id)) if loss.kind is LossKind.NODES else (loss,)
 
 
-def _minimal(harms: list[_Harm]) -> Iterator[_Harm]:
+def _minimal(effects: Mapping[tuple[Instant, ...], Effect]) -> Iterator[tuple[Instant, ...]]:
     """Leave out an event if a part of it is a risk already, unless the whole adds data loss."""
     smaller: list[tuple[frozenset[Loss], bool]] = []
-    for _, of_one_size in groupby(sorted(harms, key=_size), key=_size):
-        kept = [
-            harm
-            for harm in of_one_size
-            if not any(losses <= harm.losses and loses >= harm.effect.loses_data for losses, loses in smaller)
-        ]
-        smaller += [(harm.losses, harm.effect.loses_data) for harm in kept]
+    for _, of_one_size in groupby(sorted(effects, key=_size), key=_size):
+        found = {event: (_losses(event), effects[event].loses_data) for event in of_one_size}
+        kept = {
+            event: (whole, whole_loses)
+            for event, (whole, whole_loses) in found.items()
+            if not any(part <= whole and part_loses >= whole_loses for part, part_loses in smaller)
+        }
+        smaller += kept.values()
         yield from kept
 
 
-def _size(harm: _Harm) -> int:
-    return len(harm.losses)
+def _losses(event: tuple[Instant, ...]) -> frozenset[Loss]:
+    return frozenset(loss for instant in event for loss in instant)
+
+
+def _size(event: tuple[Instant, ...]) -> int:
+    return len(_losses(event))
 
 
 def _risk(design: Design, groups: list[list[_Harm]], likelihood: Likelihood) -> Risk:

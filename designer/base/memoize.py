@@ -1,37 +1,13 @@
 """Cache results by the identity of the arguments. An edit leaves most of a design's objects unchanged."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from functools import wraps
 from typing import TypeVar
 
 _Owner = TypeVar("_Owner")
 _Member = TypeVar("_Member")
 _Result = TypeVar("_Result")
-_MAX_ENTRIES = 2048
 _RECENT = 4
-
-
-def memoize_by_identity(
-    compute: Callable[[_Owner, Sequence[_Member]], _Result],
-) -> Callable[[_Owner, Sequence[_Member]], _Result]:
-    """Memoize ``compute`` by the identity of an immutable owner and its immutable members.
-
-    Comparing by value would cost more than most results. The cache keeps the arguments alive, so their ids cannot be
-    reused. Thread-safe: at worst a result is computed twice.
-    """
-    cache: dict[tuple[int, ...], tuple[_Owner, tuple[_Member, ...], _Result]] = {}
-
-    @wraps(compute)
-    def answered(owner: _Owner, members: Sequence[_Member]) -> _Result:
-        key = (id(owner), *map(id, members))
-        found = cache.get(key)
-        if found is None:
-            if len(cache) >= _MAX_ENTRIES:
-                cache.clear()
-            found = cache[key] = (owner, tuple(members), compute(owner, members))
-        return found[2]
-
-    return answered
 
 
 def memoize_last(compute: Callable[[_Owner, _Member], _Result]) -> Callable[[_Owner, _Member], _Result]:

@@ -3,13 +3,12 @@
 from enum import IntEnum
 from itertools import chain
 
-from designer.analysis.figures.memory import NodeMemory, highest_pressure, node_memory
+from designer.analysis.figures.memory import NodeMemory, highest_pressure, node_memories
 from designer.analysis.headroom import Pool, tightest_pool
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 from designer.model.reference import limits
-from designer.model.workload import VirtualMachine
 from designer.resilience.evaluation.verdict import Verdict
 
 
@@ -60,14 +59,15 @@ class MemoryLeft:
 
 def memory_left(design: Design, verdict: Verdict) -> MemoryLeft:
     """Compute memory use after the event, once all VMs that can start have started, automatically or manually."""
-    hosted: dict[str, list[VirtualMachine]] = {}
+    hosted: dict[str, list[str]] = {}
     for vm in verdict.vms:
         if vm.started and vm.node is not None:
-            hosted.setdefault(vm.node, []).append(design.vm(vm.vm))
-    nodes = [node_memory(design.node(node_id), vms) for node_id, vms in hosted.items()]
+            hosted.setdefault(vm.node, []).append(vm.vm)
+    memory_of = node_memories(design)
+    nodes = [memory_of(node_id, tuple(vm_ids)) for node_id, vm_ids in hosted.items()]
     nodes.sort(key=lambda node: (-node.highest_pressure_percent, -node.load, node.node))
     survivors = (node_id for node_id in design.node_ids if node_id not in verdict.after.down.nodes)
-    vms = chain(*hosted.values(), design.vms_by_id(verdict.not_started))
+    vms = design.vms_by_id(chain(*hosted.values(), verdict.not_started))
     return MemoryLeft(tuple(nodes), verdict.not_started, tightest_pool(design, survivors, vms))
 
 

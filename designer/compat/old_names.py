@@ -421,7 +421,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     },
     "base.memoize": {
         "kept_for_last": "base.memoize:memoize_last",
-        "kept_for_same": "base.memoize:memoize_by_identity",
+        "kept_for_same": "compat.retired:kept_for_same",
     },
     "cli.baseline_changes": {
         "tell_changes": "cli.baseline_changes:print_changes",

@@ -1,7 +1,8 @@
 """Released names that the program no longer uses. They are reached only through the table of old names."""
 
 import dataclasses
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Sequence
+from functools import wraps
 from statistics import median
 from typing import Any, TypeVar
 
@@ -40,10 +41,28 @@ __all__ = [
 ]
 
 Part = TypeVar("Part")
+_MAX_KEPT = 2048
 
 
 def replace(part: Any, **changes: Any) -> Any:  # noqa: ANN401 - any dataclass
     return dataclasses.replace(part, **changes)
+
+
+def kept_for_same(compute: Callable[[Any, Sequence[Any]], Part]) -> Callable[[Any, Sequence[Any]], Part]:
+    """Memoize ``compute`` by the identity of an immutable owner and its immutable members, which it keeps alive."""
+    known: dict[tuple[int, ...], tuple[object, Part]] = {}
+
+    @wraps(compute)
+    def answered(owner: object, members: Sequence[object]) -> Part:
+        key = (id(owner), *map(id, members))
+        found = known.get(key)
+        if found is None:
+            if len(known) >= _MAX_KEPT:
+                known.clear()
+            found = known[key] = ((owner, *members), compute(owner, members))
+        return found[1]
+
+    return answered
 
 
 def sizing_mib_s(lun: LunPair) -> float | None:

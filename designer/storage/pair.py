@@ -39,6 +39,10 @@ class PairCondition:
     copy: CopyAge
     halted: bool = False
 
+    def of(self, lun_id: str) -> "PairCondition":
+        """Return the same condition for another LUN."""
+        return self if lun_id == self.lun else PairCondition(lun_id, self.state, self.writable, self.copy, self.halted)
+
 
 def healthy_pair(lun: LunPair, writable: str) -> PairCondition:
     """Return a healthy pair replicating from ``writable``: Synchronized, or Consistent if asynchronous."""

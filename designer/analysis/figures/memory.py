@@ -4,12 +4,13 @@ Placement comes from :mod:`designer.analysis.figures.survivors` and allocation f
 :mod:`designer.resilience.cluster.admission` (docs/model/memory.md). Panels, documents and rules share these values.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from enum import StrEnum
+from functools import cache
 
 from designer.analysis.design_cache import cached_per_design
 from designer.analysis.figures.survivors import Placement, after_losses, settled
-from designer.base.memoize import memoize_by_identity
+from designer.analysis.lookups import ids
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
@@ -108,7 +109,12 @@ def memory_figures(design: Design) -> tuple[MemoryAfter, ...]:
     return tuple(_after(design, placement) for placement in (settled(design), *after_losses(design)))
 
 
-@memoize_by_identity
+@cached_per_design
+def node_memories(design: Design) -> Callable[[str, tuple[str, ...]], NodeMemory]:
+    """Return :func:`node_memory` by ids, remembering its results: a failure changes the load of only a few nodes."""
+    return cache(lambda node_id, vm_ids: node_memory(design.node(node_id), design.vms_by_id(vm_ids)))
+
+
 def node_memory(node: Node, vms: Sequence[VirtualMachine]) -> NodeMemory:
     overhead = sum(vm.memory.overhead_mib for vm in vms)
     shares = share_out(node, vms)
@@ -136,10 +142,10 @@ def node_memory(node: Node, vms: Sequence[VirtualMachine]) -> NodeMemory:
 
 
 def _after(design: Design, placement: Placement) -> MemoryAfter:
-    off = tuple(vm.id for vm in placement.left_out)
+    off, memory_of = ids(placement.left_out), node_memories(design)
     return MemoryAfter(
         lost=placement.lost,
-        nodes=tuple(node_memory(node, load) for node, load in placement.loads),
+        nodes=tuple(memory_of(node.id, ids(load)) for node, load in placement.loads),
         not_started=off,
         reason=_not_started_text(design, off) if off else msg("All VMs are placed."),
     )

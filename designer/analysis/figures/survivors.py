@@ -12,7 +12,6 @@ from designer.analysis.design_cache import cached_ignoring, cached_per_design
 from designer.analysis.figures.fast_placement import FirstChoices
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import MEMORY
-from designer.base.memoize import memoize_by_identity
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.node import Node
@@ -65,7 +64,6 @@ def settled(design: Design) -> Placement:
     return Placement(None, loads, tuple(vm for vm in design.vms if vm.id not in running))
 
 
-@memoize_by_identity
 def _fitting(node: Node, vms: Sequence[VirtualMachine]) -> tuple[VirtualMachine, ...]:
     """Admit VMs in order, with the earlier ones reduced to their memory floor (formulas A and A')."""
     left, fitting = node.available_mib, []

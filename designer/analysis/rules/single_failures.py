@@ -23,7 +23,7 @@ from designer.model.reference.limits import Standing
 from designer.resilience.cluster.outcome import VmVerdict, affected
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
-from designer.resilience.evaluation.single_failures import left_down, losing_writes
+from designer.resilience.evaluation.single_failures import failing_elements, left_down, losing_writes
 from designer.resilience.evaluation.verdict import Verdict
 
 _HEEDS = VOTES | MEMORY
@@ -110,17 +110,10 @@ def _restarted_with_loss(verdict: Verdict) -> tuple[VmVerdict, ...]:
 
 @cached_ignoring(*FIGURES - _HEEDS)
 def _failures(design: Design) -> tuple[SingleFailure, ...]:
-    """Evaluate the single failures that disturb a VM. Where VMs restart depends on memory, so all VMs take part."""
-    disturbing = _disturbing(design.reduced)
-    return tuple(single_failures(design, (element for element in design.elements() if element.id in disturbing)))
-
-
-@cached_ignoring(*FIGURES - VOTES, "name")
-def _disturbing(reduced: Design) -> frozenset[str]:
-    """Return the elements whose failure disturbs a VM; one VM of each class is enough to tell."""
-    if not reduced.vms:
-        return frozenset()
-    return frozenset(failure.element.id for failure in single_failures(reduced) if affected(failure.verdict.vms))
+    """Evaluate the single failures in the order of the design's elements, and keep those that disturb a VM."""
+    failing = frozenset(ids(failing_elements(design))) if design.vms else frozenset()
+    failures = single_failures(design, (element for element in design.elements() if element.id in failing))
+    return tuple(failure for failure in failures if affected(failure.verdict.vms))
 
 
 def _harms(

@@ -8,7 +8,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
-from designer.base.memoize import memoize_by_identity
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -138,7 +137,6 @@ def can_receive(node: Node, running: Sequence[VirtualMachine], vm: VirtualMachin
     return needed <= node.available_mib and len(running) < facts(node.os).max_vms_per_host
 
 
-@memoize_by_identity
 def share_out(node: Node, vms: Sequence[VirtualMachine]) -> tuple[Share, ...]:
     """Return each VM's steady-state memory, in the given order.
 

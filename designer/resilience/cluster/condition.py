@@ -134,6 +134,11 @@ class Case:
         """The case to ask about storage, so that node failures share the answers."""
         return self.ground or self
 
+    @cached_property
+    def prior(self) -> "Case":
+        """The case to ask about what no failure changes, so that all failures of one condition share the answers."""
+        return self.before.as_case(self.design)
+
     def arrays_reached(self, node_id: str) -> tuple[str, ...]:
         """Return the ids of working arrays that the node has a working host path to."""
         return () if node_id in self.down.nodes else self.arrays_at_paths(node_id)

@@ -22,7 +22,7 @@ def _rulings(case: Case) -> dict[str, Ruling]:
     """Return the ruling for each LUN whose arrays lose contact in this case, unless both have failed."""
     return {
         lun.id: ruling_on(case.design, case.down, lun, pair.writable)
-        for lun in _active_luns(case.base)
+        for lun in _active_luns(case.prior)
         if (pair := case.before.pair(lun.id)).state is PairState.SYNCHRONIZED
         and not (case.replicates(lun) or lun.domino or lun.arrays <= case.down.arrays)
     }
@@ -69,7 +69,7 @@ def outlasts(design: Design, vm: VirtualMachine, time_us: int) -> bool:
 def arbitration_text(case: Case, vms: tuple[VmVerdict, ...], after: Condition) -> Message | None:
     """Explain what active-active arrays do in this case; None if there is nothing to say."""
     design = case.design
-    if not _active_luns(case.base):
+    if not _active_luns(case.prior):
         return None
     alike = {
         (case.before.pair(lun_id).writable, ruling, design.lun(lun_id).no_preference): lun_id

@@ -47,9 +47,8 @@ def reason(
     Without ``quorum`` the votes are left out. The text speaks of roles if one that it concerns is not a VM.
     """
     touched = affected(vms)
-    stopped = {vm.vm for vm in touched}
     roles = not all(design.vm(vm.vm).is_vm for vm in touched or vms)
-    carried = _redirected_text(design, [vm for vm in vms if vm.vm not in stopped], roles=roles)
+    carried = _redirected_text(design, [vm for vm in vms if vm.through and vm.outcome is Outcome.N], roles=roles)
     return sentences(
         None if quorum is None else quorum_text(design, quorum),
         _move_text(design, touched, len(vms) - len(touched), roles=roles) if touched or carried is None else None,
@@ -109,7 +108,7 @@ def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: boo
 
 def _redirected_text(design: Design, vms: list[VmVerdict], *, roles: bool) -> Message | None:
     """Describe the VMs that keep running, more slowly, in CSV redirected access."""
-    carried = [vm.through for vm in vms if vm.through]
+    carried = [vm.through for vm in vms]
     if not carried:
         return None
     return msg_n(

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from itertools import filterfalse
 
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads
@@ -25,7 +26,7 @@ class Recovery:
 
     def undecided(self) -> list[VirtualMachine]:
         """Return the VMs without a verdict, in design order."""
-        return [vm for vm in self.case.design.vms if vm.id not in self.verdicts]
+        return list(self.case.design.vms_by_id(filterfalse(self.verdicts.__contains__, self.case.before.vm_ids)))
 
     def place(self, vm: VirtualMachine, node_id: str, option: Option) -> None:
         """Record that the VM runs on the node after the storage failover of ``option``."""
@@ -36,7 +37,7 @@ class Recovery:
 
 def claims_of(case: Case, verdicts: Iterable[VmVerdict]) -> Claims:
     """Return the storage claims of the running VMs among these."""
-    return Claims(case.design, _affinity(case.base), (verdict.vm for verdict in verdicts if verdict.node))
+    return Claims(case.design, _affinity(case.prior), (verdict.vm for verdict in verdicts if verdict.node))
 
 
 @per_case()

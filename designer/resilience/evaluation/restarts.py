@@ -1,6 +1,8 @@
 """Where the stopped VMs start: the failover options in the order of policy, admitted to memory in start order."""
 
+from collections.abc import Iterable
 from functools import cached_property
+from itertools import tee
 
 from designer.base.record import record
 from designer.model.workload import VirtualMachine
@@ -23,7 +25,7 @@ from designer.resilience.failover.placement import (
     place_in_start_order,
     surviving_nodes,
 )
-from designer.resilience.failover.representatives import as_own, representatives
+from designer.resilience.failover.representatives import as_own, representatives, with_luns_of_class
 from designer.storage.failover_table import DataLoss
 
 
@@ -47,7 +49,11 @@ class _Failover:
         self._case, self._quorum, self._vm = case, quorum, vm
         self._verdicts: dict[str, VmVerdict | None] = {}
         self.options = open_options(case, vm, nodes)
-        self.tiers = tuple(map(tuple, option_tiers(case, quorum, vm, self.options)))
+        self._tiers = [tee(tier)[0] for tier in option_tiers(case, quorum, vm, self.options)]
+
+    def tiers(self) -> list[Iterable[Option]]:
+        """Return the options in tiers. Each is worked out when the first VM gets as far as trying it."""
+        return [tee(tier)[1] for tier in self._tiers]
 
     def start(self, vm: VirtualMachine, option: Option) -> Start | None:
         """Return the start of ``vm`` by one of these options; None if it does not come online."""
@@ -68,12 +74,16 @@ def restart_stopped(recovery: Recovery) -> list[Start]:
     """Place the undecided VMs and return their starts, in order. Those that stay off get their verdicts."""
     case, quorum, stopped = recovery.case, recovery.quorum, recovery.undecided()
     nodes, first_of = surviving_nodes(case, quorum, {}), representatives(case, stopped)
-    failovers = {vm.id: _Failover(case, quorum, vm, nodes) for vm in stopped if first_of[vm.id] is vm}
+    failovers = {
+        vm.id: _Failover(case, quorum, vm if recovery.claims.binds(vm.id) else with_luns_of_class(case, vm), nodes)
+        for vm in stopped
+        if first_of[vm.id] is vm
+    }
     starts = []
     for vm, option in place_in_start_order(
         case.design,
         stopped,
-        lambda vm: failovers[first_of[vm.id].id].tiers,
+        lambda vm: failovers[first_of[vm.id].id].tiers(),
         loads=recovery.loads,
         claims=recovery.claims,
         has_quorum=bool(quorum.winners),

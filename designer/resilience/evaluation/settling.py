@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from functools import cache, partial
 
 from designer.resilience.cluster.access import running_node
 from designer.resilience.cluster.condition import Case, Condition, per_case, settle_pair
@@ -10,6 +11,7 @@ from designer.resilience.cluster.outcome import AUTOMATIC, VmVerdict
 from designer.resilience.cluster.votes import Quorum, settled_votes
 from designer.resilience.failover.options import keeps_enabler
 from designer.resilience.failover.pending_timeout import is_left_halfway
+from designer.resilience.failover.representatives import pair_classes
 from designer.storage.arbitration import remembered
 from designer.storage.lookup import kind_of
 from designer.storage.pair import PairCondition, apply_consistency_groups
@@ -69,31 +71,45 @@ def _settled_pairs(
     design = case.design
     in_use, unused = _pairs_without_failover(case.base)
     if not actors and not unused:
-        return apply_consistency_groups(design, in_use)
+        return _pairs_in_use(case.base)
     written = {lun_id for vm in design.vms if running[vm.id] is not None for lun_id in vm.luns}
-    pairs = list(in_use)
-    for place, lun in enumerate(design.luns):
-        if lun.id in actors:
-            pair = kind_of(design, lun).after_failover(
-                lun,
-                case.before.pair(lun.id),
-                replicating=case.replicates(lun),
-                swaps=lun.id not in halfway and lun.id not in case.down.swaps,
-                split_brain=lun.id in actors[lun.id].beside,
-            )
-            pairs[place] = settle_pair(case, lun, pair, written=lun.id in written)
-        elif place in unused and lun.id not in written:
-            pairs[place] = unused[place]
+    class_of, pairs = pair_classes(case.base).of, []
+    after_failover = cache(partial(_after_failover, case))
+    for pair in in_use:
+        lun_id = pair.lun
+        if lun_id in actors:
+            swaps = lun_id not in halfway and lun_id not in case.down.swaps
+            split_brain = lun_id in actors[lun_id].beside
+            like = after_failover(class_of[lun_id], swaps=swaps, split_brain=split_brain, written=lun_id in written)
+            pairs.append(like.of(lun_id))
+        else:
+            like = unused.get(class_of[lun_id], pair)
+            pairs.append(pair if lun_id in written else like.of(lun_id))
     return apply_consistency_groups(design, tuple(pairs))
 
 
+def _after_failover(case: Case, lun_id: str, *, swaps: bool, split_brain: bool, written: bool) -> PairCondition:
+    lun = case.design.lun(lun_id)
+    pair = kind_of(case.design, lun).after_failover(
+        lun, case.before.pair(lun_id), replicating=case.replicates(lun), swaps=swaps, split_brain=split_brain
+    )
+    return settle_pair(case, lun, pair, written=written)
+
+
 @per_case()
-def _pairs_without_failover(case: Case) -> tuple[tuple[PairCondition, ...], Mapping[int, PairCondition]]:
-    """Return the settled pairs if all LUNs are written to, and by index those that settle differently if not."""
-    in_use, unused = [], {}
-    for place, lun in enumerate(case.design.luns):
+def _pairs_in_use(case: Case) -> tuple[PairCondition, ...]:
+    return apply_consistency_groups(case.design, _pairs_without_failover(case)[0])
+
+
+@per_case()
+def _pairs_without_failover(case: Case) -> tuple[tuple[PairCondition, ...], Mapping[str, PairCondition]]:
+    """Return the settled pairs if all LUNs are written to, and by class those that settle differently if not."""
+    classes, changed, unused = pair_classes(case), {}, {}
+    for lun in map(case.design.lun, classes.members):
         pair = case.before.pair(lun.id)
-        in_use.append(settle_pair(case, lun, pair, written=True))
+        if (settled := settle_pair(case, lun, pair, written=True)) != pair:
+            changed |= {lun_id: settled.of(lun_id) for lun_id in classes.members[lun.id]}
         if lun.r2 is not None and not case.replicates(lun):
-            unused[place] = settle_pair(case, lun, pair, written=False)
-    return tuple(in_use), unused
+            unused[lun.id] = settle_pair(case, lun, pair, written=False)
+    pairs = case.before.pairs
+    return tuple([changed.get(pair.lun, pair) for pair in pairs]) if changed else pairs, unused

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from designer.base.record import record
 from designer.base.units import US_PER_MS
-from designer.model.workload import VirtualMachine
+from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import Loads
 from designer.resilience.cluster.condition import Case, per_case
@@ -19,6 +19,7 @@ from designer.resilience.failover.failed_resources import keeps_down
 from designer.resilience.failover.options import keeps_enabler, keeps_storage, options
 from designer.resilience.failover.pausing import continues_after, first_automatic, pause_us, volume_failover_us
 from designer.resilience.failover.pending_timeout import pending_limit_ms
+from designer.resilience.failover.representatives import host_classes
 from designer.storage.failover_table import DataLoss
 from designer.storage.volumes import needs_cluster
 
@@ -90,28 +91,31 @@ def _staying(case: Case) -> Iterator[NodeVms]:
         if all(case.carrier_of(vm, there.node or "") == there.verdicts[vm.id].through for vm in carried):
             yield there
         else:
-            yield from _vms_by_node(case, case.design.vms_by_id(there.verdicts))
+            yield from _vms_by_node(case, dict.fromkeys(map(host_classes(case.base).of.__getitem__, there.verdicts)))
 
 
 @per_case()
 def _all_by_node(case: Case) -> tuple[NodeVms, ...]:
-    return tuple(_vms_by_node(case, case.design.vms))
+    return tuple(_vms_by_node(case, host_classes(case).members))
 
 
-def _vms_by_node(case: Case, vms: Iterable[VirtualMachine]) -> Iterator[NodeVms]:
-    """Yield, per node, the VMs that stay if it keeps quorum, and the VMs that are down in any case."""
-    design = case.design
+def _vms_by_node(case: Case, firsts: Iterable[str]) -> Iterator[NodeVms]:
+    """Yield, per node, the VMs of these classes that stay if it keeps quorum, and those that are down in any case."""
+    design, members = case.design, host_classes(case.base).members
     staying: defaultdict[tuple[str | None, bool], dict[str, VmVerdict]] = defaultdict(dict)
-    for vm in vms:
+    for vm in design.vms_by_id(firsts):
         home = case.before.node_of(vm.id)
         broken = keeps_down(case, vm) if case.down.resources and vm.id not in case.before.idle else None
         if broken is not None:
             staying[None, True][vm.id] = kept_down(vm, broken)
         elif home is not None and home not in case.down.nodes and _stays(case, vm, home):
-            verdict = _running_on(case, vm, home)
-            staying[home, design.group_of(vm.id) is not None or needs_cluster(design, vm.luns)][vm.id] = verdict
+            there = staying[home, design.group_of(vm.id) is not None or needs_cluster(design, vm.luns)]
+            if vm.id in case.down.vms and (group := design.group_of(vm.id)) is not None:
+                there[vm.id] = _after_crash(case, vm, group, home)
+            else:
+                there |= _unaffected(case.prior, members[vm.id], home, redirected_through(case, vm, home))
     for (node, clustered), verdicts in staying.items():
-        running = tuple(vm_id for vm_id, verdict in verdicts.items() if verdict.node)
+        running = tuple([vm_id for vm_id, verdict in verdicts.items() if verdict.node])
         carried = {design.vm(vm_id).luns: vm_id for vm_id, verdict in verdicts.items() if verdict.through}
         yield NodeVms(node, clustered, running, verdicts, tuple(carried.values()))
 
@@ -122,15 +126,16 @@ def _stays(case: Case, vm: VirtualMachine, node_id: str) -> bool:
     return keeps and not is_passed_on(case, vm)
 
 
-def _running_on(case: Case, vm: VirtualMachine, node_id: str) -> VmVerdict:
-    """Return the verdict for a VM that stays on its node: unaffected, or restarted after a guest crash."""
-    group = case.design.group_of(vm.id) if vm.id in case.down.vms else None
-    if group is not None:
-        if vm.starts_in_ms(case.design.cluster.timings.vm_boot_ms) > pending_limit_ms(group.vm_resource):
-            return kept_down(vm, group_chain(case.design, group).name_of(VM))
-        time = crashed_for_us(case, vm)
-        if time is None:
-            return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False)
-        return VmVerdict(vm.id, Outcome.L, node_id, DataLoss.NONE, time, started=True)
-    through = redirected_through(case, vm, node_id)
-    return VmVerdict(vm.id, Outcome.N, node_id, DataLoss.NONE, 0, started=True, through=through)
+@per_case()
+def _unaffected(_case: Case, vm_ids: tuple[str, ...], node_id: str, through: str) -> dict[str, VmVerdict]:
+    return {vm: VmVerdict(vm, Outcome.N, node_id, DataLoss.NONE, 0, started=True, through=through) for vm in vm_ids}
+
+
+def _after_crash(case: Case, vm: VirtualMachine, group: ResourceGroup, node_id: str) -> VmVerdict:
+    """Return the verdict for a VM whose guest crashes, and which the cluster restarts on its node."""
+    if vm.starts_in_ms(case.design.cluster.timings.vm_boot_ms) > pending_limit_ms(group.vm_resource):
+        return kept_down(vm, group_chain(case.design, group).name_of(VM))
+    time = crashed_for_us(case, vm)
+    if time is None:
+        return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False)
+    return VmVerdict(vm.id, Outcome.L, node_id, DataLoss.NONE, time, started=True)

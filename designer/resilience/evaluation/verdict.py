@@ -21,11 +21,13 @@ from designer.resilience.evaluation.restarts import fail_over_faulty_groups, res
 from designer.resilience.evaluation.settling import settle, with_last_writes
 from designer.resilience.evaluation.start_times import time_starts
 from designer.resilience.evaluation.staying import continue_paused, keep_running
+from designer.resilience.failover.options import has_lossy_option
 from designer.resilience.failover.placement import Prospect, open_options, prospect, surviving_nodes
 from designer.resilience.failover.resync_wait import copied_us
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.storage.pair import after_manual_change, apply_consistency_groups, handled_together
 from designer.storage.pool_texts import pool_text
+from designer.storage.volumes import is_data_lost
 
 
 @record
@@ -86,6 +88,14 @@ def evaluate(design: Design, instants: Sequence[Instant], condition: Condition |
 def evaluate_next(design: Design, earlier: Verdict, instant: Instant) -> Verdict:
     """Continue an evaluation that was no race with one more instant, without repeating it."""
     return _evaluate_from(design, earlier.after, (instant,), earlier.vms)
+
+
+def can_lose_data(design: Design, before: Condition, instant: Instant) -> bool:
+    """Bound the data loss without placing the VMs: if False, no VM loses data, whichever partition goes on."""
+    case, quorum = apply_instant(design, before, instant)
+    if case.down.enablers or is_data_lost(design, case.down, design.classes.luns.members):
+        return True
+    return any(has_lossy_option(case, standing.nodes) for standing in quorum.standings)
 
 
 def apply_instant(design: Design, before: Condition, instant: Instant) -> tuple[Case, Quorum]:

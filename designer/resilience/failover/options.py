@@ -13,6 +13,7 @@ from designer.resilience.cluster.access import VolumeAccess, has_halted_lun, vm_
 from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
+from designer.resilience.failover.representatives import storage_classes
 from designer.resilience.failover.storage_plan import storage_plan
 from designer.storage.failover_table import DataLoss, RoleAction
 from designer.storage.lookup import kind_of
@@ -52,11 +53,19 @@ def _options_among(
     return tuple(sorted((*found, *carried), key=_order(case, vm, group))) if carried else found
 
 
+def has_lossy_option(case: Case, node_ids: tuple[str, ...]) -> bool:
+    """Whether the storage of any clustered VM would lose data by coming online on one of these nodes."""
+    design, class_of = case.design, storage_classes(case).of
+    distinct = {(class_of[group.vm], _policy_key(group)): group for group in design.groups}
+    plans = (_option_by_node(case, design.vm(group.vm), group, case.outside(node_ids)) for group in distinct.values())
+    return any(option.data_loss is not DataLoss.NONE for by_node in plans for option in by_node.values())
+
+
 def _redirected_options(case: Case, vm: VirtualMachine, group: ResourceGroup, node_ids: frozenset[str]) -> list[Option]:
     """Return the nodes that could start the VM through CSV redirected access."""
     return [
         Option(owner, FailoverKind.LOCAL, DataLoss.NONE, None)
-        for owner in (_owners(case.base, group) if node_ids else ())
+        for owner in (_owners(case.prior, group) if node_ids else ())
         if owner in node_ids and case.carrier_of(vm, owner) is not None
     ]
 
@@ -71,7 +80,7 @@ def _redirected_after_resync(
     others = node_ids.difference((option.node for option in found), case.down.nodes)
     return [
         waiting[0].on(owner)
-        for owner in _owners(case.base, group)
+        for owner in _owners(case.prior, group)
         if owner in others and any(carries(case.design, option.node, owner) for option in waiting)
     ]
 
@@ -80,7 +89,9 @@ def _redirected_after_resync(
 def _direct_options(case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]) -> list[Option]:
     """Return the options in order, whether or not their nodes are up. Nodes in ``outside`` have no quorum."""
     by_node = _option_by_node(case, vm, group, outside)
-    return sorted([by_node[owner] for owner in _owners(case, group) if owner in by_node], key=_order(case, vm, group))
+    return sorted(
+        [by_node[owner] for owner in _owners(case.prior, group) if owner in by_node], key=_order(case, vm, group)
+    )
 
 
 def _policy_key(group: ResourceGroup) -> Hashable:
@@ -198,7 +209,7 @@ def confined_to(case: Case, vm: VirtualMachine, living: Iterable[str]) -> str | 
 def neighbour_of(case: Case, vm: VirtualMachine, node_id: str, members: Collection[str]) -> str | None:
     """Return the member at the same site on which the VM's group is tried first, or None."""
     design, group = case.design, case.design.group_of(vm.id)
-    owners = () if group is None else _owners(case.base, group)
+    owners = () if group is None else _owners(case.prior, group)
     site = design.node(node_id).site
     return next(
         (owner for owner in owners if owner in members and owner != node_id and design.node(owner).site == site),

@@ -1,16 +1,38 @@
-"""The design's VM classes, refined by the state of the cluster: one VM's failover is evaluated for all like it."""
+"""The design's classes of VMs and LUNs, refined by the state of the cluster: one is evaluated for all like it."""
 
 from collections.abc import Hashable, Iterable
 
+from designer.model.classes import Grouping
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import Case
+from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.failover_kind import Option
 
 
 def representatives(case: Case, vms: Iterable[VirtualMachine]) -> dict[str, VirtualMachine]:
     """Return, by VM id, the first of these VMs that tries the same nodes in the same order and takes as long."""
-    first: dict[Hashable, VirtualMachine] = {}
-    return {vm.id: first.setdefault(_key(case, vm), vm) for vm in vms}
+    class_of, first = _vm_classes(_for_grouping(case)).of, dict[str, VirtualMachine]()
+    return {vm.id: first.setdefault(class_of[vm.id], vm) for vm in vms}
+
+
+def host_classes(case: Case) -> Grouping:
+    """Group the VMs that keep running or stop together: on one node, with like storage, and clustered or not."""
+    return _host_classes(_for_grouping(case))
+
+
+def storage_classes(case: Case) -> Grouping:
+    """Group the VMs whose LUNs fail over alike, wherever they run and whatever their groups' settings."""
+    return _storage_classes(_for_grouping(case))
+
+
+def with_luns_of_class(case: Case, vm: VirtualMachine) -> VirtualMachine:
+    """Return the VM with the LUNs that represent its storage class, so that the class shares their failover options."""
+    luns = case.design.vm(storage_classes(case).of[vm.id]).luns
+    return vm if luns == vm.luns else vm.model_copy(update={"luns": luns})
+
+
+def pair_classes(case: Case) -> Grouping:
+    """Group the LUNs by their settings and the state of their pairs."""
+    return _pair_classes(_for_grouping(case))
 
 
 def as_own(option: Option, representative: VirtualMachine, vm: VirtualMachine) -> Option:
@@ -22,16 +44,48 @@ def as_own(option: Option, representative: VirtualMachine, vm: VirtualMachine) -
     return Option(option.node, option.effort, option.data_loss, option.decision, changes, beside, option.over_limit)
 
 
-def _key(case: Case, vm: VirtualMachine) -> Hashable:
-    """Return the VM's class, its current node and the state of its pairs.
+def _for_grouping(case: Case) -> Case:
+    """Return the case before the failure, which all failures share, unless this one tells VMs or LUNs apart."""
+    down = case.down
+    tells_apart = case.copied or down.vms or down.resources or down.enablers or down.swaps
+    return case if tells_apart else case.prior
 
-    Some are like no other: a crashed guest, a VM that was off, a role that is not a VM, a VM in a consistency group,
-    and every VM during a resync, which ends at a different time for each LUN.
-    """
-    design, home = case.design, case.before.node_of(vm.id)
-    if home is None or case.copied or vm.id in case.down.vms or not vm.is_vm:
-        return vm.id
-    luns = [design.lun(lun_id) for lun_id in vm.luns]
-    if any(lun.consistency_group for lun in luns):
-        return vm.id
-    return design.classes.vms.of[vm.id], home, *map(case.state_of, luns)
+
+@per_case()
+def _pair_classes(case: Case) -> Grouping:
+    return Grouping.by_key((lun.id, case.state_of(lun)) for lun in case.design.luns)
+
+
+@per_case()
+def _storage_classes(case: Case) -> Grouping:
+    """LUNs in a consistency group are like no others. Nor are any during a resync, which ends at its own time."""
+    design = case.design
+    apart = {lun.id: (lun.id,) for lun in design.luns if lun.consistency_group or case.copied}
+    class_of = {**_pair_classes(case).of, **apart}.__getitem__
+    return Grouping.by_key((vm.id, tuple(map(class_of, vm.luns))) for vm in design.vms)
+
+
+@per_case()
+def _host_classes(case: Case) -> Grouping:
+    design, storage_of = case.design, _storage_classes(case).of
+
+    def key(vm: VirtualMachine) -> Hashable:
+        if case.down.resources or case.down.enablers or vm.id in case.down.vms:
+            return vm.id
+        return storage_of[vm.id], case.before.node_of(vm.id), design.group_of(vm.id) is None
+
+    return Grouping.by_key((vm.id, key(vm)) for vm in design.vms)
+
+
+@per_case()
+def _vm_classes(case: Case) -> Grouping:
+    """A crashed guest, another kind of role, and any VM beside a resync or a faulty resource are like no other."""
+    design, before = case.design, case.before
+    class_of, storage_of = design.classes.vms.of, _storage_classes(case).of
+
+    def key(vm: VirtualMachine) -> Hashable:
+        if case.copied or case.down.resources or vm.id in case.down.vms or not vm.is_vm:
+            return vm.id
+        return class_of[vm.id], storage_of[vm.id], before.node_of(vm.id), vm.id in before.idle
+
+    return Grouping.by_key((vm.id, key(vm)) for vm in design.vms)

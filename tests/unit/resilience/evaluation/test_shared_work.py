@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
+from designer.model.classes import Grouping
 from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.evaluation import restarts, verdict
+from designer.resilience.evaluation import verdict
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant
-from designer.resilience.failover import placement
 from designer.resilience.failover.representatives import representatives
 from tests.support.pool_designs import stretch
 
@@ -27,11 +27,11 @@ def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, mo
     design = _sample(name)
     first, last = design.nodes[0].id, design.nodes[-1].id
     later = [f"fabric:{design.nodes[0].site}>node:{last}", f"node:{first}>node:{last}"]
+    later += [f"site:{design.nodes[0].site}>node:{last}", f"node:{last}>site:{design.nodes[0].site}"]
     shared = [*matrix(design), *(row(design, event) for event in later)]
 
     monkeypatch.setattr(verdict, "case_of_loss", Case)
-    for module in (restarts, placement):
-        monkeypatch.setattr(module, "representatives", lambda _case, vms: {vm.id: vm for vm in vms})
+    monkeypatch.setattr(Grouping, "by_key", lambda keys: Grouping({member: member for member, _ in keys}))
 
     assert shared == [row(design, event) for event in (*events_of(design), *later)]
 
