@@ -124,7 +124,7 @@ def add_options(options: Options) -> None:
     )
     add(
         "--copies",
-        metavar="2|4",
+        metavar="2|3|4",
         read=one_of("--copies", "2", "3", "4"),
         about=msg("data copies in a Storage Spaces Direct pool"),
     )

@@ -29,7 +29,7 @@ def needed_ports(design: Design, link: NetworkLink | None = None) -> tuple[PortU
 
 
 def smb_direct_note(design: Design) -> Message | None:
-    """Name the port that depends on the adapters' kind of RDMA, which a design does not record (S161)."""
+    """Name the port that depends on the adapters' kind of RDMA, which a design need not record (S161)."""
     return msg("SMB Direct on iWARP adapters also needs TCP 5445.") if _nodes_replicate(design) else None
 
 
