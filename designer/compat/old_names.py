@@ -860,6 +860,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "led_by": "report.typesetting.flowables:keep_with_next",
         "press_contents": "report.typesetting.flowables:tighten_contents",
     },
+    "report.typesetting.tables": {"WholeRows": "compat.pdf_tables:WholeRows"},
     "report.typesetting.text": {
         "Setter": "report.typesetting.text:Typesetter",
     },

@@ -6,8 +6,7 @@ from math import fsum
 
 from reportlab.lib.styles import ParagraphStyle
 from reportlab.lib.utils import ImageReader
-from reportlab.pdfbase.pdfdoc import PDFDictionary
-from reportlab.pdfgen.canvas import Canvas
+from reportlab.pdfbase.pdfdoc import Destination
 from reportlab.platypus import Flowable, KeepTogether, Paragraph, Spacer, TableStyle
 from reportlab.platypus import Table as PdfTable
 
@@ -68,6 +67,8 @@ class Anchored(Paragraph):  # type: ignore[misc]  # reportlab has no types
 
     chapter = ""
     """The key of the chapter that the heading begins, if any."""
+    destination: Destination | None = None
+    """The link target, once it is drawn."""
 
     def __init__(self, markup: str, style: ParagraphStyle, *, key: str, bookmark: str = "", level: int = 0) -> None:
         super().__init__(markup, style)
@@ -78,18 +79,11 @@ class Anchored(Paragraph):  # type: ignore[misc]  # reportlab has no types
     def draw(self) -> None:
         """Draw the paragraph and its link target."""
         canvas = self.canv
-        canvas.bookmarkHorizontal(self.key, 0, self.height + 6)
+        left, top = canvas.absolutePosition(0, self.height + 6)
+        self.destination = canvas.bookmarkHorizontalAbsolute(self.key, top, left=left)
         if self.bookmark:
             canvas.addOutlineEntry(self.bookmark, self.key, level=self.level, closed=int(self.level > 0))
         super().draw()
-
-
-def name_destination(canvas: Canvas, name: str, key: str) -> None:
-    """Publish a link target under a name, which viewers find and a URL reaches with ``#nameddest=``."""
-    catalog = canvas._doc.Catalog  # noqa: SLF001 - reportlab has no public way
-    if not getattr(catalog, "Dests", None):
-        catalog.Dests = PDFDictionary()
-    catalog.Dests[name] = canvas._bookmarkReference(key)  # noqa: SLF001 - as above
 
 
 class ContentsLine(Flowable):  # type: ignore[misc]  # reportlab has no types

@@ -6,27 +6,32 @@ from reportlab.platypus import Flowable, Frame
 from designer.report.paper import Sheet
 
 
-class _TrialFrame(Frame):  # type: ignore[misc]  # reportlab has no types
-    """Places flowables like any frame, without drawing them."""
+class TextArea(Frame):  # type: ignore[misc]  # reportlab has no types
+    """The frame inside a sheet's margins. In a trial it places flowables without drawing them."""
+
+    def __init__(self, sheet: Sheet) -> None:
+        box = sheet.side, sheet.bottom, sheet.room_width, sheet.room_height
+        super().__init__(*box, leftPadding=0, rightPadding=0, topPadding=0, bottomPadding=0)
+        self.sheet = sheet
+        self.is_trial = True
+        self.filled = 0.0
+        """The share of the page that a trial has used."""
+
+    def begin_page(self, more: float, *, is_trial: bool) -> None:
+        """Begin an empty page whose foot is lower by ``more`` points."""
+        self.y1, self.height = self.sheet.bottom - more, self.sheet.room_height + more
+        self.is_trial, self.filled = is_trial, 0.0
 
     def add(self, flowable: Flowable, canvas: Canvas, trySplit: int = 0) -> int:  # noqa: N803 - reportlab's name
         """Return 1 if the flowable fits."""
-        flowable.drawOn = lambda *_arguments, **_options: None
+        if not self.is_trial:
+            return int(super().add(flowable, canvas, trySplit))
+
+        def place(_canvas: Canvas, _x: float, y: float, **_options: float) -> None:
+            self.filled = (self.sheet.height - self.sheet.top - y + flowable.getSpaceAfter()) / self.sheet.room_height
+
+        flowable.drawOn = place
         try:
             return int(super().add(flowable, canvas, trySplit))
         finally:
             del flowable.drawOn
-
-
-def frame_of(sheet: Sheet, *, is_trial: bool) -> Frame:
-    """Return the frame inside the sheet's margins."""
-    return (_TrialFrame if is_trial else Frame)(
-        sheet.side,
-        sheet.bottom,
-        sheet.room_width,
-        sheet.room_height,
-        leftPadding=0,
-        rightPadding=0,
-        topPadding=0,
-        bottomPadding=0,
-    )

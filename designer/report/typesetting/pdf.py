@@ -6,14 +6,12 @@ avoid nearly empty pages; a single pass then draws them.
 
 import io
 from collections.abc import Callable
-from contextlib import suppress
 from datetime import UTC, datetime
 from itertools import pairwise
 from math import fsum
-from typing import Any, assert_never
+from typing import assert_never
 
 from reportlab import rl_config
-from reportlab.lib.utils import TimeStamp
 from reportlab.pdfgen.canvas import Canvas
 from reportlab.platypus import (
     BaseDocTemplate,
@@ -23,6 +21,7 @@ from reportlab.platypus import (
     ListItem,
     NextPageTemplate,
     PageTemplate,
+    Spacer,
 )
 from reportlab.platypus import PageBreak as PdfPageBreak
 
@@ -68,11 +67,10 @@ from designer.report.typesetting.flowables import (
     callout,
     gap,
     keep_with_next,
-    name_destination,
     story_frame,
     tighten_contents,
 )
-from designer.report.typesetting.frames import frame_of
+from designer.report.typesetting.frames import TextArea
 from designer.report.typesetting.marks import register_fonts
 from designer.report.typesetting.page_balance import PartEnd, PartHeights
 from designer.report.typesetting.pages import PageDecor, draw_cover
@@ -111,23 +109,11 @@ def pdf(
     """
     register_fonts()
     setter = Typesetter(translator, ruler)
-    story = [gap(1), NextPageTemplate(_UPRIGHT), PdfPageBreak(), *_Story(document, setter).flowables()]
-    heights = PartHeights()
-    for number in range(_MOST_PASSES):
-        heights.is_settled = True
-        trial = _LayoutPass(document, setter, None, heights, reproducible=reproducible)
-        if progress is not None and number == 0:
-            trial.setProgressCallBack(_PassProgress(progress, 0.0, _SHARE_OF_TRIALS))
-        places = trial.write(story)
-        if heights.is_settled:
-            break
-    paper = _LayoutPass(document, setter, places, heights, reproducible=reproducible)
-    if progress is not None:
-        paper.setProgressCallBack(_PassProgress(progress, _SHARE_OF_TRIALS, 1.0))
-    paper.write(story)
+    story = [NextPageTemplate(_UPRIGHT), PdfPageBreak(), *_Story(document, setter).flowables()]
+    content = _Layout(document, setter, progress, reproducible=reproducible).write(story)
     if progress is not None:
         progress(1.0)
-    return paper.data
+    return content
 
 
 class _PassProgress:
@@ -148,11 +134,32 @@ class _PassProgress:
             self._progress(self._start + self._span * value / (self._whole + 1))
 
 
-class _LayoutPass(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no types
-    """One layout pass. It draws the pages, given the page numbers found ``before``; without them it is a trial."""
+class _UntilDrawn(Spacer):  # type: ignore[misc]  # reportlab has no types
+    """Makes ReportLab repeat its passes until one has drawn the pages."""
+
+    is_drawn = False
+
+    def isIndexing(self) -> bool:  # noqa: N802 - reportlab's name
+        return True
+
+    def isSatisfied(self) -> bool:  # noqa: N802 - as above
+        return self.is_drawn
+
+    def draw(self) -> None:
+        self.is_drawn = True
+
+    def beforeBuild(self) -> None:  # noqa: N802 - as above
+        pass
+
+    def afterBuild(self) -> None:  # noqa: N802 - as above
+        pass
+
+
+class _Layout(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no types
+    """Lays out the story in trials until the page heights are settled, and then draws it."""
 
     def __init__(
-        self, document: Document, setter: Typesetter, before: Places | None, heights: PartHeights, *, reproducible: bool
+        self, document: Document, setter: Typesetter, progress: Progress | None, *, reproducible: bool
     ) -> None:
         self._target = io.BytesIO()
         self._brand = brand = brand_of(document.template)
@@ -173,60 +180,61 @@ class _LayoutPass(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no ty
         )
         self._document = document
         self._setter = setter
-        self._is_trial = before is None
-        self._doSave = not self._is_trial
-        self._before = before or Places()
-        self._now = Places()
+        self._progress = progress
+        self._passes, self._is_trial = 0, True
+        self._before, self._now = Places(), Places()
+        self._chapters: dict[str, object] = {}
         self._decor = PageDecor(document.marks, setter, brand)
         self._reproducible = reproducible
-        self._heights = heights
+        self._heights = PartHeights()
         self._part, self._part_begins, self._is_measured = 0, 1, False
-        for name, sheet, decorate in (
-            (_COVER, brand.portrait, self._on_cover),
-            (_UPRIGHT, brand.portrait, self._on_upright),
-            (_TURNED, brand.landscape, self._on_turned),
-        ):
-            template = PageTemplate(
-                name, [frame_of(sheet, is_trial=self._is_trial)], pagesize=(sheet.width, sheet.height)
-            )
-            if not self._is_trial:
-                template.onPage = decorate
-            self.addPageTemplates(template)
+        for name, sheet in ((_COVER, brand.portrait), (_UPRIGHT, brand.portrait), (_TURNED, brand.landscape)):
+            self.addPageTemplates(PageTemplate(name, [TextArea(sheet)], pagesize=(sheet.width, sheet.height)))
 
-    def write(self, story: list[Flowable]) -> Places:
-        """Lay out the story, leave it ready for another pass, and return the page numbers."""
-        edits: list[tuple[Any, ...]] = []
-        self._multiBuildEdits = edits.append  # ReportLab records here how to undo its marks on the flowables
+    def write(self, story: list[Flowable]) -> bytes:
+        """Return the PDF, with the cover before the story."""
         ascii_before = rl_config.useA85
         rl_config.useA85 = 0
         try:
-            self.build(list(story), canvasmaker=self._canvas)
+            self.multiBuild([_UntilDrawn(1, 1), *story], maxPasses=_MOST_PASSES, canvasmaker=self._canvas)
         finally:
             rl_config.useA85 = ascii_before
-        for undo, *arguments in edits:
-            with suppress(AttributeError):  # ReportLab has removed the mark itself
-                undo(*arguments)
-        self._end_part()
-        self._now.total = self.page
-        return self._now
-
-    @property
-    def data(self) -> bytes:
         return self._target.getvalue()
 
+    def build(self, flowables: list[Flowable], **options: object) -> None:
+        """Make one pass."""
+        self._is_trial = not self._passes or (not self._heights.is_settled and self._passes < _MOST_PASSES)
+        self._heights.is_settled = True
+        self._before, self._now = self._now, Places()
+        self._part, self._part_begins, self._is_measured = 0, 1, False
+        self.setProgressCallBack(self._pass_progress())
+        super().build(flowables, **options)
+        self._end_part()
+        self._now.total = self.page
+        self._passes += 1
+        if self._chapters:  # viewers find these names, and a URL reaches them with #nameddest=
+            self.canv.setCatalogEntry("Dests", self._chapters)
+
     def beforePage(self) -> None:  # noqa: N802 - reportlab's name
-        """Apply the part's height adjustment to the page."""
-        sheet = self._sheet()
-        frame = self.pageTemplate.frames[0]
-        more = self._heights.more(self._part)
-        frame.y1, frame.height = sheet.bottom - more, sheet.room_height + more
+        """Apply the part's height adjustment to the page, and draw what surrounds the text."""
+        area, canvas = self.pageTemplate.frames[0], self.canv
+        area.begin_page(self._heights.more(self._part), is_trial=self._is_trial)
+        if self._is_trial:
+            return
+        if self.pageTemplate.id == _COVER:
+            self._decor.draw_watermark(canvas, area.sheet)
+            draw_cover(canvas, self._document.cover, self._setter, self._brand)
+            canvas.bookmarkPage("cover")
+            canvas.addOutlineEntry(self._setter.plain(self._document.cover.title), "cover", level=0)
+        else:
+            self._decor.draw(canvas, area.sheet, self._before)
 
     def afterFlowable(self, flowable: Flowable) -> None:  # noqa: N802 - reportlab's name
         """Record the page of a link target, and whether the part has storyboard frames, which need the full height."""
         if isinstance(flowable, Anchored):
             self._now.pages[flowable.key] = self.page
             if flowable.chapter and not self._is_trial:
-                name_destination(self.canv, flowable.chapter, flowable.key)
+                self._chapters[flowable.chapter] = flowable.destination
         self._is_measured = self._is_measured or isinstance(flowable, StoryPicture)
 
     def handle_pageBreak(self, slow: int | None = None) -> None:  # noqa: N802 - reportlab's name
@@ -236,48 +244,34 @@ class _LayoutPass(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no ty
     def _end_part(self) -> None:
         if self.page < self._part_begins:
             return  # nothing follows a break at the end of the document
-        sheet = self._sheet()
-        filled = (sheet.height - sheet.top - self.frame._y) / sheet.room_height  # noqa: SLF001 - no public accessor
-        self._heights.learn(self._part, sheet, PartEnd(self.page - self._part_begins + 1, filled, self._is_measured))
+        if self._is_trial:
+            end = PartEnd(self.page - self._part_begins + 1, self.frame.filled, self._is_measured)
+            self._heights.learn(self._part, self.frame.sheet, end)
         self._part, self._part_begins, self._is_measured = self._part + 1, self.page + 1, False
 
-    def _sheet(self) -> Sheet:
-        return self._brand.landscape if self.pageTemplate.id == _TURNED else self._brand.portrait
+    def _pass_progress(self) -> _PassProgress | None:
+        """The first trial and the drawing report their progress; further trials are short."""
+        if self._progress is None or (self._is_trial and self._passes):
+            return None
+        start, end = (0.0, _SHARE_OF_TRIALS) if self._is_trial else (_SHARE_OF_TRIALS, 1.0)
+        return _PassProgress(self._progress, start, end)
 
     def _canvas(self, *arguments: object, **options: object) -> Canvas:
         canvas = Canvas(*arguments, **options)
         canvas.places_before = self._before
         canvas.showOutline()
         if self._reproducible:
-            canvas._doc._timeStamp = _timestamp(self._document.date)  # noqa: SLF001 - reportlab offers only the environment
+            canvas.setDateFormatter(lambda *_now: _pdf_date(self._document.date))
         return canvas
 
-    def _on_cover(self, canvas: Canvas, _template: object) -> None:
-        self._decor.draw_watermark(canvas, self._brand.portrait)
-        draw_cover(canvas, self._document.cover, self._setter, self._brand)
-        canvas.bookmarkPage("cover")
-        canvas.addOutlineEntry(self._setter.plain(self._document.cover.title), "cover", level=0)
 
-    def _on_upright(self, canvas: Canvas, _template: object) -> None:
-        self._decor.draw(canvas, self._brand.portrait, self._before)
-
-    def _on_turned(self, canvas: Canvas, _template: object) -> None:
-        self._decor.draw(canvas, self._brand.landscape, self._before)
-
-
-def _timestamp(date: str) -> TimeStamp:
-    """Return the document date at midnight UTC, or 2000-01-01 without one, to hide the generation time."""
-    stamp = TimeStamp(invariant=1)
+def _pdf_date(date: str) -> str:
+    """Return the document date in UTC, or 2000-01-01 without one, to hide the generation time."""
     try:
-        moment = datetime.fromisoformat(date).replace(tzinfo=UTC)
+        moment = datetime.fromisoformat(date)
     except ValueError:
         moment = datetime(2000, 1, 1, tzinfo=UTC)
-    stamp.t = moment.timestamp()
-    stamp.lt = moment.timetuple()
-    stamp.YMDhms = tuple(stamp.lt)[:6]
-    stamp.dhh = stamp.dmm = 0
-    stamp.tzname = "UTC"
-    return stamp
+    return f"D:{moment.year:04}{moment:%m%d%H%M%S}+00'00'"
 
 
 class _Story:

@@ -4,7 +4,7 @@ from functools import cache
 from xml.sax.saxutils import escape
 
 from reportlab.lib.styles import ParagraphStyle
-from reportlab.platypus import Flowable, Paragraph, TableStyle
+from reportlab.platypus import Flowable, Paragraph
 
 from designer.drawing.graphics.ink import Face, Role
 from designer.report.content import (
@@ -21,8 +21,9 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.typesetting.commands import commands_flowable
+from designer.report.typesetting.grid import HAIRLINE, LAST_RULE, Grid, GridCell, GridRow, header_row
 from designer.report.typesetting.styles import BULLET, CELL_PADDING, LOOKS, cell_style, colour, head_style
-from designer.report.typesetting.tables import FRAME, WholeRows, column_widths, rules_of
+from designer.report.typesetting.tables import column_widths
 from designer.report.typesetting.text import Typesetter
 
 _INDENT = 16.0
@@ -32,6 +33,7 @@ _QUOTE = LOOKS[Look.BODY].clone("quote", leftIndent=_INDENT, rightIndent=_INDENT
 _HEAD_LINES = 8
 """A header row with more lines is not repeated."""
 _DIGIT = 5.8
+_AROUND_TABLE = (4.0, 10.0)
 
 
 class ProseSetter:
@@ -85,17 +87,14 @@ class ProseSetter:
         is_head_short = all(
             texts[0][1] <= _HEAD_LINES * (room - 2 * padding) for texts, room in zip(extents, widths, strict=True)
         )
-        made = WholeRows(
-            [[self._paragraph(*cell) for cell in row] for row in rows],
-            colWidths=widths,
-            repeatRows=int(bool(table.rows) and is_head_short),
-            hAlign="LEFT",
-            spaceBefore=4,
-            spaceAfter=10,
+        head, *body = (
+            [GridCell(self._paragraph(*cell), room, (padding, padding)) for cell, room in zip(row, widths, strict=True)]
+            for row in rows
         )
-        sides = [(side, (0, 0), (-1, -1), padding) for side in ("LEFTPADDING", "RIGHTPADDING")]
-        made.setStyle(TableStyle([*FRAME, *sides, *rules_of(len(table.rows))]))
-        return made
+        lines = [GridRow(row, LAST_RULE if row is body[-1] else HAIRLINE) for row in body]
+        if lines and is_head_short:
+            return Grid(lines, repeated=[header_row(head)], space=_AROUND_TABLE)
+        return Grid([header_row(head), *lines], space=_AROUND_TABLE)
 
     def _extent(self, spans: Spans, style: ParagraphStyle) -> tuple[float, float]:
         """Return the widths of the widest word and of the whole text, including cell padding."""

@@ -12,6 +12,16 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.report.content import Align, Cell, Column, Facts, GroupRow, KeyFigures, Origin, Table, Text
 from designer.report.origins import ASSUMED, assumed_note
 from designer.report.typesetting.flowables import Kept
+from designer.report.typesetting.grid import (
+    HAIRLINE,
+    LAST_RULE,
+    ROW_PADDING,
+    SIDES,
+    Grid,
+    GridCell,
+    GridRow,
+    header_row,
+)
 from designer.report.typesetting.styles import (
     CELL_PADDING,
     FACT_NAME,
@@ -29,10 +39,7 @@ from designer.report.typesetting.styles import (
 from designer.report.typesetting.text import Typesetter
 
 _SHORT_TABLE = 210.0
-_ENDLESS = 1e6
 _ROOM_FOR_START = 110.0
-_HIGH_ROW = 130.0
-"""Three rows of this height that are kept together still fit a landscape page."""
 _LAST_TOGETHER = 2
 """The minimum number of rows on a table's last page."""
 _WIDE_WORD = 120.0
@@ -42,91 +49,33 @@ _MARK_BESIDE_FIGURE = 12
 _AFTER_FIGURES = 7.0
 _AFTER_TABLE = 9.0
 _FACT_NAME_WIDTH = 130.0
-FRAME: tuple[tuple[object, ...], ...] = (
-    (
-        "FONT",
-        (0, 0),
-        (-1, -1),
-        Face.REGULAR.value,
-        TABLE_SIZE,
-    ),  # otherwise ReportLab references a font that is not embedded
-    ("VALIGN", (0, 0), (-1, -1), "TOP"),
-    ("LEFTPADDING", (0, 0), (-1, -1), CELL_PADDING),
-    ("RIGHTPADDING", (0, 0), (-1, -1), CELL_PADDING),
-    ("TOPPADDING", (0, 0), (-1, -1), 2.8),
-    ("BOTTOMPADDING", (0, 0), (-1, -1), 3.4),
-)
-_NOTES: tuple[tuple[object, ...], ...] = (
-    ("SPAN", (0, -1), (-1, -1)),
-    ("LEFTPADDING", (0, -1), (-1, -1), 0),
-    ("RIGHTPADDING", (0, -1), (-1, -1), 0),
-    ("TOPPADDING", (0, -1), (-1, -1), TABLE_NOTE.spaceBefore),
-    ("BOTTOMPADDING", (0, -1), (-1, -1), TABLE_NOTE.spaceAfter),
-)
-
-
-class WholeRows(PdfTable):  # type: ignore[misc]  # reportlab has no types
-    """A table that breaks between rows; only very tall rows are split.
-
-    Its column widths are fixed, so it is measured only once.
-    """
-
-    _is_measured = False
-
-    def _calc(self, available_width: float, available_height: float) -> None:
-        if not self._is_measured:
-            super()._calc(available_width, available_height)
-            self._is_measured = True
-
-    def _calcNoSplitRanges(self) -> None:  # noqa: N802 - reportlab's name
-        """Index only the rows that stay together; ReportLab would index every remaining cell again on each page."""
-        self._nosplitRanges = {}
-        for _, (_, first), (_, last) in self._nosplitCmds:
-            top, bottom = sorted(row + self._nrows if row < 0 else row for row in (first, last))
-            for row in range(top, bottom):
-                self._nosplitRanges[0, row] = (0, row, 0, row + 1)
-        self._rowNoSplitCells = list(self._nosplitRanges)
-
-    def split(self, available_width: float, available_height: float) -> list[Flowable]:
-        """Return the part that fits and the rest; nothing if even the first row does not fit."""
-        self._calc(available_width, available_height)
-        self.splitInRow = int(max(self._rowHeights) > _HIGH_ROW)
-        parts: list[Flowable] = super().split(available_width, available_height)
-        return parts
+_ABOVE_GROUP = 6.0
 
 
 def table_flowables(table: Table, caption: Flowable, setter: Typesetter, width: float) -> list[Flowable]:
     """Return the caption and the table with its notes; a short table stays on one page."""
     made = _table(table, setter, width)
-    if made.wrap(width, _ENDLESS)[1] <= _SHORT_TABLE:
+    if made.height <= _SHORT_TABLE:
         return [Kept([caption, made])]
     return [CondPageBreak(_ROOM_FOR_START), caption, made]
 
 
 def facts_flowable(facts: Facts, setter: Typesetter, width: float) -> Flowable:
     """Names and values in two columns with hairlines between."""
-    rows = [[setter.paragraph(name, FACT_NAME), _fact_value(value, setter)] for name, value in facts.items]
     names = [setter.width(setter.plain(name), FACT_NAME.fontSize, Face.REGULAR) for name, _ in facts.items]
     first = min(max([_FACT_NAME_WIDTH, *(name + 2 * CELL_PADDING + 8 for name in names)]), width * 0.45)
-    made = WholeRows(rows, colWidths=[first, width - first], hAlign="LEFT", spaceBefore=2, spaceAfter=10)
-    made.setStyle(
-        TableStyle(
+    count = len(facts.items)
+    rows = [
+        GridRow(
             [
-                *FRAME,
-                ("LINEBELOW", (0, 0), (-1, -1), 0.4, colour(Role.LINE)),
-                ("LEFTPADDING", (0, 0), (0, -1), 0),
-                *(("NOSPLIT", (0, first), (-1, last)) for first, last in _together(len(rows))),
-            ]
+                GridCell(setter.paragraph(name, FACT_NAME), first, (0.0, CELL_PADDING)),
+                GridCell(_fact_value(value, setter), width - first),
+            ],
+            stays_with_next=count <= 2 * _LAST_TOGETHER or not _LAST_TOGETHER <= number <= count - _LAST_TOGETHER,
         )
-    )
-    return made
-
-
-def _together(rows: int) -> list[tuple[int, int]]:
-    """Return the row ranges to keep together, to avoid widows and orphans."""
-    if rows <= 2 * _LAST_TOGETHER:
-        return [(0, rows - 1)]
-    return [(0, _LAST_TOGETHER - 1), (rows - _LAST_TOGETHER, rows - 1)]
+        for number, (name, value) in enumerate(facts.items, start=1)
+    ]
+    return Grid(rows, space=(2.0, 10.0))
 
 
 def key_figures_flowable(figures: KeyFigures, setter: Typesetter, width: float) -> Flowable:
@@ -142,7 +91,8 @@ def key_figures_flowable(figures: KeyFigures, setter: Typesetter, width: float) 
     made.setStyle(
         TableStyle(
             [
-                *FRAME,
+                ("FONT", (0, 0), (-1, -1), Face.REGULAR.value, TABLE_SIZE),  # the default font is not embedded
+                ("RIGHTPADDING", (0, 0), (-1, -1), CELL_PADDING),
                 ("VALIGN", (0, 0), (-1, 0), "BOTTOM"),
                 ("VALIGN", (0, 1), (-1, 1), "TOP"),
                 ("LEFTPADDING", (0, 0), (-1, -1), 12),
@@ -194,67 +144,46 @@ def _spread(widths: list[float], shares: list[float], room: float) -> list[float
     return [width + spare * share / weight for width, share in zip(widths, shares, strict=True)]
 
 
-def _table(table: Table, setter: Typesetter, width: float) -> Flowable:
-    styles: list[tuple[object, ...]] = list(FRAME)
-    marked = [_has_mark(table, at) for at in range(len(table.columns))]
-    rows: list[list[object]] = [
-        [_head(column, setter, hang=mark) for column, mark in zip(table.columns, marked, strict=True)]
-    ]
-    for number, row in enumerate(table.rows, start=1):
-        if isinstance(row, GroupRow):
-            rows.append([setter.paragraph(row.text, GROUP_ROW), *[""] * (len(table.columns) - 1)])
-            styles += [("SPAN", (0, number), (-1, number)), ("TOPPADDING", (0, number), (-1, number), 6)]
-            styles.append(("NOSPLIT", (0, number), (-1, min(number + 1, len(table.rows)))))
-            continue
-        rows.append(
-            [
-                _cell(cell, column, setter, hang=mark)
-                for cell, column, mark in zip(row, table.columns, marked, strict=True)
-            ]
+def _table(table: Table, setter: Typesetter, width: float) -> Grid:
+    widths = column_widths(table.columns, _measured(table, setter), width)
+    close = _after_figures(table)
+    columns = [
+        (
+            column,
+            widths[at],
+            (CELL_PADDING + _AFTER_FIGURES, CELL_PADDING) if at in close else SIDES,
+            _has_mark(table, at),
         )
-        styles += [
-            ("BACKGROUND", (at, number), (at, number), colour(GROUNDS[cell.tone]))
-            for at, cell in enumerate(row)
-            if isinstance(cell, Cell) and cell.tone in GROUNDS
-        ]
-    last = len(table.rows)
-    notes = _notes(table, setter)
-    if notes:
-        rows.append([notes, *[""] * (len(table.columns) - 1)])
-        styles += _NOTES
-    made = WholeRows(
-        rows,
-        colWidths=column_widths(table.columns, _measured(table, setter), width),
-        repeatRows=1,
-        hAlign="LEFT",
-        spaceAfter=0 if notes else _AFTER_TABLE,  # unlike a spacer, this never starts a new page
+        for at, column in enumerate(table.columns)
+    ]
+    head = header_row(
+        [GridCell(_head(column, setter, hang=hang), room, sides) for column, room, sides, hang in columns]
     )
-    styles += [
-        *rules_of(last),
-        *(("LEFTPADDING", (at, 0), (at, -1), CELL_PADDING + _AFTER_FIGURES) for at in _after_figures(table)),
-    ]
-    styles.append(("NOSPLIT", (0, max(1, last - _LAST_TOGETHER + 1)), (-1, -1)))
-    made.setStyle(TableStyle(styles))
-    return made
+    rows = []
+    for number, row in enumerate(table.rows, start=1):
+        rule = LAST_RULE if number == len(table.rows) else HAIRLINE
+        if isinstance(row, GroupRow):
+            cells = [GridCell(setter.paragraph(row.text, GROUP_ROW), width)]
+            rows.append(GridRow(cells, rule, (_ABOVE_GROUP, ROW_PADDING[1]), stays_with_next=True))
+        else:
+            cells = [
+                GridCell(_cell(cell, column, setter, hang=hang), room, sides, GROUNDS.get(cell.tone))
+                for cell, (column, room, sides, hang) in zip(map(_as_cell, row), columns, strict=True)
+            ]
+            rows.append(GridRow(cells, rule, stays_with_next=number > len(table.rows) - _LAST_TOGETHER))
+    notes = _notes(table, setter, width)
+    return Grid([*rows, *notes], repeated=[head], space=(0.0, 0.0 if notes else _AFTER_TABLE))
 
 
-def rules_of(last: int) -> list[tuple[object, ...]]:
-    """Return the rules of a table with a header row; ``last`` is the index of its last data row."""
-    return [
-        ("LINEABOVE", (0, 0), (-1, 0), 0.9, colour(Role.TEXT)),
-        ("LINEBELOW", (0, 0), (-1, 0), 0.5, colour(Role.DIM)),
-        ("LINEBELOW", (0, 1), (-1, last - 1), 0.4, colour(Role.LINE)),
-        ("LINEBELOW", (0, last), (-1, last), 0.6, colour(Role.DIM)),
-        ("VALIGN", (0, 0), (-1, 0), "BOTTOM"),
-    ]
-
-
-def _notes(table: Table, setter: Typesetter) -> list[Flowable]:
+def _notes(table: Table, setter: Typesetter, width: float) -> list[GridRow]:
     """Return the notes, which form the table's last row so that they never land on a page alone."""
     texts = [table.note] if table.note else []
     if table.has_assumed():
         texts.append(assumed_note())
-    return [setter.paragraph(" ".join(map(setter.plain, texts)), TABLE_NOTE)] if texts else []
+    if not texts:
+        return []
+    cell = GridCell(setter.paragraph(" ".join(map(setter.plain, texts)), TABLE_NOTE), width, (0.0, 0.0))
+    return [GridRow([cell], None, (TABLE_NOTE.spaceBefore, TABLE_NOTE.spaceAfter))]
 
 
 def _after_figures(table: Table) -> list[int]:
@@ -271,9 +200,8 @@ def _has_mark(table: Table, at: int) -> bool:
     return any(cell.origin is Origin.ASSUMED for cell in cells)
 
 
-def _cell(cell: Cell | Text, column: Column, setter: Typesetter, *, hang: bool) -> Flowable:
+def _cell(cell: Cell, column: Column, setter: Typesetter, *, hang: bool) -> Flowable:
     """With ``hang``, an unmarked value leaves space for the mark, so that digits line up."""
-    cell = _as_cell(cell)
     style = _style_of(cell, column.align)
     mark = ASSUMED if cell.origin is Origin.ASSUMED else ""
     if hang and not mark:

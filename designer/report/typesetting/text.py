@@ -1,7 +1,7 @@
 """Convert messages to ReportLab paragraphs: translate, add no-break spaces, replace missing glyphs, escape."""
 
 from reportlab.lib.styles import ParagraphStyle
-from reportlab.platypus import Paragraph
+from reportlab.platypus import Flowable
 
 from designer.base.record import record
 from designer.base.texts import Translator
@@ -29,7 +29,7 @@ class Typesetter:
 
     def paragraph(
         self, text: Text, style: ParagraphStyle, *, label: Text = "", mark: str = "", capital: bool = False
-    ) -> Paragraph:
+    ) -> Flowable:
         """Build a paragraph, preceded by ``label`` in semibold and followed by the footnote ``mark``."""
         face = Face(style.fontName)
         shown = self.plain(text, face)
