@@ -22,6 +22,7 @@ from designer.report.fonts.embedding import FontWithFallback
 _BUTT_CAP = 0
 _MITER_JOIN = 0
 _MITER_LIMIT = 10
+_OPERATORS = {"M": "%.4f %.4f m", "L": "%.4f %.4f l", "C": "%.4f %.4f %.4f %.4f %.4f %.4f c", "Z": "h"}
 
 
 def register_fonts() -> None:
@@ -84,7 +85,7 @@ class _Pen:
         if path.stroke is not None:
             self._set_stroke(path.stroke)
         self._canvas.drawPath(
-            self._outline(path.curve),
+            _outline(path.curve),
             stroke=int(path.stroke is not None),
             fill=int(path.fill is not None),
             fillMode=FILL_NON_ZERO,
@@ -107,9 +108,7 @@ class _Pen:
         self._canvas.setLineWidth(stroke.width)
         self._canvas.setDash(list(stroke.dash))
 
-    def _outline(self, curve: Curve) -> PDFPathObject:
-        outline = self._canvas.beginPath()
-        draw = {"M": outline.moveTo, "L": outline.lineTo, "C": outline.curveTo, "Z": outline.close}
-        for verb, numbers in curve.segments():
-            draw[verb](*numbers)
-        return outline
+
+def _outline(curve: Curve) -> PDFPathObject:
+    """Write the path operators directly: ReportLab's formatting of each number takes a third of a video's drawing."""
+    return PDFPathObject(["n", *(_OPERATORS[verb] % numbers for verb, numbers in curve.segments())])

@@ -1,0 +1,42 @@
+"""Where a table breaks. Lines are 10 points high and rows have no padding, so the heights are simple sums."""
+
+from reportlab.lib.styles import ParagraphStyle
+
+from designer.report.typesetting.grid import Grid, GridCell, GridRow
+from designer.report.typesetting.paragraphs import paragraph_of
+
+STYLE = ParagraphStyle("cell", fontSize=8, leading=10)
+
+
+def row(lines: int = 1, *, stays: bool = False) -> GridRow:
+    text = paragraph_of("<br/>".join(["line"] * lines), STYLE)
+    cells = [GridCell(text, 100), GridCell(paragraph_of("short", STYLE), 100)]
+    return GridRow(cells, padding=(0, 0), stays_with_next=stays)
+
+
+def heights(rows: list[GridRow], room: float) -> list[float]:
+    return [part.height for part in Grid(rows, repeated=[row()]).split(200, room)]
+
+
+def test_the_header_begins_both_parts() -> None:
+    assert heights([row() for _ in range(5)], 45) == [10 + 30, 10 + 20]
+
+
+def test_a_row_that_stays_with_the_next_moves_with_it() -> None:
+    assert heights([row(), row(), row(stays=True), row(), row()], 45) == [10 + 20, 10 + 30]
+
+
+def test_a_table_whose_first_row_does_not_fit_begins_on_the_next_page() -> None:
+    assert heights([row(6), row()], 45) == []
+
+
+def test_a_tall_row_is_split_between_its_lines() -> None:
+    assert heights([row(20), row()], 65) == [10 + 50, 10 + 150 + 10]
+
+
+def test_a_tall_row_is_not_split_while_the_table_can_break_before_it() -> None:
+    assert heights([row(), row(20)], 65) == [10 + 10, 10 + 200]
+
+
+def test_a_tall_row_is_split_below_the_row_that_stays_with_it() -> None:
+    assert heights([row(stays=True), row(20)], 65) == [10 + 10 + 40, 10 + 160]
