@@ -13,6 +13,9 @@ from designer.film.beat import Cue
 from designer.film.film import Film
 from designer.report.picture import images
 
+Patch = tuple[Image.Image, tuple[int, int]]
+"""An RGB image, and the position of its top left corner in the frame."""
+
 _MARGIN = 12.0
 _BLEED = 6.0
 """Points by which antialiasing, accents and mitres may reach beyond the bounds of an item."""
@@ -34,15 +37,23 @@ class Raster:
     def frames(self, cues: Iterable[Cue]) -> Iterator[Image.Image]:
         """Yield an RGB image for each cue; an unchanged frame is the same object as the one before it."""
         image = Image.new("RGB", self.size)
+        for patch in self.patches(cues):
+            if patch is not None:
+                image = image.copy()
+                image.paste(*patch)
+            yield image
+
+    def patches(self, cues: Iterable[Cue]) -> Iterator[Patch | None]:
+        """For each cue, what to paste over the frame before, if anything. Position and size are even."""
         changes = self._changes(cues)
         while batch := list(islice(changes, _BATCH)):
-            patches = iter(images([change for change in batch if change], self._palette, self._scale))
+            drawn = iter(images([change for change in batch if change], self._palette, self._scale))
             for change in batch:
-                if change:
-                    corner = self._pixels(change[1].x, change[1].y)
-                    image = image.copy()
-                    image.paste(next(patches), (round(corner[0]), round(corner[1])))
-                yield image
+                if change is None:
+                    yield None
+                else:
+                    left, top = self._pixels(change[1].x, change[1].y)
+                    yield next(drawn), (round(left), round(top))
 
     def _changes(self, cues: Iterable[Cue]) -> Iterator[tuple[Scene, Rect] | None]:
         """For each cue, the area that differs from the frame before, and the items in it."""
@@ -60,11 +71,11 @@ class Raster:
         return (x - self._view.x) * self._scale, (y - self._view.y) * self._scale
 
     def _aligned(self, area: Rect | None) -> Rect | None:
-        """Round an area outwards to whole pixels."""
+        """Round an area outwards to even pixels, because a video has one colour for two by two of them."""
         if area is None:
             return None
-        left, top = (floor(value) / self._scale for value in self._pixels(area.x, area.y))
-        right, bottom = (ceil(value) / self._scale for value in self._pixels(area.right, area.bottom))
+        left, top = (2 * floor(value / 2) / self._scale for value in self._pixels(area.x, area.y))
+        right, bottom = (2 * ceil(value / 2) / self._scale for value in self._pixels(area.right, area.bottom))
         return Rect(self._view.x + left, self._view.y + top, right - left, bottom - top)
 
 

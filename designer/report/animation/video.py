@@ -13,8 +13,10 @@ from designer.base.errors import ReportFailed
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.xml_text import xml_safe
+from designer.film.beat import Cue
 from designer.film.film import Film
 from designer.report.animation.raster import Raster
+from designer.report.animation.yuv_stream import yuv_stream
 
 _LIMIT = (1920, 1080)
 _PER_SECOND = 20
@@ -24,10 +26,14 @@ _CLOSED_PIPE = frozenset({errno.EPIPE, errno.EINVAL})
 _NO_CONSOLE = getattr(subprocess, "CREATE_NO_WINDOW", 0)
 """Keeps Windows from opening a console window for ffmpeg."""
 _ENCODING = (
-    *("-vf", "scale=out_color_matrix=bt709", "-colorspace", "bt709", "-pix_fmt", "yuv420p"),
+    *("-vf", f"setparams=colorspace=bt709,fps={_PER_SECOND}", "-colorspace", "bt709", "-pix_fmt", "yuv420p"),
     *("-q:v", "2", "-movflags", "+faststart"),
 )
-"""No codec is named: ffmpeg takes H.264 if it was built with it, else MPEG-4, to which the quality applies."""
+"""No codec is named: ffmpeg takes H.264 if it was built with it, else MPEG-4, to which the quality applies.
+
+The frames that the stream leaves out are repeated, because not every player and editor takes a variable frame rate.
+"""
+_QUICK_X264 = ("-preset", "ultrafast")
 _REPRODUCIBLE = ("-fflags", "+bitexact", "-flags:v", "+bitexact", "-threads", "1")
 
 
@@ -47,24 +53,33 @@ def video(film: Film, palette: Palette, *, title: str, reproducible: bool, progr
     """Return the MP4 file. Raises ``ReportFailed``."""
     program = find_ffmpeg()
     raster, count = Raster(film, palette, _LIMIT), ceil(film.length_s * _PER_SECOND)
-    command = [
-        *(program, "-loglevel", "error", "-f", "rawvideo", "-pix_fmt", "rgb24"),
-        *("-video_size", "{}x{}".format(*raster.size), "-framerate", str(_PER_SECOND), "-i", "pipe:0"),
-        *_ENCODING,
-        *(_REPRODUCIBLE if reproducible else ()),
-        *("-metadata", f"title={xml_safe(title)}"),
-    ]
 
-    def frames() -> Iterator[bytes]:
-        for number, image in enumerate(raster.frames(film.cue_at((at + 1) / _PER_SECOND) for at in range(count))):
+    def cues() -> Iterator[Cue]:
+        for number in range(count):
             progress(number / count)
-            yield image.tobytes()
+            yield film.cue_at((number + 1) / _PER_SECOND)
 
+    frames = yuv_stream(raster.patches(cues()), raster.size, _PER_SECOND, count)
     try:
+        command = [
+            *(program, "-loglevel", "error", "-f", "ivf", "-i", "pipe:0"),
+            *_ENCODING,
+            *(_QUICK_X264 if _has_x264(program) else ()),
+            *(_REPRODUCIBLE if reproducible else ()),
+            *("-metadata", f"title={xml_safe(title)}"),
+        ]
         with TemporaryDirectory(prefix="geocluster-") as folder:
-            return _encode(command, frames(), Path(folder), lambda: progress((count - 1) / count))
+            return _encode(command, frames, Path(folder), lambda: progress((count - 1) / count))
     except OSError as error:
         raise _failure(error.strerror or str(error)) from error
+
+
+def _has_x264(program: str) -> bool:
+    """A build without that encoder may refuse its options."""
+    listed = subprocess.run(  # noqa: S603 - no shell, and fixed arguments
+        [program, "-encoders"], stdin=subprocess.DEVNULL, capture_output=True, check=False, creationflags=_NO_CONSOLE
+    )
+    return b" libx264 " in listed.stdout
 
 
 def _encode(command: list[str], frames: Iterator[bytes], folder: Path, waiting: Callable[[], None]) -> bytes:

@@ -155,7 +155,7 @@ def test_a_failed_or_cancelled_video_leaves_no_file_and_no_process(
     with pytest.raises(error, match=text):
         animation(migration_film(beats=1), "mp4", LIGHT, progress=cancel)
 
-    assert [process.returncode is not None for process in started] == [True]
+    assert [process.returncode is not None for process in started] == [True, True]  # the query and the encoder
     assert list(tmp_path.iterdir()) == [program]
 
 

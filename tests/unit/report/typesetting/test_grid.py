@@ -9,7 +9,7 @@ STYLE = ParagraphStyle("cell", fontSize=8, leading=10)
 
 
 def row(lines: int = 1, *, stays: bool = False) -> GridRow:
-    text = paragraph_of("<br/>".join(["line"] * lines), STYLE)
+    text = paragraph_of(" ".join(["w" * 12] * lines), STYLE)  # two such words exceed the column
     cells = [GridCell(text, 100), GridCell(paragraph_of("short", STYLE), 100)]
     return GridRow(cells, padding=(0, 0), stays_with_next=stays)
 
