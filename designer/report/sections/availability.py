@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.analysis.availability.assess import Availability, completed
+from designer.analysis.availability.assess import Availability
 from designer.analysis.availability.dynamic_votes import is_tractable, solve_markov
 from designer.analysis.availability.importance import Cause
 from designer.analysis.availability.logic.components import graded_for
@@ -53,7 +53,6 @@ from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.requirements import error_caveat
 
 _MOST_PARTS = 10
-_MOST_PAIRS = 6
 _LEAST_MINUTES = 0.1
 _MOST_NODES = 16
 """Above this size the sensitivity analysis takes minutes and gigabytes of memory."""
@@ -67,7 +66,6 @@ def availability_section(evidence: Evidence, *, with_figures: bool) -> Section |
     found = downtime_of(evidence.chosen.design, evidence.project.reliability)
     if not found.study.structure.judge.vms:
         return None
-    found = completed(found, _MOST_PAIRS)
     spread = uncertainty(found.study)
     left_out = left_out_text(found)
     blocks: list[Block] = [Paragraph(_intro(evidence, found, spread))]
@@ -211,12 +209,12 @@ def _tornado(evidence: Evidence, found: Availability) -> tuple[Block, ...]:
 
 def _cross_check(found: Availability) -> list[Block]:
     """Compare the exact BDD result with the Monte Carlo estimate."""
-    simulated = estimate(found.study)
+    (exact, _), simulated = found.study.exact(), estimate(found.study)
     return [
         Paragraph(exact_meaning()),
         Facts(
             (
-                (msg("Exact (binary decision diagram)"), share_text(found.solution.exact)),
+                (msg("Exact (binary decision diagram)"), share_text(exact)),
                 (
                     msg("Monte Carlo, {years} simulated years", years=round(simulated.years)),
                     msg(
