@@ -3,27 +3,33 @@
 Run: ``QT_QPA_PLATFORM=offscreen python -m tests.performance.window [WORD...]``; with words only the rows that hold one
 of them. Processor time from the input until nothing is left to do: picture, panels and findings stand. Prints the
 median and the 95th percentile. ``--panel NAME`` brings another panel to the front.
+
+The rows of Compare and "If this fails" are elapsed time on the sample of 120 VMs, with the program's own threads and
+worker process, so they need an idle machine. Compare is measured once, when it is first opened.
 """
 
 import argparse
 import gc
+import shutil
 import sys
 import tempfile
 from collections.abc import Callable, Iterator
-from functools import partial
+from functools import cached_property, partial
 from pathlib import Path
 from statistics import median
-from time import process_time
+from time import perf_counter, process_time, sleep
 
 from PySide6.QtCore import QEvent, QPoint, QPointF, QSettings, Qt
 from PySide6.QtGui import QMouseEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from designer.app.document.document_controller import Mode
 from designer.app.formatting.panel_names import PANELS
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.preferences import Preferences
 from designer.app.window.workspace import Workspace
+from designer.comparison.summary.key_rows import Topic
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.placement import MoveElements
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
@@ -37,6 +43,7 @@ from designer.planning.blueprint import Blueprint, build
 from tests.support.immediate import ImmediateExecutor
 
 ROUNDS = 21
+SAMPLE = Path(__file__).parents[2] / "samples" / "active-active.geocluster"
 _NONE, _LEFT = Qt.MouseButton.NoButton, Qt.MouseButton.LeftButton
 _NO_KEY = Qt.KeyboardModifier.NoModifier
 
@@ -140,6 +147,74 @@ class Desk:
         QApplication.sendEvent(viewport, QMouseEvent(QEvent.Type.MouseMove, QPointF(to), spot, _NONE, buttons, _NO_KEY))
 
 
+class SampleDesk:
+    """A window of 1366 by 768 pixels with the sample, whose jobs run in the background."""
+
+    def __init__(self, application: QApplication, folder: Path) -> None:
+        preferences = Preferences(QSettings(str(folder / "sample.ini"), QSettings.Format.IniFormat))
+        self.tasks = TaskRunner()
+        self.space = Workspace(application, preferences, self.tasks, recovery_folder=folder)
+        self.space.show()
+        self.space.window.resize(1366, 768)
+        self.space.open(Path(shutil.copy(SAMPLE, folder)))
+        _wait_until(lambda: self.space.window.each.guide.failures.cards[0].outcome.text() != "")
+
+    def rows(self) -> Iterator[tuple[str, Callable[[], list[float]]]]:
+        yield "if this fails: the edit stands", lambda: sorted(edit for edit, _ in self._edits)
+        yield "if this fails: the cards follow", lambda: sorted(cards for _, cards in self._edits)
+        yield "compare: first rows", lambda: [self._comparing[Topic.HARDWARE]]
+        yield "compare: failures", lambda: [self._comparing[Topic.SITE]]
+        yield "compare: all rows", lambda: [self._comparing[Topic.DOWNTIME]]
+
+    def tidy(self) -> None:
+        _rest(1)
+        gc.collect()
+
+    @cached_property
+    def _edits(self) -> list[tuple[float, float]]:
+        """Each edit changes the time on the card of a node failure."""
+        controller, times = self.space.controller, []
+        note = self.space.window.each.guide.failures.cards[0].note
+        for step in range(ROUNDS):
+            before, start = note.text(), perf_counter()
+            controller.run(SetClusterSetting(controller.design_id, "timings.vm_boot_ms", 300_000 + 120_000 * step))
+            _settle()
+            edited = perf_counter()
+            _wait_until(lambda before=before: note.text() != before)
+            times.append(((edited - start) * 1000, (perf_counter() - start) * 1000))
+            _wait_until(lambda: not controller.judgement.is_stale)
+        return times
+
+    @cached_property
+    def _comparing(self) -> dict[str, float]:
+        """By topic, when its row was painted with figures."""
+        start, times = perf_counter(), {}
+
+        def note_rows() -> bool:
+            for row in self.space.window.compare.overview.table.facts.rows:
+                if row.cells[1].hint:
+                    times.setdefault(row.key, (perf_counter() - start) * 1000)
+            return Topic.DOWNTIME in times
+
+        self.space.controller.set_mode(Mode.COMPARE)
+        _wait_until(note_rows)
+        return times
+
+
+def _wait_until(is_done: Callable[[], bool]) -> None:
+    limit = perf_counter() + 120
+    _settle()
+    while not is_done():
+        assert perf_counter() < limit, "the result did not come"
+        sleep(0.005)  # unlike QTest.qWait, lets the other threads run
+        _settle()
+
+
+def _rest(seconds: float) -> None:
+    end = perf_counter() + seconds
+    _wait_until(lambda: perf_counter() > end)
+
+
 def _edits(design: Design) -> dict[str, tuple[str, Callable[[int], Command]]]:
     """By name: what is selected, and the edit of each round."""
     variant, lun, line = design.id, design.luns[0].id, design.replication_links[0].id
@@ -178,6 +253,16 @@ def _settle() -> None:
         QApplication.processEvents()
 
 
+def _print_rows(desk: Desk | SampleDesk, words: list[str]) -> None:
+    for name, measure in desk.rows():
+        if not words or any(word in name for word in words):
+            desk.tidy()
+            times = measure()
+            usual, slow = median(times), times[int(len(times) * 0.95)]
+            print(f"{name:<32}{usual:7.1f} /{slow:7.1f}")
+    desk.space.window.close_quietly()
+
+
 def main(arguments: list[str]) -> None:
     """Print the table."""
     sides = {name: side for side, names in PANELS.items() for name in names}
@@ -192,13 +277,10 @@ def main(arguments: list[str]) -> None:
         desk = Desk(application, Path(folder), large_cluster(asked.node_gib))
         desk.space.window.panels.show_panel(sides[asked.panel], asked.panel)
         print(f"{sum(1 for _ in desk.design.elements())} elements; ms: median / 95 of 100")
-        for name, measure in desk.rows():
-            if not asked.words or any(word in name for word in asked.words):
-                desk.tidy()
-                times = measure()
-                usual, slow = median(times), times[int(len(times) * 0.95)]
-                print(f"{name:<32}{usual:7.1f} /{slow:7.1f}")
-        desk.space.window.close_quietly()
+        _print_rows(desk, asked.words)
+        sample = SampleDesk(application, Path(folder))
+        _print_rows(sample, asked.words)
+        sample.tasks.shutdown()
 
 
 if __name__ == "__main__":

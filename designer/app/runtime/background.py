@@ -13,12 +13,13 @@ from concurrent.futures import (
     Future,
     ThreadPoolExecutor,
 )
+from dataclasses import replace
 from functools import cache, partial
 from itertools import count
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from weakref import ReferenceType, ref
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import QObject, QTimer, Signal
 from shiboken6 import isValid
 
 from designer.base.errors import DesignerError
@@ -26,11 +27,14 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 
 if TYPE_CHECKING:
+    from multiprocessing.queues import Queue
+
     from designer.app.runtime.worker import Board
 
 _LOG = logging.getLogger(__name__)
 Result = TypeVar("Result")
 _CANCELLED = "cancelled"
+_POLL_MS = 25
 
 
 @record
@@ -60,6 +64,7 @@ class _Delivery:
     outcome: Outcome[Any]
     broken: Executor | None = None
     """The executor whose process has died, if any."""
+    is_interim: bool = False
 
 
 class _Dispatcher(QObject):
@@ -94,7 +99,10 @@ class _Executors:
         self._short = short
         self._long = long
         self._board: Board | None = None
+        self._interims: Queue[tuple[int, object]] | None = None
         self._numbers = count(1)
+        self.listeners: dict[int, Callable[[object], None]] = {}
+        """By job number, who receives the interim results from the worker process."""
 
     def executor(self, *, heavy: bool) -> Executor:
         """Return the process pool for heavy jobs, otherwise the thread pool."""
@@ -107,7 +115,8 @@ class _Executors:
 
                 kind = get_context("spawn")
                 self._board = kind.RawArray("d", BOARD_SIZE)
-                self._long = ProcessPoolExecutor(1, kind, initializer=begin, initargs=(self._board,))
+                self._interims = kind.Queue()
+                self._long = ProcessPoolExecutor(1, kind, initializer=begin, initargs=(self._board, self._interims))
             return self._long
         if self._short is None:
             self._short = ThreadPoolExecutor(max_workers=2, thread_name_prefix="checks")
@@ -120,6 +129,22 @@ class _Executors:
     def job_progress(self, number: int) -> float | None:
         """Return a heavy job's progress, 0 to 1; None unless it is running."""
         return self._board[1] if self._board is not None and self._board[0] == number else None
+
+    def teller(self, number: int, listener: Callable[[object], None]) -> Callable[[object], None]:
+        """Return the function through which a heavy job reaches the listener."""
+        from designer.app.runtime.worker import report_interim  # noqa: PLC0415 - used with the process pool only
+
+        if self._interims is None:  # the executor was supplied, and works in this process
+            return listener
+        self.listeners[number] = listener
+        return partial(report_interim, number)
+
+    def read_interims(self) -> None:
+        """Pass on what the worker process has sent, dropping what nobody waits for."""
+        while self._interims is not None and not self._interims.empty():
+            number, value = self._interims.get()
+            if number in self.listeners:
+                self.listeners[number](value)
 
     def request_cancel(self, number: int) -> None:
         """Ask a heavy job to cancel."""
@@ -167,6 +192,9 @@ class TaskRunner(QObject):
         self._numbers: dict[str, int] = {}
         self._lasting: set[str] = set()
         self._waiting: dict[str, Callable[[Outcome[Any]], None]] = {}
+        self._watching: dict[str, Callable[[Any], None]] = {}
+        self._poll = QTimer(self, interval=_POLL_MS)
+        self._poll.timeout.connect(self._read_interims)
 
     def beside(self) -> "TaskRunner":
         """Return a runner that shares the executors but has its own channels, for another project."""
@@ -175,12 +203,13 @@ class TaskRunner(QObject):
         other.faulted.connect(self.faulted)
         return other
 
-    def submit(
+    def submit(  # noqa: PLR0913 - the options are keywords
         self,
         channel: str,
-        job: Callable[[], Result],
+        job: Callable[..., Result],
         done: Callable[[Outcome[Result]], None],
         *,
+        interim: Callable[[Any], None] | None = None,
         name: Message | None = None,
         heavy: bool = False,
         lasts: bool = False,
@@ -188,7 +217,8 @@ class TaskRunner(QObject):
         """Start ``job`` on the channel; ``done`` receives its outcome unless a newer job supersedes it.
 
         Use :func:`functools.partial` to bind values to a module-level function. ``name`` appears in the status bar. A
-        superseded heavy job is cancelled, unless ``lasts`` is set (for writing files).
+        superseded heavy job is cancelled, unless ``lasts`` is set (for writing files). With ``interim``, the job is
+        called with a function, whose arguments ``interim`` receives on this thread until the job ends or is superseded.
         """
         ticket = self._tickets.get(channel, 0) + 1
         self._tickets[channel] = ticket
@@ -200,12 +230,16 @@ class TaskRunner(QObject):
         self._cancel(channel)
         if lasts:
             self._lasting.add(channel)
+        executor = self._executors.executor(heavy=heavy)
+        if heavy:
+            self._numbers[channel] = self._executors.number()
+        if interim is not None:
+            self._watching[channel] = interim
+            job = partial(job, self._teller(channel))
         if heavy:
             from designer.app.runtime.worker import run_numbered  # noqa: PLC0415 - used with the process pool only
 
-            self._numbers[channel] = self._executors.number()
             job = partial(run_numbered, self._numbers[channel], job)
-        executor = self._executors.executor(heavy=heavy)
         try:
             future = executor.submit(job)
         except BrokenExecutor:
@@ -255,12 +289,18 @@ class TaskRunner(QObject):
             self._executors.shutdown()
         self._tickets = {channel: ticket + 1 for channel, ticket in self._tickets.items()}
         self._waiting.clear()
+        self._watching.clear()
 
     def deliver(self, delivery: _Delivery) -> None:
         """Call the job's callback on the GUI thread, if it is still the newest of its channel."""
         if delivery.broken is not None:
             self._executors.drop(delivery.broken)
         if self._tickets.get(delivery.channel) != delivery.ticket:
+            return
+        if delivery.is_interim:
+            interim = self._watching.get(delivery.channel)
+            if interim is not None and not _is_receiver_deleted(interim):
+                interim(delivery.outcome.value)
             return
         done = self._waiting.pop(delivery.channel)
         self._mark_idle(delivery.channel)
@@ -271,17 +311,43 @@ class TaskRunner(QObject):
             self.faulted.emit(delivery.outcome.fault)
         done(delivery.outcome)
 
+    def _teller(self, channel: str) -> Callable[[object], None]:
+        """Return the function to which the channel's newest job passes its interim results."""
+        address = _Delivery(ref(self), channel, self._tickets[channel], Outcome(), is_interim=True)
+        tell = partial(_tell, _dispatcher().arrived.emit, address)
+        if channel not in self._numbers:
+            return tell
+        self._poll.start()
+        return self._executors.teller(self._numbers[channel], tell)
+
+    def _read_interims(self) -> None:
+        self._executors.read_interims()
+        if not self._executors.listeners:
+            self._poll.stop()
+
+    def _release(self, channel: str) -> int | None:
+        """Stop following the channel's job, and return its number if it is heavy."""
+        self._watching.pop(channel, None)
+        number = self._numbers.pop(channel, None)
+        if number is not None:
+            self._executors.listeners.pop(number, None)
+        return number
+
     def _cancel(self, channel: str) -> None:
         """Cancel the channel's heavy job, unless it must run to completion."""
-        number = self._numbers.pop(channel, None)
+        number = self._release(channel)
         if number is not None and channel not in self._lasting:
             self._executors.request_cancel(number)
         self._lasting.discard(channel)
 
     def _mark_idle(self, channel: str) -> None:
-        self._numbers.pop(channel, None)
+        self._release(channel)
         if self._names.pop(channel, None) is not None:
             self.task_changed.emit(next(reversed(self._names.values()), None))
+
+
+def _tell(emit: Callable[[object], None], address: _Delivery, value: object) -> None:
+    emit(replace(address, outcome=Outcome(value=value)))
 
 
 def _is_receiver_deleted(done: Callable[..., None]) -> bool:

@@ -1,7 +1,8 @@
 """The worker process for heavy jobs: progress and cancellation. Imports no GUI code, so it starts quickly.
 
 The worker writes its job number and progress to shared memory. The GUI writes the numbers of cancelled jobs there; a
-cancelled job ends when it next reports progress, or else when a watching thread interrupts it.
+cancelled job ends when it next reports progress, or else when a watching thread interrupts it. Interim results
+travel through a queue.
 """
 
 import os
@@ -15,7 +16,10 @@ from threading import Thread
 from time import sleep
 from traceback import walk_stack
 from types import FrameType
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
+
+if TYPE_CHECKING:
+    from multiprocessing.queues import Queue
 
 Result = TypeVar("Result")
 Board = MutableSequence[float]
@@ -26,10 +30,14 @@ BOARD_SIZE = 2 + _CANCEL_SLOTS
 _WATCH_S = 0.25
 _BOARDS: list[Board] = []
 """The shared memory of this worker; empty in the GUI process."""
+_QUEUES: "list[Queue[tuple[int, object]]]" = []
+"""Likewise, its queue of job numbers and interim results."""
 
 
-def begin(board: Board) -> None:
+def begin(board: Board, interims: "Queue[tuple[int, object]]") -> None:
     """Initialise the worker process."""
+    interims.cancel_join_thread()  # unread results must not delay the exit
+    _QUEUES.append(interims)
     _BOARDS.append(board)
     signal.signal(signal.SIGINT, _end_cancelled_job)
     Thread(target=_watch, args=(board,), name="watch-cancellation", daemon=True).start()
@@ -58,6 +66,12 @@ def report_progress(share: float) -> None:
         board[1] = share
         if _is_cancelled(board):
             raise CancelledError
+
+
+def report_interim(number: int, value: object) -> None:
+    """Send an interim result of the job with this number to the GUI process."""
+    for queue in _QUEUES:
+        queue.put((number, value))
 
 
 def cancel_job(board: Board, number: int) -> None:

@@ -33,7 +33,7 @@ from designer.app.widgets.parts import PADDING, EmptyState, page_style, plain_ar
 from designer.base.texts import msg, msg_in
 from designer.comparison.compare import Comparison, with_priorities
 from designer.comparison.overview import Overview
-from designer.comparison.summary.key_rows import Topic
+from designer.comparison.summary.key_rows import Topic, first_rows
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.model.scenario import Scenario
@@ -135,11 +135,13 @@ class ComparePage(QWidget):
         self.player.update_designs(designs)
         self._show_stale(stale=True)
         if self._comparison is None or self._chosen != tuple(column.design.id for column in self._comparison.columns):
-            self._clear_results()
+            self._comparison = None
+        self._show_first_rows(designs)
         self._context.tasks.submit(
             CHANNEL,
             partial(compare_with_progress, project, self._chosen),
             self._on_result,
+            interim=self.overview.show_rows,
             name=msg("Comparing the variants"),
             heavy=sum(len(design.vms) for design in designs) > _MANY_VMS,
         )
@@ -267,6 +269,7 @@ class ComparePage(QWidget):
             },
         )
         self.tabs.currentChanged.connect(self._share_height)
+        self.tabs.currentChanged.connect(self._show_tab_or_waiting)
 
     # Details
 
@@ -285,7 +288,8 @@ class ComparePage(QWidget):
         self.tabs.setCurrentWidget(self.criteria if topic in _CRITERION_OF else figures.get(topic, self.failures))
         self.criteria.table.choose(_CRITERION_OF.get(topic, ""), design_id)
         self.failures.choose(event, design_id)
-        (self._shown_table() or self.tabs.bar).setFocus()
+        table = self._shown_table()
+        (self.tabs.bar if table is None or self._is_stale else table).setFocus()
 
     def _shown_table(self) -> FactTable | None:
         panels = (self.overview, self.failures, self.criteria)
@@ -301,6 +305,22 @@ class ComparePage(QWidget):
 
     # Results
 
+    def _show_first_rows(self, designs: tuple[Design, ...]) -> None:
+        """Start the overview afresh. The other tabs keep their stale figures, if these are of the same variants."""
+        project = self._controller.project
+        self.overview.table.heads.starred = project.recommended
+        self.overview.begin(designs, first_rows(designs, project.prices))
+        self.overview.setEnabled(True)
+        if self._focus_later is self.overview.table:
+            self._restore_focus()
+        self.card.clear(msg("The recommendation follows when all rows are known."))
+        self.waiting.set_text(self._context, *_WAITING)
+        self._show_tab_or_waiting()
+
+    def _show_tab_or_waiting(self) -> None:
+        has_figures = self._comparison is not None or self.tabs.currentWidget() is self.overview
+        self._results.setCurrentWidget(self.tabs if has_figures else self.waiting)
+
     def _on_result(self, outcome: JobOutcome[Overview]) -> None:
         if outcome.value is None:
             reason = (
@@ -309,12 +329,14 @@ class ComparePage(QWidget):
             self._state.setText(self._context.text(reason))
             self._progress.hide()
             self.again.setVisible(outcome.is_cancelled)
+            self.overview.abandon()
+            self.card.clear(reason)
             if self._comparison is None:
                 title = msg("Not compared") if outcome.is_cancelled else msg("Nothing to compare")
                 self.waiting.set_text(self._context, title, reason)
             return
         comparison = self._comparison = outcome.value.comparison
-        self._results.setCurrentIndex(1)
+        self._show_tab_or_waiting()
         self._show_stale(stale=False)
         self.overview.show_comparison(comparison)
         self.failures.show_comparison(comparison)
@@ -362,19 +384,12 @@ class ComparePage(QWidget):
         self._context.tasks.forget(CHANNEL)
         self.player.stop()
         self.tabs.setCurrentWidget(self.overview)
-        self._clear_results()
+        self._comparison = None
         self._choose_all_ids()
         self._list_variants()
         self._is_stale = True
         if self._controller.mode is Mode.COMPARE:
             self.refresh()
-
-    def _clear_results(self) -> None:
-        """Clear the results, which belong to other variants than the diagrams."""
-        self._comparison = None
-        self.waiting.set_text(self._context, *_WAITING)
-        self._results.setCurrentWidget(self.waiting)
-        self.card.clear()
 
     def _set_chosen(self, design_ids: Collection[str]) -> None:
         """Store the selection in project order, which all panels use."""
@@ -440,14 +455,18 @@ class ComparePage(QWidget):
             # A disabled table loses focus to the next widget, so restore it later.
             self._focus_later = next(table for table in tables if table.hasFocus())
         self.card.setEnabled(not stale)
-        self.tabs.setEnabled(not stale)
-        if not stale and self._focus_later is not None:
-            holder = QApplication.focusWidget()
-            if holder is None or holder.window() is self.window():
-                self._focus_later.setFocus()
-            self._focus_later = None
+        for index in range(self.tabs.count()):
+            self.tabs.widget(index).setEnabled(not stale)
+        if not stale:
+            self._restore_focus()
         self._progress.setVisible(stale)
         self._state.setText(self._context.text(msg_in("comparison", "computing…")) if stale else "")
+
+    def _restore_focus(self) -> None:
+        holder = QApplication.focusWidget()
+        if self._focus_later is not None and (holder is None or holder.window() is self.window()):
+            self._focus_later.setFocus()
+        self._focus_later = None
 
     def _open_variant(self, design_id: str) -> None:
         self._controller.show_design(design_id)

@@ -97,11 +97,13 @@ class RecommendationCard(QWidget):
         self._texts.addStretch(1)
         self._show_buttons()
 
-    def clear(self) -> None:
-        """Show no recommendation until the next comparison arrives."""
+    def clear(self, reason: Message) -> None:
+        """Say why there is no recommendation, until the next comparison arrives."""
         self._comparison = self._recommendation = None
         self._show_name("")
         clear(self._texts)
+        self._add(reason, Role.DIM)
+        self._texts.addStretch(1)
         self._show_buttons()
 
     def texts(self) -> tuple[str, ...]:

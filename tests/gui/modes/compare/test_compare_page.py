@@ -162,15 +162,16 @@ def test_while_nothing_is_computed_yet_the_page_says_what_it_is_waiting_for(page
     submit = tasks.submit
     monkeypatch.setattr(tasks, "submit", lambda *job, **options: held.append((job, options)))
     controller.adopt(Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 2)))), None)
+    page.tabs.setCurrentWidget(page.failures)
     assert page.waiting.isVisible()
-    assert not page.overview.isVisible()
+    assert not page.failures.isVisible()
 
     job, options = held.pop()
     submit(*job, **options)
     QApplication.processEvents()
 
     assert not page.waiting.isVisible()
-    assert page.overview.isVisible()
+    assert page.failures.isVisible()
 
 
 def test_rows_hold_every_event_of_the_contract(page, controller):

@@ -11,6 +11,8 @@ from designer.editing.undo.macro import MacroCommand
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
+NOT_YET = "The recommendation follows when all rows are known."
+
 
 @pytest.fixture
 def controller(qapp) -> DocumentController:
@@ -44,7 +46,7 @@ def test_the_recommendation_of_the_previous_project_is_gone_at_once(page, contro
     controller.adopt(Project(designs=(build(Blueprint(2, 2)), build(Blueprint(3, 3)))), None)
 
     assert "+1" not in card_text(page)
-    assert page.card.texts() == ()
+    assert page.card.texts() == (NOT_YET,)
 
 
 def test_old_columns_do_not_stand_under_new_pictures(page, controller, context, monkeypatch):
@@ -54,8 +56,10 @@ def test_old_columns_do_not_stand_under_new_pictures(page, controller, context, 
     page.refresh()
 
     assert len(page.pictures.views) == 3
+    assert len(page.overview.table.facts.headings) == 1 + 3
+    assert page.card.texts() == (NOT_YET,)
+    page.tabs.setCurrentWidget(page.failures)
     assert page.waiting.isVisible()
-    assert page.card.texts() == ()
 
 
 def test_every_panel_is_disabled_while_its_figures_are_stale(page, controller):

@@ -1,5 +1,7 @@
 """The Overview tab: the key rows in words, each variant's column directly below its thumbnail."""
 
+from collections.abc import Sequence
+
 from PySide6.QtCore import QPointF, QRectF, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QPainter, QPen
 from PySide6.QtWidgets import QSizePolicy, QStyle, QStyleOptionViewItem, QVBoxLayout, QWidget
@@ -12,15 +14,17 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import CELL_ROLE, Cell, FactDelegate, Index, Row
 from designer.app.widgets.parts import PADDING, plain_label
 from designer.app.widgets.wrapped_text import wrap_text
-from designer.base.texts import msg, sentences
+from designer.base.texts import Message, msg, msg_in, sentences
 from designer.comparison.compare import Comparison
-from designer.comparison.summary.key_rows import Answer, KeyRow, key_caveats, key_rows
+from designer.comparison.summary.key_rows import Answer, KeyRow, Topic, design_caveats, key_caveats, key_rows
 from designer.drawing.graphics.ink import Face, Role
+from designer.model.design import Design
 
 _TITLE_WIDTH = 188
 _LOWEST_ROW, _ROOMY_ROW = 38, 60
 _ROOMY_COLUMN = 300
 _SIGN, _SIGN_RADIUS = 26, 8.5
+_COMPUTING = msg_in("comparison", "computing…")
 
 
 class OverviewPanel(QWidget):
@@ -36,6 +40,7 @@ class OverviewPanel(QWidget):
         super().__init__()
         self._context = context
         self._events: dict[tuple[str, str], str] = {}
+        self._rows: Sequence[KeyRow] = ()
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(0)
@@ -50,15 +55,30 @@ class OverviewPanel(QWidget):
         column.addWidget(self.footnote)
 
     def show_comparison(self, comparison: Comparison) -> None:
-        designs, rows = [column.design for column in comparison.columns], key_rows(comparison)
-        self.table.heads.designs = designs
+        self._show_heads([column.design for column in comparison.columns], key_caveats(comparison))
+        self.show_rows(key_rows(comparison))
+
+    def begin(self, designs: Sequence[Design], rows: Sequence[KeyRow]) -> None:
+        """Show the first rows of a new comparison, in which no variant ranks first yet."""
+        self._show_heads(designs, design_caveats(designs))
+        self.table.heads.marked_column = -1
+        self.show_rows(rows)
+
+    def abandon(self) -> None:
+        """Keep the known rows, and say that the pending ones will not come."""
+        self.show_rows(self._rows, msg("Not compared"))
+
+    def show_rows(self, rows: Sequence[KeyRow], pending: Message = _COMPUTING) -> None:
+        """``pending`` stands in the cells of a row without answers."""
+        designs, self._rows = self.table.heads.designs, rows
         self._events = {
             (row.topic.value, design.id): answer.event
             for row in rows
-            for design, answer in zip(designs, row.answers, strict=True)
+            for design, answer in zip(designs, row.answers, strict=False)
         }
-        self.table.show_columns(self._context.text(msg("Criterion")), designs, [self._row(row) for row in rows])
-        self.footnote.setText(self._context.text(sentences(msg("Click a row for details."), *key_caveats(comparison))))
+        self.table.show_columns(
+            self._context.text(msg("Criterion")), designs, [self._row(row, pending) for row in rows]
+        )
 
     def mark(self, comparison: Comparison, recommended: str | None) -> None:
         """Tint the column that ranks first, if it has competitors, and star the one that the project recommends."""
@@ -69,14 +89,19 @@ class OverviewPanel(QWidget):
         heads.viewport().update()
         self.table.viewport().update()
 
+    def _show_heads(self, designs: Sequence[Design], caveats: Sequence[Message]) -> None:
+        self.table.heads.designs = designs
+        self.footnote.setText(self._context.text(sentences(msg("Click a row for details."), *caveats)))
+
     def _open_variant(self, section: int) -> None:
         if section > 0:
             self.variant_opened.emit(self.table.heads.designs[section - 1].id)
 
-    def _row(self, row: KeyRow) -> Row:
+    def _row(self, row: KeyRow, pending: Message) -> Row:
         name, scope = self._context.text(row.title), self._context.text(row.scope)
         title = Cell(name, bold=True, hint=f"{name}\n{scope}".strip(), note=scope)
-        return Row((title, *map(self._cell, row.answers)), row.topic.value)
+        blanks = [Cell(self._context.text(pending), Role.DIM)] * len(self.table.heads.designs)
+        return Row((title, *(map(self._cell, row.answers) if row.answers else blanks)), row.topic.value)
 
     def _cell(self, answer: Answer) -> Cell:
         text, note = self._context.text(answer.text), self._context.text(answer.note or "")
@@ -88,11 +113,11 @@ class OverviewPanel(QWidget):
         topic, design_id = self.table.chosen
         if topic:
             design_id = design_id or self.table.heads.designs[0].id
-            self.details_requested.emit(topic, design_id, self._events[topic, design_id])
+            self.details_requested.emit(topic, design_id, self._events.get((topic, design_id), ""))
 
 
 class _KeyTable(ComparedTable):
-    """Rows and columns fill the available space."""
+    """The space is divided among all possible rows, so that none moves when a pending one is left out."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context, "overviewTable", least=_TITLE_WIDTH)
@@ -110,7 +135,7 @@ class _KeyTable(ComparedTable):
         variants = self.facts.columnCount() - 1
         if variants > 0:
             wide = (self.viewport().width() - _TITLE_WIDTH) // variants
-            high = max(_LOWEST_ROW, self.viewport().height() // max(1, self.facts.rowCount()))
+            high = max(_LOWEST_ROW, self.viewport().height() // len(Topic))
             self.set_widths([_TITLE_WIDTH, *[wide] * variants], stretch=variants)
             self.verticalHeader().setDefaultSectionSize(high)
             self.cells.is_large = high >= _ROOMY_ROW and wide >= _ROOMY_COLUMN
@@ -160,7 +185,7 @@ class _TwoLineDelegate(FactDelegate):
             centre = QPointF(area.x() + _SIGN_RADIUS, area.center().y())
             self._paint_sign(painter, centre, cell.letter, cell.role if is_current else Role.FAINT)
         painter.setFont(font)
-        painter.setPen(self._context.colour(Role.TEXT if is_current else Role.FAINT))
+        painter.setPen(self._context.colour((Role.TEXT if cell.letter else cell.role) if is_current else Role.FAINT))
         text = painter.fontMetrics().elidedText(cell.text, Qt.TextElideMode.ElideRight, int(room))
         painter.drawText(QRectF(area.x() + indent, top, room, high), Qt.AlignmentFlag.AlignVCenter, text)
         painter.setFont(small)

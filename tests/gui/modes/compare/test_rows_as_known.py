@@ -1,0 +1,125 @@
+"""The overview shows its rows as they become known. The tests hold the job, so that nothing depends on timing."""
+
+from concurrent.futures import Executor, Future
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.modes.compare.compare_page import ComparePage
+from designer.app.runtime.background import TaskRunner
+from designer.comparison.summary.key_rows import Topic
+from designer.editing.commands.properties import SetVote
+from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, build
+
+UNKNOWN_AT_FIRST = [topic for topic in Topic if topic not in {Topic.HARDWARE, Topic.COST}]
+
+
+class Held(Executor):
+    """Runs the oldest job when told to, and keeps back its outcome."""
+
+    def __init__(self):
+        self.jobs = []
+
+    def submit(self, job):
+        self.jobs.append((Future(), job))
+        return self.jobs[-1][0]
+
+    def work(self):
+        """Return the function that delivers the outcome."""
+        future, job = self.jobs.pop(0)
+        value = job()
+        return lambda: future.set_result(value)
+
+
+@pytest.fixture
+def held():
+    return Held()
+
+
+@pytest.fixture
+def tasks(qapp, held):
+    runner = TaskRunner(held, held)
+    yield runner
+    runner.shutdown()
+
+
+@pytest.fixture
+def controller(qapp):
+    return DocumentController(Project(designs=(build(Blueprint(2, 1, vms=2)), build(Blueprint(2, 2, vms=2)))))
+
+
+@pytest.fixture
+def page(qtbot, controller, context):
+    page = ComparePage(controller, context)
+    qtbot.addWidget(page)
+    page.resize(1366, 768)
+    with qtbot.waitExposed(page):
+        page.show()
+    controller.set_mode(Mode.COMPARE)
+    yield page
+    page.hide()
+
+
+def saying(page, text):
+    return [row.key for row in page.overview.table.facts.rows if all(cell.text == text for cell in row.cells[1:])]
+
+
+def places(page):
+    QApplication.processEvents()
+    table = page.overview.table
+    return {row.key: table.visualRect(table.facts.index(place, 1)) for place, row in enumerate(table.facts.rows)}
+
+
+def test_hardware_and_cost_come_at_once_then_the_failures_and_the_downtime_last(page, held):
+    assert (page.overview.isVisible(), page.overview.isEnabled()) == (True, True)
+    assert saying(page, "computing…") == UNKNOWN_AT_FIRST
+
+    finish = held.work()
+    assert saying(page, "computing…") == [Topic.DOWNTIME]
+
+    finish()
+    assert saying(page, "computing…") == []
+
+
+def test_no_row_moves(page, held):
+    first = places(page)
+    finish = held.work()
+    second = places(page)
+    finish()
+
+    assert places(page).items() <= second.items() <= first.items()
+
+
+def test_nothing_is_recommended_until_every_row_is_known(page, held):
+    def recommends():
+        return bool(page.card.name.text()), page.overview.table.heads.marked_column > 0
+
+    finish = held.work()
+    assert recommends() == (False, False)
+    finish()
+    assert recommends() == (True, True)
+
+    page.refresh()
+    assert recommends() == (False, False)
+
+
+def test_cancelling_keeps_the_known_rows_and_ends_the_wait_for_the_others(page, held, tasks):
+    finish = held.work()
+
+    tasks.cancel_shown()
+    finish()
+
+    assert (saying(page, "computing…"), saying(page, "Not compared")) == ([], [Topic.DOWNTIME])
+    assert (page.comparison, page.again.isVisible()) == (None, True)
+
+
+def test_rows_of_a_comparison_that_an_edit_has_overtaken_are_dropped(page, held, controller):
+    controller.run(SetVote("two-plus-one", "p2", 0))
+    assert not page.overview.isEnabled()
+    page.refresh()
+
+    held.work()()
+
+    assert saying(page, "computing…") == UNKNOWN_AT_FIRST
