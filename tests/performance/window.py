@@ -177,7 +177,8 @@ class SampleDesk:
         note = self.space.window.each.guide.failures.cards[0].note
         for step in range(ROUNDS):
             before, start = note.text(), perf_counter()
-            controller.run(SetClusterSetting(controller.design_id, "timings.vm_boot_ms", (300_000, 600_000)[step % 2] + step))
+            boot_ms = (300_000, 600_000)[step % 2] + step
+            controller.run(SetClusterSetting(controller.design_id, "timings.vm_boot_ms", boot_ms))
             _settle()
             edited = perf_counter()
             _wait_until(lambda before=before: note.text() != before)
