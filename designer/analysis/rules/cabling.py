@@ -150,12 +150,18 @@ def routes_on_one_switch(design: Design) -> Iterator[Observation]:
 
 
 def cabling_differs(design: Design) -> Iterator[Observation]:
-    """NE11: if the same port goes to different switches, its traffic crosses the peer link and depends on both."""
+    """NE11: if the same port goes to different switches, its traffic crosses the peer link and depends on both.
+
+    A node that hangs on one switch is no model for the others.
+    """
     for site in design.sites:
         nodes = design.nodes_in(site.id)
-        cables = Counter((port.name, port.switch) for node in nodes for port in node.ports if port.switch)
+        models = [node for node in nodes if len({port.switch for port in node.ports if port.switch}) > 1] or nodes
+        cables = Counter((port.name, port.switch) for node in models for port in node.ports if port.switch)
         usual = {name: switch for (name, switch), _ in reversed(cables.most_common())}
-        odd = ids(node for node in nodes if any(p.switch and p.switch != usual[p.name] for p in node.ports))
+        odd = ids(
+            node for node in nodes if any(p.switch and p.switch != usual.get(p.name, p.switch) for p in node.ports)
+        )
         if odd:
             yield Observation(
                 odd,

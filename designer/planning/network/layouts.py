@@ -100,6 +100,8 @@ def _with_networks(design: Design, layout: NetworkLayout, old: LayoutNetworks) -
         nodes=tuple(node.evolve(nics=tuple(n for n in node.nics if n.network not in gone)) for node in design.nodes),
         network_links=tuple(
             link.evolve(networks=tuple(key for key in dict.fromkeys((*link.networks, *carried)) if key not in dropped))
+            if link.networks  # a link that lists none carries all
+            else link
             for link in design.network_links
         ),
     )

@@ -164,3 +164,9 @@ def test_storage_traffic_crosses_the_routes_only_within_one_pool() -> None:
     for design, crosses in ((campus, True), (stretch, False), (split, False), (joined, True)):
         assert design.network("net-storage-a").stretched is crosses
         assert ["net-storage-a" in link.networks for link in design.network_links] == [crosses, crosses]
+
+
+def test_a_link_that_carries_all_networks_still_does_with_a_layout() -> None:
+    design = build(Blueprint(1, 1))
+    design = design.evolve(network_links=tuple(link.evolve(networks=()) for link in design.network_links))
+    assert [link.networks for link in with_network(design, CONVERGED).network_links] == [(), ()]

@@ -104,3 +104,9 @@ def test_only_routes_with_a_storage_network_count_as_bandwidth_between_the_racks
     links = rack_links(changed(design, "network_links", second.id, networks=("net-client",)))
 
     assert [link.id for link in links] == [first.id]
+
+
+@pytest.mark.parametrize("node", ["p1", "p2"])
+def test_of_two_nodes_the_one_on_a_single_switch_is_cabled_differently(node):
+    (finding,) = found(with_port(cabled(), 1, node, switch="switch-p-a"), "NE11")
+    assert finding.subjects == (node,)
