@@ -294,7 +294,7 @@ def _with_value(owner: Frozen, path: str, value: Value, what: Message | str) -> 
             raise
         message = msg("{what}: {field} {problem}.", what=what, field=_label(path), problem=misfit.problem)
         raise refusal("value-refused", message) from error
-    is_recabled = path.startswith("ports") or path.endswith(".port")
+    is_recabled = (path.startswith("ports") or path.endswith(".port")) and after != owner
     return _at_port_speeds(after) if is_recabled and isinstance(after, Node) else after
 
 

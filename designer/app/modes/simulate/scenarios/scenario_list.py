@@ -30,6 +30,7 @@ _LABELS = {
     Parameter.VOLUME: msg("Volume"),
     Parameter.NODE: msg_in("movement", "Node"),
     Parameter.ARRAY: msg("Array"),
+    Parameter.SWITCH: msg("Switch"),
     Parameter.TO: msg_in("movement", "To"),
     Parameter.KIND: msg_in("movement", "Type"),
 }

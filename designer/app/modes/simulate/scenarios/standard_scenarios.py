@@ -23,6 +23,7 @@ class Parameter(StrEnum):
     VOLUME = "lun"
     NODE = "node"
     ARRAY = "array"
+    SWITCH = "switch"
     TO = "to"
     KIND = "kind"
 
@@ -74,6 +75,9 @@ def standard_failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Off
     ):
         if links:
             yield Offer(title, failure("+".join(f"link:{link.id}" for link in links)))
+    if design.switches:
+        switch = _choice(Parameter.SWITCH, {switch.id: switch.name for switch in design.switches}, wanted)
+        yield Offer(msg("A switch"), failure(f"switch:{switch.value}"), (switch,))
     if design.arrays:
         array = _choice(Parameter.ARRAY, {array.id: array.name for array in design.arrays}, wanted)
         yield Offer(msg("An array"), failure(f"array:{array.value}"), (array,))
