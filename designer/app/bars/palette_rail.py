@@ -10,11 +10,11 @@ from PySide6.QtWidgets import QApplication, QMenu, QToolBar, QToolButton
 from designer.app.canvas.placer import MIME_TYPE, PLACEABLES, Placeable, preset_placeable
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import shown
-from designer.app.panels.fields.product_fields import uses_arrays
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.support.new_elements import ElementKind
 from designer.model.design import Design
+from designer.storage.lookup import uses_arrays
 
 LINK_ID = "link"
 _RAIL = {

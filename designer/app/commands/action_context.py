@@ -2,9 +2,9 @@
 
 from designer.app.commands.actions import ActionState
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.panels.fields.product_fields import uses_arrays
 from designer.editing.layout import bounds
 from designer.model.site import SiteRole
+from designer.storage.lookup import uses_arrays
 
 _BOTH = {SiteRole.PRIMARY, SiteRole.SECONDARY}
 

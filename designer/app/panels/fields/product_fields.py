@@ -14,7 +14,7 @@ from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
 from designer.storage.arbitration import lacks_preference
-from designer.storage.lookup import kind_for, kinds_of, pool_of
+from designer.storage.lookup import kind_for, kinds_of, pool_of, uses_arrays
 
 _LINK_FAILURE = frozenset({"domino", "link_limbo_ms", "autolink_recovery"})
 _REPLICATION = _LINK_FAILURE | {"mode", "state", "writable", "stale_s", "cycle_s", "consistency_group", "technology"}
@@ -68,11 +68,6 @@ def unused_settings(design: Design) -> frozenset[str]:
 def setting_labels(design: Design) -> dict[str, Message]:
     """Return the labels, by path, that replace those in SRDF's words."""
     return {} if has_r1_and_r2(design) else _ROLE_CHANGE
-
-
-def uses_arrays(design: Design) -> bool:
-    """Whether the design has arrays, or no storage yet."""
-    return bool(design.arrays) or not design.pools
 
 
 def uses_enabler(design: Design) -> bool:
