@@ -75,7 +75,7 @@ def assess_downtime(design: Design, reliability: Reliability, assumptions: Assum
     The exact unavailability and the importance measures are 0 and there are no pairs; :func:`completed` adds them.
     """
     study = Study(design, reliability, assumptions)
-    return Availability(
+    found = Availability(
         design=design.id,
         solution=study.solve(with_exact=False),
         single_points=single_points(study.lived, study.probabilities()),
@@ -83,6 +83,9 @@ def assess_downtime(design: Design, reliability: Reliability, assumptions: Assum
         assumptions=study.assumptions,
         study=study,
     )
+    for structure in (study.structure, study.lived):
+        structure.diagram.clear_caches()
+    return found
 
 
 def completed(found: Availability, most_pairs: int = MOST_PAIRS) -> Availability:

@@ -5,7 +5,7 @@ from functools import cached_property
 from math import prod
 
 from designer.analysis.availability.logic.bdd import Bdd
-from designer.analysis.availability.logic.frequencies import Change, Crossing, likeliest_states
+from designer.analysis.availability.logic.frequencies import Change, Crossing, ShortestPaths, likeliest_states
 from designer.analysis.availability.logic.states import Level, level_of
 from designer.resilience.evaluation.verdict import Verdict
 
@@ -27,14 +27,16 @@ _States = dict[tuple[int, Change], frozenset[int]]
 """The variables that are down after a transition, by the variable that triggers it."""
 
 
-def transition_states(diagram: Bdd, root: int, crossings: tuple[Crossing, ...], down: list[float]) -> _States:
+def transition_states(
+    diagram: Bdd, root: int, crossings: tuple[Crossing, ...], down: list[float], paths: ShortestPaths | None = None
+) -> _States:
     """Return the likeliest state after each transition that ends in a recovery."""
     found: _States = {}
-    for (variable, change), others in likeliest_states(diagram, root, crossings, down).items():
-        if change is not Change.OUT:
-            struck = others | {variable}
-            is_there = diagram.value(root, struck.__contains__) == LEVEL_AFTER[change]
-            found[variable, change] = struck if is_there else others  # else the repair triggers the transition
+    recovered = tuple(crossing for crossing in crossings if crossing.change is not Change.OUT)
+    for (variable, change), others in likeliest_states(diagram, root, recovered, down, paths).items():
+        struck = others | {variable}
+        is_there = diagram.value(root, struck.__contains__) == LEVEL_AFTER[change]
+        found[variable, change] = struck if is_there else others  # else the repair triggers the transition
     return found
 
 
@@ -57,8 +59,11 @@ class Durations:
         self._down = down
         self._per_hour = per_hour
         self._approximate = approximate
+        self.borrowed: frozenset[tuple[int, Change]] = frozenset()
+        """The transitions that are timed in the state of another."""
         if approximate:
             self._states = self._without_remote_states()
+            self.borrowed = frozenset(key for key, state in states.items() if state != self._states[key])
         self.hours = self._hours_of(vms, {}, self._states)
 
     def on_symmetric_node(self, vms: tuple[str, ...], exchanged: Mapping[int, int]) -> Hours:
@@ -71,9 +76,16 @@ class Durations:
             return self._hours_of(vms, exchanged, self._states)
         often = self._frequencies
         main = max(often, key=often.__getitem__)
-        found = self._hours_of(vms, exchanged, (key for key in often if often[key] >= _RARE * often[main]))
+        found = self._hours_of(vms, exchanged, (key for key in often if key not in self.rare))
         shift = found[main] - self.hours[main]
         return {key: found.get(key, max(0.0, hours + shift)) for key, hours in self.hours.items()}
+
+    @cached_property
+    def rare(self) -> frozenset[tuple[int, Change]]:
+        """The transitions that :meth:`on_symmetric_node` does not evaluate."""
+        often = self._frequencies if self._approximate else {}
+        least = _RARE * max(often.values(), default=0.0)
+        return frozenset(key for key in often if often[key] < least)
 
     def _hours_of(self, vms: Iterable[str], exchanged: Mapping[int, int], keys: Iterable[tuple[int, Change]]) -> Hours:
         """Return the mean duration of these transitions over the VMs, each in its likeliest state."""

@@ -4,13 +4,22 @@ Equivalent VMs are computed together. Of symmetric nodes (see :mod:`.logic.symme
 the result is mapped to the others.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
+from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
 from designer.analysis.availability.durations import LEVEL_AFTER, US_PER_HOUR, Durations, Hours, transition_states
 from designer.analysis.availability.logic.assumptions import HOURS_PER_YEAR, MINUTES_PER_YEAR, Assumptions
-from designer.analysis.availability.logic.frequencies import Change, Crossing, Passes, Rates, VectorPasses, crossings
+from designer.analysis.availability.logic.frequencies import (
+    Change,
+    Crossing,
+    Passes,
+    Rates,
+    ShortestPaths,
+    VectorPasses,
+    crossings,
+)
 from designer.analysis.availability.logic.states import Level
 from designer.analysis.availability.logic.structure import BEYOND, Row, Structure
 from designer.analysis.availability.logic.symmetry import Block
@@ -33,13 +42,17 @@ _Chances = dict[Change, tuple[float, list[float]]]
 
 @record
 class Minutes:
-    """Mean annual downtime per VM in minutes, by cause."""
+    """Mean annual downtime per VM in minutes, by cause.
+
+    ``approximated`` is no further cause, but the part of the total that rests on borrowed recovery times.
+    """
 
     repair: float = 0.0
     failover: float = 0.0
     restart: float = 0.0
     manual: float = 0.0
     planned: float = 0.0
+    approximated: float = 0.0
 
     @property
     def total(self) -> float:
@@ -97,6 +110,7 @@ class Outages:
         self.lived = lived
         self.verdicts = verdicts
         self.down = down
+        self.paths = ShortestPaths(lived.diagram, down)
         self._odd = odd
         self._most = most
         self._groups = tuple(self._build_groups())
@@ -178,6 +192,7 @@ def _sum(first: Minutes, second: Minutes, weight: float) -> Minutes:
         first.failover + weight * second.failover,
         first.restart + weight * second.restart,
         first.manual + weight * second.manual,
+        approximated=first.approximated + weight * second.approximated,
     )
 
 
@@ -216,7 +231,7 @@ class _Group:
         diagram = year.lived.diagram
         self.passes = Passes(diagram, [root])
         self.crossings: tuple[Crossing, ...] = crossings(diagram, root, changes, representatives)
-        states = transition_states(diagram, root, self.crossings, year.down)
+        states = transition_states(diagram, root, self.crossings, year.down, year.paths)
         self.durations = Durations(year.verdicts.of, states, vms, year.down, year.per_hour, approximate=year.is_large)
 
     @cached_property
@@ -254,7 +269,7 @@ class _Group:
         self, rates: list[Rates], down: list[float], below: "Below", assumed: Assumptions
     ) -> tuple[Minutes, list[float]]:
         """Return the annual downtime of these VMs and each variable's contribution."""
-        return self.minutes_at(self.chances(down, below), rates, assumed, self.durations.hours)
+        return self.minutes_at(self.chances(down, below), rates, assumed, self.durations.hours, self.durations.borrowed)
 
     def chances(self, down: list[float], below: "Below") -> "_Chances":
         reach = self.passes.reach(down, self.root)
@@ -264,10 +279,10 @@ class _Group:
         }
 
     def minutes_at(
-        self, probabilities: "_Chances", rates: list[Rates], assumed: Assumptions, known: Hours
+        self, probabilities: "_Chances", rates: list[Rates], assumed: Assumptions, known: Hours, borrowed: Container[tuple[int, Change]]
     ) -> tuple[Minutes, list[float]]:
         """:meth:`minutes` with the durations ``known``, which may be those of other, equivalent VMs."""
-        shares, sums = [0.0] * len(rates), dict.fromkeys(Change, 0.0)
+        shares, sums, approximated = [0.0] * len(rates), dict.fromkeys(Change, 0.0), 0.0
         for change, doers in self._all_triggers.items():
             (share, chances), movers = probabilities[change], self._triggers[change]
             often = [HOURS_PER_YEAR * rates[at].per_hour * chances[place] for at, place in doers]
@@ -280,13 +295,15 @@ class _Group:
             # Scale each outage by its cause's repair time, so that the sum equals the total time in the state.
             stretch = _quotient(lasting, sum(times * length for times, length in zip(often, lengths, strict=True)))
             for (at, place), times, length in zip(doers, often, lengths, strict=True):
-                lasts = known.get((movers[place], change))
-                for into, hours in self._downtime_of(change, lasts, stretch * length, assumed.coverage):
+                key = (movers[place], change)
+                for into, hours in self._downtime_of(change, known.get(key), stretch * length, assumed.coverage):
                     cost = 60.0 * times * hours
                     sums[into] = sums[into] + cost
                     shares[at] = shares[at] + cost
+                    if key in borrowed:
+                        approximated = approximated + cost
         found = Minutes(sums[Change.OUT], sums[Change.FAILOVER], sums[Change.RESTART], sums[Change.MANUAL])
-        return found, shares
+        return replace(found, approximated=approximated), shares
 
     def _criticalities(self, change: Change, reach: "Below", below: "Below") -> list[float]:
         """Return, for each trigger, the probability that it is critical for the transition."""
@@ -353,8 +370,9 @@ class _SymmetricGroup:
         """See :meth:`_Group.minutes`."""
         whole, shares = Minutes(), [0.0] * len(rates)
         chances = self._group.chances(down, below)
+        borrowed = self._group.durations.borrowed | self._group.durations.rare
         for hours, homes in self._by_hours:
-            minutes, own = self._group.minutes_at(chances, rates, assumed, hours)
+            minutes, own = self._group.minutes_at(chances, rates, assumed, hours, borrowed)
             causes = [(at, share) for at, share in enumerate(own) if not _is_same(share, 0.0)]
             for home in homes:
                 weight, exchanged = len(self._at[home]) / len(self.vms), self._exchanged(home)

@@ -1,7 +1,7 @@
 """Uncertainty interval of annual downtime, by Monte Carlo sampling of the MTTF and MTTR ranges."""
 
 from dataclasses import replace
-from math import log
+from math import ceil, log
 from typing import TYPE_CHECKING, Any
 
 from designer.analysis.availability.assess import Study
@@ -57,7 +57,8 @@ def uncertainty(study: Study, *, samples: int = DEFAULT_SAMPLES, seed: int = SEE
         return Range(0.0, 0.0)
     scores = {kind: chance.standard_normal((2, samples)) for kind in kinds}
     others = chance.standard_normal((2, samples))
-    step = max(1, _MOST_FIGURES // study.size)  # every BDD node holds one value per sample
+    batches = ceil(samples / max(1, _MOST_FIGURES // study.size))  # every BDD node holds one value per sample
+    step = ceil(samples / batches)
     parts = [slice(start, start + step) for start in range(0, samples, step)]
     totals = [
         _totals(study, {kind: score[:, part] for kind, score in scores.items()}, others[:, part]) for part in parts

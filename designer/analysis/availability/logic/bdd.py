@@ -6,6 +6,8 @@ have smaller indices than their parents, so traversals are plain loops. A true v
 
 from collections.abc import Callable, Iterable, Sequence
 from functools import cache
+from itertools import product, starmap
+from operator import ne
 
 TERMINALS = 6
 FALSE, TRUE = 0, 1
@@ -29,7 +31,12 @@ class Bdd:
         self._ite_cache: dict[tuple[int, int, int], int] = {}
         self._and_cache: dict[tuple[int, int], int] = {}
         self._or_cache: dict[tuple[int, int], int] = {}
-        self._crossed_cache: dict[tuple[int, int, object], int] = {}
+        self._crossed_caches: dict[object, dict[tuple[int, int], int]] = {}
+
+    def clear_caches(self) -> None:
+        """Free the results of past operations, which take more memory than the nodes."""
+        for known in (self._ite_cache, self._and_cache, self._or_cache, self._crossed_caches):
+            known.clear()
 
     def down(self, variable: int) -> int:
         """Return the BDD of a single variable."""
@@ -157,18 +164,23 @@ class Bdd:
 
     def crossed(self, first: int, second: int, pairs: frozenset[tuple[int, int]]) -> int:
         """Return the BDD for "the terminals of the two functions form one of ``pairs``"."""
-        if first < TERMINALS and second < TERMINALS:
-            return int((first, second) in pairs)
-        if first == second and not any(terminal == other for terminal, other in pairs):
+        if pairs not in self._crossed_caches:
+            self._crossed_caches[pairs] = {pair: int(pair in pairs) for pair in product(range(TERMINALS), repeat=2)}
+        known = self._crossed_caches[pairs]
+        return self._crossed(first, second, known, must_differ=all(starmap(ne, pairs)))
+
+    def _crossed(self, first: int, second: int, known: dict[tuple[int, int], int], *, must_differ: bool) -> int:
+        if must_differ and first == second:
             return FALSE
-        key = (first, second, pairs)
-        found = self._crossed_cache.get(key)
+        key = (first, second)
+        found = known.get(key)
         if found is None:
-            at = min(self.variable[first], self.variable[second])
-            a0, a1 = self._cofactors(first, at)
-            b0, b1 = self._cofactors(second, at)
-            found = self.node(at, self.crossed(a0, b0, pairs), self.crossed(a1, b1, pairs))
-            self._crossed_cache[key] = found
+            low, high = self.low, self.high
+            top_a, top_b = self.variable[first], self.variable[second]
+            at, a0, a1 = (top_a, low[first], high[first]) if top_a <= top_b else (top_b, first, first)
+            b0, b1 = (low[second], high[second]) if top_b == at else (second, second)
+            works = self._crossed(a0, b0, known, must_differ=must_differ)
+            found = known[key] = self.node(at, works, self._crossed(a1, b1, known, must_differ=must_differ))
         return found
 
     def with_terminals(self, function: int, renamed: Sequence[int]) -> int:
@@ -236,13 +248,8 @@ class Bdd:
     def reached(self, roots: Iterable[int]) -> list[int]:
         """Return the non-terminal nodes reachable from the roots, inclusive, children before parents."""
         found: set[int] = set()
-        waiting = [root for root in roots if root >= TERMINALS]
-        while waiting:
-            node = waiting.pop()
-            if node not in found:
-                found.add(node)
-                waiting += [child for child in (self.low[node], self.high[node]) if child >= TERMINALS]
-        return sorted(found)
-
-    def _cofactors(self, function: int, at: int) -> tuple[int, int]:
-        return (self.low[function], self.high[function]) if self.variable[function] == at else (function, function)
+        layer = set(roots)
+        while layer:
+            found |= layer
+            layer = {*map(self.low.__getitem__, layer), *map(self.high.__getitem__, layer)} - found
+        return sorted(found.difference(range(TERMINALS)))

@@ -4,10 +4,10 @@ All passes are sums of products and accept arrays as well as scalars. Transition
 function is not coherent, so a repair that stops a VM counts like a failure.
 """
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from enum import Enum
 from itertools import pairwise
-from math import log
+from math import inf, log
 from typing import TYPE_CHECKING
 
 from designer.analysis.availability.logic.bdd import FALSE, TERMINALS, TRUE, Bdd
@@ -86,14 +86,9 @@ class Passes:
 
     def __init__(self, diagram: Bdd, roots: Iterable[int]) -> None:
         nodes = diagram.reached(roots)
-        self._places = {node: TERMINALS + at for at, node in enumerate(nodes)} | {
-            terminal: terminal for terminal in range(TERMINALS)
-        }
-        self.rows = tuple(
-            (diagram.variable[node], self._places[diagram.low[node]], self._places[diagram.high[node]])
-            for node in nodes
-        )
-        self._top_down = tuple((at, *row) for at, row in reversed(tuple(enumerate(self.rows, TERMINALS))))
+        self._places = places = {node: at for at, node in enumerate((*range(TERMINALS), *nodes))}
+        variable, low, high = diagram.variable, diagram.low, diagram.high
+        self.rows = tuple([(variable[node], places[low[node]], places[high[node]]) for node in nodes])
         self._rows_of: dict[int, tuple[tuple[int, int, int], ...]] = {}
 
     def place(self, node: int) -> int:
@@ -112,7 +107,7 @@ class Passes:
         """Return the probability of reaching each node from ``root``."""
         found: list[float] = [0.0] * (TERMINALS + len(self.rows))
         found[self.place(root)] = 1.0
-        for at, variable, low, high in self._top_down:
+        for at, (variable, low, high) in zip(range(len(found) - 1, 0, -1), reversed(self.rows), strict=False):
             here = found[at]
             struck = here * down[variable]
             found[high] += struck
@@ -184,57 +179,75 @@ def crossings(
     diagram: Bdd, root: int, changes: tuple[Change, ...], left_out: Container[int] = ()
 ) -> tuple[Crossing, ...]:
     """Find every node at which a single variable triggers one of the transitions, except those ``left_out``."""
-    found = []
+    found, pairs = [], [(change, change.value) for change in changes]
     for node in diagram.reached([root]):
         if diagram.variable[node] in left_out:
             continue
-        for change in changes:
-            when = diagram.crossed(diagram.low[node], diagram.high[node], change.value)
+        for change, levels in pairs:
+            when = diagram.crossed(diagram.low[node], diagram.high[node], levels)
             if when != FALSE:
                 found.append(Crossing(node, diagram.variable[node], change, when))
     return tuple(found)
 
 
 def likeliest_states(
-    diagram: Bdd, root: int, found: tuple[Crossing, ...], down: list[float]
+    diagram: Bdd, root: int, found: tuple[Crossing, ...], down: list[float], paths: "ShortestPaths | None" = None
 ) -> dict[tuple[int, Change], frozenset[int]]:
-    """Find, per variable and transition, the other failed variables of the likeliest state (shortest path)."""
-    costs = [(-log(max(probability, 1e-300)), -log(max(1.0 - probability, 1e-300))) for probability in down]
-    to_node = _shortest_paths_from_root(diagram, root, costs)
-    to_true = _shortest_paths_to_true(diagram, [crossing.when for crossing in found], costs)
-    best: dict[tuple[int, Change], _Path] = {}
+    """Find, per variable and transition, the other failed variables of the likeliest state (shortest path).
+
+    Functions of one diagram can share their ``paths``.
+    """
+    paths = paths or ShortestPaths(diagram, down)
+    to_node = paths.from_root(root)
+    best: dict[tuple[int, Change], tuple[float, Crossing]] = {}
     for crossing in found:
-        (before, above), (after, below) = to_node[crossing.node], to_true[crossing.when]
-        key = (crossing.variable, crossing.change)
-        if key not in best or before + after < best[key][0]:
-            best[key] = (before + after, above + below)
-    return {key: frozenset(state) for key, (_, state) in best.items()}
+        cost, key = to_node[crossing.node][0] + paths.cost_to_true(crossing.when), (crossing.variable, crossing.change)
+        if key not in best or cost < best[key][0]:
+            best[key] = (cost, crossing)
+    return {key: frozenset((*to_node[at.node][1], *paths.to_true(at.when))) for key, (_, at) in best.items()}
 
 
-_Path = tuple[float, tuple[int, ...]]
+class ShortestPaths:
+    """The likeliest paths through a diagram; an edge costs the negative logarithm of its probability."""
 
+    def __init__(self, diagram: Bdd, down: list[float]) -> None:
+        self._diagram = diagram
+        self._costs = [(-log(max(chance, 1e-300)), -log(max(1.0 - chance, 1e-300))) for chance in down]
+        self._to_true = {FALSE: inf, TRUE: 0.0}
 
-def _shortest_paths_from_root(diagram: Bdd, root: int, costs: list[tuple[float, float]]) -> dict[int, _Path]:
-    found: dict[int, _Path] = {root: (0.0, ())}
-    for node in reversed(diagram.reached([root])):
-        cost, struck = found[node]
-        variable = diagram.variable[node]
-        hit, miss = costs[variable]
-        for child, way in (
-            (diagram.high[node], (cost + hit, (*struck, variable))),
-            (diagram.low[node], (cost + miss, struck)),
-        ):
-            if child not in found or way[0] < found[child][0]:
-                found[child] = way
-    return found
+    def from_root(self, root: int) -> dict[int, tuple[float, tuple[int, ...]]]:
+        """Return the cost and the failed variables of the path to each node."""
+        diagram = self._diagram
+        found: dict[int, tuple[float, tuple[int, ...]]] = {root: (0.0, ())}
+        for node in reversed(diagram.reached([root])):
+            cost, struck = found[node]
+            variable, low, high = diagram.variable[node], diagram.low[node], diagram.high[node]
+            hit, miss = self._costs[variable]
+            if high not in found or cost + hit < found[high][0]:
+                found[high] = (cost + hit, (*struck, variable))
+            if low not in found or cost + miss < found[low][0]:
+                found[low] = (cost + miss, struck)
+        return found
 
+    def cost_to_true(self, node: int) -> float:
+        """Return the cost of the path to true. A failure is followed only if it could be the cheaper way."""
+        found = self._to_true.get(node)
+        if found is None:
+            diagram = self._diagram
+            hit, miss = self._costs[diagram.variable[node]]
+            found = self.cost_to_true(diagram.low[node]) + miss
+            if hit <= found:
+                found = min(found, self.cost_to_true(diagram.high[node]) + hit)
+            self._to_true[node] = found
+        return found
 
-def _shortest_paths_to_true(diagram: Bdd, roots: list[int], costs: list[tuple[float, float]]) -> dict[int, _Path]:
-    found: dict[int, _Path] = {TRUE: (0.0, ())}
-    for node in diagram.reached(roots):
-        variable = diagram.variable[node]
-        hit, miss = costs[variable]
-        edges = (diagram.high[node], hit, (variable,)), (diagram.low[node], miss, ())
-        ways = ((found[child][0] + cost, found[child][1] + struck) for child, cost, struck in edges if child in found)
-        found[node] = min(ways, key=lambda way: way[0])
-    return found
+    def to_true(self, node: int) -> Iterator[int]:
+        """Yield the failed variables of the path to true; of equal paths, that with the earlier failure."""
+        diagram = self._diagram
+        while node != TRUE:
+            variable, high = diagram.variable[node], diagram.high[node]
+            if self.cost_to_true(high) + self._costs[variable][0] == self.cost_to_true(node):
+                yield variable
+                node = high
+            else:
+                node = diagram.low[node]

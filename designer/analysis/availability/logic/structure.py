@@ -139,13 +139,17 @@ class Structure:
 
     @cached_property
     def _cases(self) -> tuple[ReplicationCase, ...]:
-        """One case per feasible set of array pairs whose replication failed first."""
+        """One case per feasible set of array pairs whose replication failed first.
+
+        Limits that are ignored while replication works are ignored in the other, far rarer cases too.
+        """
         diagram, lost, joined = self.diagram, self.derivation.lost, array_pairs(self.judge.design)
-        found = []
+        found: list[ReplicationCase] = []
         for cut in chain.from_iterable(combinations(joined, size) for size in range(len(joined) + 1)):
             here = diagram.every(lost.cut(pair) if pair in cut else diagram.negation(lost.cut(pair)) for pair in joined)
             if here != FALSE:
-                found.append(ReplicationCase(self.derivation, frozenset(cut), here))
+                with_limits = not found or found[0].limits_decide
+                found.append(ReplicationCase(self.derivation, frozenset(cut), here, with_limits=with_limits))
         return tuple(found)
 
 

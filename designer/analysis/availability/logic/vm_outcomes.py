@@ -96,9 +96,11 @@ class _StartConditions:
         situation, diagram = self._situation, self._situation.diagram
         asked = self._starts(FailoverKind.MANUAL_SWAP, FailoverKind.MANUAL_TAKE_OVER)
         forced = diagram.some(
-            diagram.both(situation.lost.up("nodes", node_id), when)
-            for by_node in self._efforts.values()
-            for node_id, when in by_node.items()
+            diagram.both(
+                situation.lost.up("nodes", node.id),
+                diagram.some(by_node.get(node.id, FALSE) for by_node in self._efforts.values()),
+            )
+            for node in situation.design.nodes
         )
         forced = diagram.either(forced, self._carried)
         return diagram.either(asked, diagram.both(diagram.negation(situation.arbitration.any_living), forced))
@@ -114,7 +116,8 @@ class _StartConditions:
 class ReplicationCase:
     """The VMs' level functions for the case that replication between the array pairs ``cut`` failed first."""
 
-    def __init__(self, shared: SharedBdds, cut: frozenset[ArrayPair], here: int) -> None:
+    def __init__(self, shared: SharedBdds, cut: frozenset[ArrayPair], here: int, *, with_limits: bool = True) -> None:
+        self._with_limits = with_limits
         self.shared = shared
         self.design = shared.design
         self.diagram = shared.diagram
@@ -305,7 +308,7 @@ class ReplicationCase:
 
         None if no limit can be reached, or if there are too many cells, in which case the limits are ignored.
         """
-        if self.shared.is_unconstrained:
+        if self.shared.is_unconstrained or not self._with_limits:
             return None
         diagram = self.diagram
         cells = [diagram.both(self.here, self.arbitration.any_living)]

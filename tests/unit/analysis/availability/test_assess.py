@@ -350,7 +350,7 @@ def test_draws_for_which_there_is_no_room_follow_each_other(monkeypatch):
 
     in_turn = uncertainty(found, samples=400)
 
-    assert [len(assumed.coverage) for _, assumed in filter(None, asked)] == [150, 150, 100]
+    assert [len(assumed.coverage) for _, assumed in filter(None, asked)] == [134, 134, 132]
     assert (in_turn.low_minutes, in_turn.high_minutes) == pytest.approx((at_once.low_minutes, at_once.high_minutes))
 
 
