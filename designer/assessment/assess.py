@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from designer.analysis.availability.approximations import Approximation, approximations
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.bom.costs import CostFigure, costs
 from designer.analysis.headroom import Headroom, worst_headroom
@@ -25,7 +26,7 @@ from designer.resilience.evaluation.matrix import Row, matrix
 class Assessment:
     """``downtime`` is the mean per VM and year. It and ``headroom`` are None where no VM runs.
 
-    ``cost`` is None until a price is entered.
+    ``cost`` is None until a price is entered. ``approximations`` are those behind ``downtime``.
     """
 
     design: Design
@@ -40,6 +41,7 @@ class Assessment:
     settings: tuple[ChangedSetting, ...]
     hardware: Hardware
     cost: CostFigure | None
+    approximations: tuple[Approximation, ...] = ()
 
     @property
     def missed_targets(self) -> tuple[TargetCheck, ...]:
@@ -80,7 +82,8 @@ def with_downtime(begun: Assessment, project: Project, rows: Sequence[Row] | Non
     downtime = annual_minutes(design, project.reliability)
     if downtime is None:
         return begun
-    likelihood = Likelihood(downtime_of(design, project.reliability).study.wiring)
+    availability = downtime_of(design, project.reliability)
+    likelihood = Likelihood(availability.study.wiring)
     return replace(
         begun,
         targets=check_targets(
@@ -88,4 +91,5 @@ def with_downtime(begun: Assessment, project: Project, rows: Sequence[Row] | Non
         ),
         risks=remaining_risks(design, matrix(design) if rows is None else rows, likelihood),
         downtime=downtime,
+        approximations=approximations(availability),
     )

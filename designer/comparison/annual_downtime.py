@@ -1,7 +1,7 @@
 """Annual downtime and single points of failure of a variant, prepared for side-by-side display."""
 
 from designer.analysis.availability.outages import Minutes
-from designer.analysis.availability.texts import assumption_texts, minutes_reason, patching_warning
+from designer.analysis.availability.texts import approximation_texts, assumption_texts, minutes_reason, patching_warning
 from designer.assessment.downtime import SHIPPED, downtime_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
@@ -13,7 +13,7 @@ from designer.model.project_data.reliability import TypedReliability
 class AnnualDowntime:
     """Annual downtime of one variant. ``minutes`` is None if it has no VM that can run.
 
-    ``single_points`` and ``assumed`` (assumptions other than MTTF and MTTR) are sentences.
+    ``single_points`` and ``assumed`` (approximations, and assumptions other than MTTF and MTTR) are sentences.
     """
 
     design: str
@@ -38,5 +38,5 @@ def yearly(design: Design, typed: TypedReliability = SHIPPED) -> AnnualDowntime:
         minutes,
         sentences(minutes_reason(found), patching_warning(minutes)),
         tuple(cause.sentence for cause in found.single_points),
-        assumption_texts(found),
+        (*approximation_texts(found), *assumption_texts(found)),
     )

@@ -28,12 +28,12 @@ _States = dict[tuple[int, Change], frozenset[int]]
 
 
 def transition_states(
-    diagram: Bdd, root: int, crossings: tuple[Crossing, ...], down: list[float], paths: ShortestPaths | None = None
+    diagram: Bdd, root: int, crossings: tuple[Crossing, ...], down: list[float], *, paths: ShortestPaths | None = None
 ) -> _States:
     """Return the likeliest state after each transition that ends in a recovery."""
     found: _States = {}
     recovered = tuple(crossing for crossing in crossings if crossing.change is not Change.OUT)
-    for (variable, change), others in likeliest_states(diagram, root, recovered, down, paths).items():
+    for (variable, change), others in likeliest_states(diagram, root, recovered, down, paths=paths).items():
         struck = others | {variable}
         is_there = diagram.value(root, struck.__contains__) == LEVEL_AFTER[change]
         found[variable, change] = struck if is_there else others  # else the repair triggers the transition

@@ -231,7 +231,7 @@ class _Group:
         diagram = year.lived.diagram
         self.passes = Passes(diagram, [root])
         self.crossings: tuple[Crossing, ...] = crossings(diagram, root, changes, representatives)
-        states = transition_states(diagram, root, self.crossings, year.down, year.paths)
+        states = transition_states(diagram, root, self.crossings, year.down, paths=year.paths)
         self.durations = Durations(year.verdicts.of, states, vms, year.down, year.per_hour, approximate=year.is_large)
 
     @cached_property
@@ -269,7 +269,9 @@ class _Group:
         self, rates: list[Rates], down: list[float], below: "Below", assumed: Assumptions
     ) -> tuple[Minutes, list[float]]:
         """Return the annual downtime of these VMs and each variable's contribution."""
-        return self.minutes_at(self.chances(down, below), rates, assumed, self.durations.hours, self.durations.borrowed)
+        return self.minutes_at(
+            self.chances(down, below), rates, assumed, self.durations.hours, borrowed=self.durations.borrowed
+        )
 
     def chances(self, down: list[float], below: "Below") -> "_Chances":
         reach = self.passes.reach(down, self.root)
@@ -279,7 +281,13 @@ class _Group:
         }
 
     def minutes_at(
-        self, probabilities: "_Chances", rates: list[Rates], assumed: Assumptions, known: Hours, borrowed: Container[tuple[int, Change]]
+        self,
+        probabilities: "_Chances",
+        rates: list[Rates],
+        assumed: Assumptions,
+        known: Hours,
+        *,
+        borrowed: Container[tuple[int, Change]],
     ) -> tuple[Minutes, list[float]]:
         """:meth:`minutes` with the durations ``known``, which may be those of other, equivalent VMs."""
         shares, sums, approximated = [0.0] * len(rates), dict.fromkeys(Change, 0.0), 0.0
@@ -372,7 +380,7 @@ class _SymmetricGroup:
         chances = self._group.chances(down, below)
         borrowed = self._group.durations.borrowed | self._group.durations.rare
         for hours, homes in self._by_hours:
-            minutes, own = self._group.minutes_at(chances, rates, assumed, hours, borrowed)
+            minutes, own = self._group.minutes_at(chances, rates, assumed, hours, borrowed=borrowed)
             causes = [(at, share) for at, share in enumerate(own) if not _is_same(share, 0.0)]
             for home in homes:
                 weight, exchanged = len(self._at[home]) / len(self.vms), self._exchanged(home)

@@ -2,7 +2,9 @@
 
 from math import ceil, floor, log10
 
+from designer.analysis.availability.approximations import approximations, bound_text
 from designer.analysis.availability.assess import Availability, PartResult
+from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.logic.components import Part
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.caveats import Result, caveats
@@ -161,7 +163,13 @@ def minutes_reason(availability: Availability) -> Message:
         msg("Average per VM: {classes}.", classes=classes),
         msg("Main contributors: {parts}.", parts=tuple(result.part.title for result in worst)) if worst else None,
         left_out,
+        *approximation_texts(availability),
     )
+
+
+def approximation_texts(availability: Availability) -> tuple[Message, ...]:
+    """Return the sentences that must stand beside the annual downtime."""
+    return tuple(approximation.text for approximation in approximations(availability))
 
 
 def left_out_text(availability: Availability) -> Message | None:
@@ -215,13 +223,7 @@ def assumption_texts(availability: Availability) -> tuple[Message, ...]:
     )
     causes = {kind: share for kind, share in assumptions.common_causes.items() if share > 0.0}
     independent = msg("Components fail independently; no common cause is assumed beyond sites and shared cable routes.")
-    lightly = (
-        (msg("The figure ignores VMs that stay off for lack of memory; the failure modes show where that happens."),)
-        if availability.study.structure.takes_limits_lightly
-        else ()
-    )
     return (
-        *lightly,
         marked(
             msg(
                 "Every node is drained and patched {times} times a year for {hours}\u00a0h; the administrator "
@@ -281,6 +283,15 @@ def markov_check_text(counted: Minutes, followed: Minutes) -> Message:
         "the previous one, gives {followed}.",
         counted=minutes_text(counted.total - counted.planned),
         followed=minutes_text(followed.total),
+    )
+
+
+def markov_bound_text(share_left_out: float) -> Message:
+    """State what the Markov model truncates; ``share_left_out`` is the probability of those states."""
+    return msg(
+        "That model leaves out more than two failures at once, so it tends to err low; such states last at most "
+        "{bound} a year.",
+        bound=bound_text(share_left_out * MINUTES_PER_YEAR),
     )
 
 

@@ -2,17 +2,20 @@
 
 from argparse import Namespace
 
+from designer.analysis.availability.approximations import approximations
 from designer.analysis.availability.assess import MOST_PAIRS, Availability, PartResult, assess_downtime, completed
 from designer.analysis.availability.dynamic_votes import MarkovResult, is_tractable, solve_markov
 from designer.analysis.availability.monte_carlo import CONFIDENCE, Estimate, estimate
 from designer.analysis.availability.open_psa import open_psa
 from designer.analysis.availability.texts import (
     CLASSES,
+    approximation_texts,
     assumption_texts,
     costly_parts,
     exact_meaning,
     hours_text,
     left_out_text,
+    markov_bound_text,
     markov_check_text,
     minutes_text,
     nines_text,
@@ -23,7 +26,7 @@ from designer.analysis.availability.texts import (
 )
 from designer.analysis.availability.uncertainty import Range, uncertainty
 from designer.assets.reliability import reliability
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input
@@ -99,6 +102,14 @@ def _document(found: Availability, chance: Estimate, spread: Range, console: Con
             "planned": minutes.planned,
             "total": minutes.total,
         },
+        "approximations": [
+            {
+                "id": approximation.id,
+                "bound_minutes_per_year": approximation.bound_minutes,
+                "text": console.text(approximation.text),
+            }
+            for approximation in approximations(found)
+        ],
         "low": min(spread.low, minutes.unavailability),
         "high": max(spread.high, minutes.unavailability),
         "single_points": [cause.ids[0] for cause in found.single_points],
@@ -198,6 +209,8 @@ def _print_result(
             high=minutes_text(max(spread.high_minutes, minutes.total)),
         )
     )
+    for text in approximation_texts(found):
+        console.say(text)
     console.line("")
     rows = [(title, minutes_text(getattr(minutes, name))) for name, title in CLASSES.items()]
     console.table((msg("cause"), msg("per year")), rows, right=(1,))
@@ -207,7 +220,7 @@ def _print_result(
         console.say(warning)
     if course is not None:
         console.line("")
-        console.say(markov_check_text(minutes, course.minutes))
+        console.say(sentences(markov_check_text(minutes, course.minutes), markov_bound_text(course.high - course.low)))
     _print_causes(found, console)
     _print_components(found, console)
     for text in plausibility_warnings(found.study.reliability, reliability()):

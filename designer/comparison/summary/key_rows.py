@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from math import inf
 
+from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.bom.costs import CostFigure, costs
 from designer.analysis.rules.products import figures_note
@@ -242,7 +243,9 @@ def _downtime(card: Scorecard) -> Answer:
         return _blank(msg("Not compared"))
     text = msg("{time} a year", time=time_text(downtime_s(card)))
     note = msg("{percent} available", percent=nines_text(downtime.unavailability))
-    return Answer(text, text, note, None if check is None else _TONES[check.is_met])
+    found = card.assessment.approximations
+    reason = sentences(*(approximation.text for approximation in found)) if found else text
+    return Answer(text, reason, with_remarks(note, found), None if check is None else _TONES[check.is_met])
 
 
 def _findings(card: Scorecard) -> Answer:

@@ -12,12 +12,14 @@ from designer.analysis.availability.sensitivity import tornado
 from designer.analysis.availability.texts import (
     CLASSES,
     PARTS,
+    approximation_texts,
     assumption_texts,
     costly_parts,
     exact_meaning,
     hours_range_text,
     hours_text,
     left_out_text,
+    markov_bound_text,
     markov_check_text,
     minutes_text,
     nines_text,
@@ -73,7 +75,8 @@ def availability_section(evidence: Evidence, *, with_figures: bool) -> Section |
         blocks.append(Callout(msg("Caveat"), caveat, Tone.CAUTION))
     if with_figures and is_tractable(found.study):
         course = solve_markov(found.study, evidence.chosen.design)
-        blocks.append(Paragraph(markov_check_text(found.solution.minutes, course.minutes)))
+        checked = markov_check_text(found.solution.minutes, course.minutes)
+        blocks.append(Paragraph(sentences(checked, markov_bound_text(course.high - course.low))))
     blocks.append(_downtime_table(evidence))
     if left_out is not None:
         blocks.append(Paragraph(left_out))
@@ -110,6 +113,7 @@ def _intro(evidence: Evidence, found: Availability, spread: Range) -> Message:
             low=minutes_text(min(spread.low_minutes, minutes.total)),
             high=minutes_text(max(spread.high_minutes, minutes.total)),
         ),
+        *approximation_texts(found),
     )
 
 

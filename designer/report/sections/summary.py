@@ -4,6 +4,7 @@ from dataclasses import replace
 from itertools import islice
 from math import inf
 
+from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import minutes_text
 from designer.analysis.finding import Severity
 from designer.analysis.rules.products import figures_note
@@ -266,7 +267,8 @@ def _key_figures(assessment: Assessment, *, is_doubtful: bool) -> tuple[KeyFigur
         figures.append(_against(rpo, msg("RPO in the worst single failure")))
     if (availability := assessment.target("availability")) is not None and assessment.downtime is not None:
         minutes = minutes_text(assessment.downtime.total)
-        figure = _against(availability, msg("availability; {minutes} of downtime per VM and year", minutes=minutes))
+        label = msg("availability; {minutes} of downtime per VM and year", minutes=minutes)
+        figure = _against(availability, with_remarks(label, assessment.approximations))
         if is_doubtful and figure.tone is not Tone.BAD:
             figure = replace(figure, label=msg("{label}; see the caveat below", label=figure.label), tone=Tone.CAUTION)
         figures.append(figure)

@@ -191,7 +191,7 @@ def crossings(
 
 
 def likeliest_states(
-    diagram: Bdd, root: int, found: tuple[Crossing, ...], down: list[float], paths: "ShortestPaths | None" = None
+    diagram: Bdd, root: int, found: tuple[Crossing, ...], down: list[float], *, paths: "ShortestPaths | None" = None
 ) -> dict[tuple[int, Change], frozenset[int]]:
     """Find, per variable and transition, the other failed variables of the likeliest state (shortest path).
 

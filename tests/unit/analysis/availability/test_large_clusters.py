@@ -3,8 +3,10 @@
 import pytest
 
 from designer.analysis.availability import dynamic_votes, outages
-from designer.analysis.availability.assess import Study
+from designer.analysis.availability.approximations import approximations, bound_text
+from designer.analysis.availability.assess import Study, assess_downtime
 from designer.analysis.availability.logic.states import StateEvaluator, skeleton_of
+from designer.analysis.availability.texts import minutes_reason
 from designer.assets.reliability import reliability
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
@@ -60,4 +62,18 @@ def test_borrowed_times_of_rare_transitions_hardly_change_the_downtime(monkeypat
 
     monkeypatch.setattr(outages, "_MANY_VMS", 0)
 
-    assert study(8, 36).minutes().total == pytest.approx(expected.total, rel=1e-5)
+    found = assess_downtime(build(Blueprint(8, 8, witness=WitnessPlace.THIRD, vms=36)), reliability())
+    total, stated = found.solution.minutes.total, {one.id: one for one in approximations(found)}
+    assert total == pytest.approx(expected.total, rel=1e-5)
+    assert expected.approximated == 0.0
+    assert abs(total - expected.total) <= stated["recovery-times"].bound_minutes < total / 100
+    assert str(stated["recovery-times"].text) in str(minutes_reason(found))
+
+
+def test_a_small_roomy_design_states_no_approximation():
+    assert approximations(assess_downtime(build(Blueprint(2, 2)), reliability())) == ()
+
+
+@pytest.mark.parametrize(("minutes", "shown"), [(1e-9, "0.001"), (0.0201, "0.03"), (0.3, "0.3"), (91, "100")])
+def test_a_bound_is_rounded_up(minutes, shown):
+    assert str(bound_text(minutes)) == f"{shown}\u00a0min"

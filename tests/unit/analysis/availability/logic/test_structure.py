@@ -13,7 +13,7 @@ from designer.analysis.availability.logic import vm_outcomes
 from designer.analysis.availability.logic.components import wire
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, instants_of
 from designer.analysis.availability.logic.structure import derive_structure
-from designer.analysis.availability.texts import assumption_texts
+from designer.analysis.availability.texts import approximation_texts
 from designer.assets.reliability import reliability
 from designer.model.array import PairState, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
@@ -257,7 +257,7 @@ def test_too_many_cases_of_short_memory_are_taken_lightly_and_said(monkeypatch):
     monkeypatch.setattr(vm_outcomes, "MOST_JUDGED", 10)
 
     assert structure_of(design).takes_limits_lightly
-    assert any("lack of memory" in str(text) for text in assumption_texts(assess(design, reliability())))
+    assert any("lack of memory" in str(text) for text in approximation_texts(assess(design, reliability())))
 
 
 def test_products_of_states_cover_all():

@@ -1,0 +1,67 @@
+"""The shortcuts behind an annual downtime, each with its bound or the direction of its error."""
+
+from math import ceil, floor, log10
+
+from designer.analysis.availability.assess import Availability
+from designer.base.record import record
+from designer.base.texts import Decimal, Message, msg
+
+_LEAST_BOUND_MINUTES = 0.001
+
+
+@record
+class Approximation:
+    """``remark`` is the lower-case form for a table cell; None if the error cannot show in any figure.
+
+    ``bound_minutes`` limits the error per VM and year. Where it is None, the downtime is too low by an unknown amount.
+    """
+
+    id: str
+    text: Message
+    remark: Message | None
+    bound_minutes: float | None
+
+
+def approximations(availability: Availability) -> tuple[Approximation, ...]:
+    """List the approximations that were used for this design's annual downtime."""
+    lived, found = availability.study.lived, list[Approximation]()
+    if not lived.judge.vms:
+        return ()
+    if lived.takes_limits_lightly:
+        text = msg(
+            "The downtime leaves out VMs that stay off for lack of memory, so it errs low, by an unknown amount; the "
+            "failure modes show where that happens."
+        )
+        found.append(Approximation("memory-limits", text, msg("more downtime if memory runs short"), None))
+    if borrowed := availability.solution.minutes.approximated:
+        # Downtime is concave in the recovery time, so doubling that time at most doubles it.
+        bound = bound_text(borrowed)
+        text = msg(
+            "Rare failures take the recovery time of similar, frequent ones. This changes the downtime by at most "
+            "{bound} a year, unless their recovery takes more than twice as long.",
+            bound=bound,
+        )
+        found.append(Approximation("recovery-times", text, msg("rare failures ±{bound}", bound=bound), borrowed))
+    if lived.blocks or lived.fewest_ignored is not None:
+        text = msg(
+            "States with very many failed nodes are simplified; together they last less than {bound} a year.",
+            bound=bound_text(_LEAST_BOUND_MINUTES),
+        )
+        found.append(Approximation("many-failures", text, None, _LEAST_BOUND_MINUTES))
+    return tuple(found)
+
+
+def with_remarks(text: Message, found: tuple[Approximation, ...]) -> Message:
+    """Append the approximations' remarks to a figure's label."""
+    for approximation in found:
+        if approximation.remark is not None:
+            text = msg("{label}; {remark}", label=text, remark=approximation.remark)
+    return text
+
+
+def bound_text(minutes: float) -> Message:
+    """Format a bound, rounded up to one significant digit."""
+    minutes = max(minutes, _LEAST_BOUND_MINUTES)
+    power = floor(log10(minutes))
+    rounded = ceil(round(minutes / 10**power, 9)) * 10.0**power
+    return msg("{value}\u00a0min", value=Decimal(rounded, max(0, -power), keep_zeros=False))
