@@ -1,5 +1,7 @@
 """Component importance measures and minimal cut sets: single points of failure and double failures."""
 
+from collections.abc import Callable
+from functools import cache
 from itertools import islice
 
 from designer.analysis.availability.logic.bdd import TRUE
@@ -8,12 +10,14 @@ from designer.analysis.availability.logic.structure import Structure
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
+from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, describe
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_next
 
 _RankedCutSet = tuple[float, tuple[int, ...]]
 """A cut set after its negated probability, so that the most probable sorts first."""
+_InTurn = Callable[[Instant, Instant], Verdict]
 
 
 @record
@@ -96,12 +100,27 @@ def pairs(structure: Structure, down: dict[str, float], most: int, follows: Desi
     if follows is None:
         return tuple(_cause(structure, ids, -weight) for weight, ids in found[:most])
     reduced = structure.reduced(follows)
+    in_turn = _in_turn(follows)
+    sieve = None if reduced is follows else _in_turn(reduced)
     causes = (
-        _cause(structure, ids, -weight) if len(ids) == 1 else _sequential_cause(structure, ids, -weight, follows)
+        _cause(structure, ids, -weight) if len(ids) == 1 else _sequential_cause(structure, ids, -weight, in_turn)
         for weight, ids in found
-        if len(ids) == 1 or reduced is follows or _stopping_order(structure, ids, reduced) is not None
+        if len(ids) == 1 or sieve is None or _stopping_order(structure, ids, sieve) is not None
     )
     return tuple(islice((cause for cause in causes if cause is not None), most))
+
+
+def _in_turn(design: Design) -> _InTurn:
+    """Return an evaluator of two failures in turn, which evaluates each first failure once."""
+    start = at_start(design)
+    alone = cache(lambda first: evaluate(design, (first,), start))
+
+    def both(first: Instant, second: Instant) -> Verdict:
+        if alone(first).branches:
+            return evaluate(design, (first, second), start)
+        return evaluate_next(design, alone(first), second)
+
+    return both
 
 
 def _by_event(structure: Structure, found: list[_RankedCutSet]) -> list[_RankedCutSet]:
@@ -119,21 +138,21 @@ def _by_event(structure: Structure, found: list[_RankedCutSet]) -> list[_RankedC
 
 
 def _sequential_cause(
-    structure: Structure, struck: tuple[int, ...], probability: float, design: Design
+    structure: Structure, struck: tuple[int, ...], probability: float, in_turn: _InTurn
 ) -> Cause | None:
     """Return the pair in the order that stops some VM; None if the cluster survives both orders."""
-    found = _stopping_order(structure, struck, design)
+    found = _stopping_order(structure, struck, in_turn)
     if found is None:
         return None
     instants, verdict = found
     if verdict is None:
         return _cause(structure, struck, probability)
     names = tuple(structure.wiring.variables[at].event for at in struck)
-    return Cause(names, describe(design, instants), verdict.outcome, verdict.reason, probability)
+    return Cause(names, describe(structure.judge.design, instants), verdict.outcome, verdict.reason, probability)
 
 
 def _stopping_order(
-    structure: Structure, struck: tuple[int, ...], design: Design
+    structure: Structure, struck: tuple[int, ...], in_turn: _InTurn
 ) -> tuple[tuple[Instant, ...], Verdict | None] | None:
     """Return the first order that stops some VM, and its verdict unless the failures only act together."""
     for order in (struck, struck[::-1]):
@@ -141,7 +160,7 @@ def _stopping_order(
         second = tuple(loss for loss in structure.losses(frozenset(order).__contains__) if loss not in first)
         if not (first and second):
             return (), None
-        verdict = evaluate(design, (first, second))
+        verdict = in_turn(first, second)
         if not STOPPED.isdisjoint(structure.judge.levels(verdict).values()):
             return (first, second), verdict
     return None

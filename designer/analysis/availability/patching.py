@@ -23,7 +23,7 @@ from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.votes import settled_votes
-from designer.resilience.evaluation.verdict import evaluate
+from designer.resilience.evaluation.verdict import Verdict, evaluate
 from designer.resilience.failover.options import is_started_by_hand
 from designer.topology.down import Down
 
@@ -96,9 +96,7 @@ class Patching:
 
     def _window(self, node_id: str) -> _Window:
         design, loss = self._design, Loss(LossKind.NODE, node_id)
-        others = tuple(node.id for node in design.nodes if node.id != node_id)
-        votes = settled_votes(design, others, Down(nodes=frozenset({node_id})))
-        away = evaluate(self._draining, ((loss,),), replace(self._start, votes=votes))
+        away = self._drained(loss)
         stops, decision_h = self._stops(away.vms), design.cluster.timings.manual_decision_ms / _MS_PER_HOUR
         alone = _Stops(stops.lasting, tuple(max(0.0, wait - decision_h) for wait in stops.waits))
         is_whole = not (alone.lasting or alone.waits)
@@ -107,6 +105,18 @@ class Patching:
             alone=alone,
             further=self._further_cached(loss, away.after) if is_whole else (),
         )
+
+    def _drained(self, loss: Loss) -> Verdict:
+        """Evaluate a node's absence. The votes are adjusted first only if its plain failure would stop something.
+
+        Plain failures start from one condition, and so share what is known about the storage.
+        """
+        others = tuple(node.id for node in self._design.nodes if node.id != loss.id)
+        failed = evaluate(self._draining, ((loss,),), self._start)
+        if failed.quorum.living == others and _STOPS.isdisjoint(map(level_of, failed.vms)):
+            return failed
+        votes = settled_votes(self._design, others, Down(nodes=frozenset({loss.id})))
+        return evaluate(self._draining, ((loss,),), replace(self._start, votes=votes))
 
     @cached_property
     def _draining(self) -> Design:
