@@ -231,7 +231,8 @@ def _is_collision_free(states: "NDArray[np.uint64]") -> bool:
     import numpy as np  # noqa: PLC0415 - as above
 
     places = np.append(states, np.uint64(0)) >> np.uint64(64 - _PLACE_BITS)
-    return len(np.unique(places)) == len(places)
+    places.sort()
+    return bool(np.diff(places).all())
 
 
 def _with_inverses(marks: "NDArray[np.uint64]") -> "NDArray[np.uint64]":

@@ -116,6 +116,26 @@ def skeleton_of(design: Design) -> Design:
     return design if len(design.vms) < _FEWEST_VMS_TO_REDUCE or storage_affinity_of(design).users else design.reduced
 
 
+def placeless_skeleton_of(design: Design) -> Design:
+    """Return :func:`skeleton_of` for questions that do not depend on which node of a site takes a VM.
+
+    The VMs of a node that prefer the same sites in the same order then fall into fewer classes.
+    """
+    skeleton = skeleton_of(design)
+    if len(skeleton.vms) < _FEWEST_VMS_TO_REDUCE:
+        return skeleton
+    site_of = {node.id: node.site for node in design.nodes}
+    orders: dict[object, tuple[str, ...]] = {}
+    groups = []
+    for group in skeleton.groups:
+        owners = group.preferred_owners
+        order = orders.setdefault((design.vm(group.vm).node, frozenset(owners), *map(site_of.get, owners)), owners)
+        groups.append(group if order == owners else group.evolve(preferred_owners=order))
+    if tuple(groups) == skeleton.groups or storage_affinity_of(design).users:
+        return skeleton
+    return skeleton.evolve(groups=tuple(groups)).reduced
+
+
 def with_current_votes(design: Design) -> Design:
     """Return the design with the current votes of its healthy cluster as static votes.
 

@@ -13,7 +13,7 @@ from itertools import chain, combinations
 from designer.analysis.availability.logic.bdd import FALSE, Bdd
 from designer.analysis.availability.logic.components import Wiring
 from designer.analysis.availability.logic.losses import array_pairs
-from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, skeleton_of
+from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, placeless_skeleton_of
 from designer.analysis.availability.logic.symmetry import Block, blocks_of
 from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds
 from designer.base.record import record
@@ -105,7 +105,7 @@ class Structure:
 
     def reduced(self, design: Design) -> Design:
         """Return the design's skeleton, unless limits decide outcomes, which takes every VM."""
-        return design if any(case.limits_decide for case in self._cases) else skeleton_of(design)
+        return design if any(case.limits_decide for case in self._cases) else placeless_skeleton_of(design)
 
     @property
     def fewest_ignored(self) -> int | None:

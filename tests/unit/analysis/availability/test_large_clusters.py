@@ -5,7 +5,7 @@ import pytest
 from designer.analysis.availability import dynamic_votes, outages
 from designer.analysis.availability.approximations import approximations, bound_text
 from designer.analysis.availability.assess import Study, assess_downtime
-from designer.analysis.availability.logic.states import StateEvaluator, skeleton_of
+from designer.analysis.availability.logic.states import StateEvaluator, placeless_skeleton_of, skeleton_of
 from designer.analysis.availability.texts import minutes_reason
 from designer.assets.reliability import reliability
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -42,6 +42,16 @@ def test_the_skeleton_keeps_one_vm_per_node_and_stops_when_the_design_does():
     assert sorted(vm.node for vm in reduced.vms) == sorted({vm.node for vm in whole.vms})
     assert [reduced.is_stopped(one) for one in states] == [whole.is_stopped(one) for one in states]
     assert {whole.is_stopped(one) for one in states} == {False, True}
+
+
+def test_the_order_of_owners_within_a_site_makes_no_class_of_its_own():
+    subject = study(6, 72)
+    whole = subject.structure.judge
+    reduced = StateEvaluator(placeless_skeleton_of(whole.design))
+    states = [subject.structure.losses({0, at}.__contains__) for at in range(20)]
+
+    assert len(skeleton_of(whole.design).vms) > len(reduced.vms) == len({vm.node for vm in whole.vms})
+    assert [reduced.is_stopped(one) for one in states] == [whole.is_stopped(one) for one in states]
 
 
 @pytest.mark.slow
