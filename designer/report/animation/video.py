@@ -13,9 +13,8 @@ from designer.base.errors import ReportFailed
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.xml_text import xml_safe
-from designer.film.beat import Cue
 from designer.film.film import Film
-from designer.report.animation.raster import Raster
+from designer.report.animation.raster import Patch, Raster
 from designer.report.animation.yuv_stream import yuv_stream
 
 _LIMIT = (1920, 1080)
@@ -54,12 +53,12 @@ def video(film: Film, palette: Palette, *, title: str, reproducible: bool, progr
     program = find_ffmpeg()
     raster, count = Raster(film, palette, _LIMIT), ceil(film.length_s * _PER_SECOND)
 
-    def cues() -> Iterator[Cue]:
-        for number in range(count):
+    def patches() -> Iterator[Patch | None]:
+        for number, patch in enumerate(raster.patches(film.cue_at((at + 1) / _PER_SECOND) for at in range(count))):
             progress(number / count)
-            yield film.cue_at((number + 1) / _PER_SECOND)
+            yield patch
 
-    frames = yuv_stream(raster.patches(cues()), raster.size, _PER_SECOND, count)
+    frames = yuv_stream(patches(), raster.size, _PER_SECOND, count)
     try:
         command = [
             *(program, "-loglevel", "error", "-f", "ivf", "-i", "pipe:0"),
