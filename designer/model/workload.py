@@ -304,6 +304,11 @@ class ResourceGroup(Frozen):
         """Equivalence key that ignores names, the VM and anti-affinity."""
         return _make_of(_SETTINGS(self))
 
+    @property
+    def behaviour(self) -> tuple[object, ...]:
+        """Equivalence key that also ignores the group's owner lists."""
+        return _BEHAVIOUR(self)
+
     # The design checks these three on every edit, but only for one group per equivalence class.
 
     @cached_property
@@ -393,13 +398,13 @@ class ResourceGroup(Frozen):
 
 
 _IDENTITY_FIELDS = ("id", "name", "vm", "anti_affinity")
-_SETTINGS = attrgetter(
-    *(
-        f"{name}.make" if field.annotation is ResourceSettings else name
-        for name, field in ResourceGroup.model_fields.items()
-        if name not in _IDENTITY_FIELDS
-    )
+_SETTING_NAMES = tuple(
+    f"{name}.make" if field.annotation is ResourceSettings else name
+    for name, field in ResourceGroup.model_fields.items()
+    if name not in _IDENTITY_FIELDS
 )
+_SETTINGS = attrgetter(*_SETTING_NAMES)
+_BEHAVIOUR = attrgetter(*(name for name in _SETTING_NAMES if name not in {"preferred_owners", "possible_owners"}))
 
 
 @lru_cache(maxsize=1024)

@@ -1,7 +1,6 @@
 """The effect of an arbitration between active-active arrays on the VMs that keep running."""
 
-from dataclasses import replace
-
+from designer.base.record import evolve
 from designer.base.texts import Message, sentences
 from designer.base.units import US_PER_MS
 from designer.model.array import LunPair, PairState
@@ -50,15 +49,15 @@ def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, .
 
 
 def _paused(case: Case, verdict: VmVerdict, time_us: int) -> VmVerdict:
-    verdict, vm = replace(verdict, io_pause_us=time_us), case.design.vm(verdict.vm)
+    verdict, vm = evolve(verdict, io_pause_us=time_us), case.design.vm(verdict.vm)
     if verdict.outcome is not Outcome.N or not exceeds_disk_timeout(case.design, time_us):
         return verdict
     if outlasts(case.design, vm, time_us):
-        return replace(verdict, outcome=Outcome.L, rto_us=time_us, paused=True)
+        return evolve(verdict, outcome=Outcome.L, rto_us=time_us, paused=True)
     restart_us = None if case.design.group_of(vm.id) is None else crashed_for_us(case, vm)
     if restart_us is None:
-        return replace(verdict, outcome=Outcome.O, node=None, rto_us=None, started=False)
-    return replace(verdict, outcome=Outcome.L, rto_us=time_us + restart_us, row="D15")
+        return evolve(verdict, outcome=Outcome.O, node=None, rto_us=None, started=False)
+    return evolve(verdict, outcome=Outcome.L, rto_us=time_us + restart_us, row="D15")
 
 
 def outlasts(design: Design, vm: VirtualMachine, time_us: int) -> bool:

@@ -170,8 +170,8 @@ def _sentence_for(design: Design, vm: VmVerdict) -> Message:
             return text
     if vm.outcome in {Outcome.M_X, Outcome.M_T}:
         return _manual_failover_sentence(design, vm)
-    if vm.outcome is Outcome.L and vm.row in _OPEN_SIDES:
-        return say.AT_OPEN_SIDE
+    if vm.outcome is Outcome.L:
+        return say.AT_OPEN_SIDE if vm.row in _OPEN_SIDES else say.LOCAL
     return (_BY_OUTCOME_IF_NODES_REPLICATE if _nodes_replicate(design, vm) else _BY_OUTCOME)[vm.outcome]
 
 

@@ -1,7 +1,6 @@
 """Where the stopped VMs start: the failover options in the order of policy, admitted to memory in start order."""
 
-from collections.abc import Iterable
-from functools import cached_property
+from collections.abc import Hashable, Iterable
 from itertools import tee
 
 from designer.base.record import record
@@ -25,13 +24,13 @@ from designer.resilience.failover.placement import (
     place_in_start_order,
     surviving_nodes,
 )
-from designer.resilience.failover.representatives import as_own, representatives, with_luns_of_class
+from designer.resilience.failover.representatives import as_own, representatives, timing_key, with_luns_of_class
 from designer.storage.failover_table import DataLoss
 
 
 @record
 class Start:
-    """A VM's start. ``verdict`` is its representative's, without the wait for other VMs.
+    """A VM's start. ``verdict`` is that of a VM that takes as long, on any node and without the wait for others.
 
     ``released_us`` is when the cluster has noticed the failure and stopped waiting for the VM's node.
     """
@@ -43,31 +42,41 @@ class Start:
 
 
 class _Failover:
-    """The failover of one representative VM, which holds for all VMs like it."""
+    """The options of one representative VM, which hold for all VMs like it."""
 
     def __init__(self, case: Case, quorum: Quorum, vm: VirtualMachine, nodes: tuple[str, ...]) -> None:
-        self._case, self._quorum, self._vm = case, quorum, vm
-        self._verdicts: dict[str, VmVerdict | None] = {}
+        self.vm = vm
         self.options = open_options(case, vm, nodes)
-        self._tiers = [tee(tier)[0] for tier in option_tiers(case, quorum, vm, self.options)]
+        self.timing_key = timing_key(case, quorum, vm)
+        tiers = option_tiers(case, quorum, vm, self.options)
+        self._tiers = [tier if isinstance(tier, tuple) else tee(tier)[0] for tier in tiers]
 
     def tiers(self) -> list[Iterable[Option]]:
-        """Return the options in tiers. Each is worked out when the first VM gets as far as trying it."""
-        return [tee(tier)[1] for tier in self._tiers]
+        """Return the options in tiers. A manual one is worked out when the first VM gets as far as trying it."""
+        return [tier if isinstance(tier, tuple) else tee(tier)[1] for tier in self._tiers]
 
-    def start(self, vm: VirtualMachine, option: Option) -> Start | None:
-        """Return the start of ``vm`` by one of these options; None if it does not come online."""
+
+class _Starter:
+    """Starts VMs. Those that take equally long share one verdict for each way to start, whatever the node."""
+
+    def __init__(self, case: Case, quorum: Quorum) -> None:
+        self._case, self._quorum = case, quorum
+        self._known: dict[Hashable, tuple[VmVerdict, int] | None] = {}
+
+    def start(self, vm: VirtualMachine, failover: _Failover, option: Option) -> Start | None:
+        """Return the start of ``vm`` by one of its representative's options; None if it does not come online."""
+        key = failover.timing_key, option.effort, option.data_loss, option.row, bool(option.beside), option.over_limit
+        if key not in self._known:
+            self._known[key] = self._timed(failover.vm, option)
+        timed = self._known[key]
+        return None if timed is None else Start(vm, as_own(option, failover.vm, vm), *timed)
+
+    def _timed(self, vm: VirtualMachine, option: Option) -> tuple[VmVerdict, int] | None:
         case, quorum = self._case, self._quorum
-        if option.node not in self._verdicts:
-            is_online = comes_online(case, quorum, self._vm, option.effort)
-            self._verdicts[option.node] = started(case, quorum, self._vm, option) if is_online else None
-        verdict = self._verdicts[option.node]
-        return None if verdict is None else Start(vm, as_own(option, self._vm, vm), verdict, self._released_us)
-
-    @cached_property
-    def _released_us(self) -> int:
-        noticed = notice_us(self._case, self._quorum, self._vm) if self._quorum.winners else 0
-        return noticed + held_us(self._case, self._quorum, self._vm.id)
+        if not comes_online(case, quorum, vm, option.effort):
+            return None
+        noticed = notice_us(case, quorum, vm) if quorum.winners else 0
+        return started(case, quorum, vm, option), noticed + held_us(case, quorum, vm.id)
 
 
 def restart_stopped(recovery: Recovery) -> list[Start]:
@@ -79,7 +88,7 @@ def restart_stopped(recovery: Recovery) -> list[Start]:
         for vm in stopped
         if first_of[vm.id] is vm
     }
-    starts = []
+    starter, starts = _Starter(case, quorum), []
     for vm, option in place_in_start_order(
         case.design,
         stopped,
@@ -89,7 +98,7 @@ def restart_stopped(recovery: Recovery) -> list[Start]:
         has_quorum=bool(quorum.winners),
     ):
         failover = failovers[first_of[vm.id].id]
-        start = None if option is None else failover.start(vm, option)
+        start = None if option is None else starter.start(vm, failover, option)
         if start is None:
             recovery.verdicts[vm.id] = _left_off(recovery, vm, failover.options, option)
         else:

@@ -2,8 +2,8 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import replace
 
+from designer.base.record import evolve
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.failover_kind import FailoverKind
 from designer.resilience.evaluation.recovery import Recovery
@@ -40,7 +40,8 @@ def time_starts(recovery: Recovery, starts: Sequence[Start]) -> None:
     for start, at_us, copy_us in zip(starts, begins, copies, strict=True):
         option, own_us = start.option, start.verdict.rto_us or 0
         queue_us = start_queue_us(case.design, on_node=on_node[at_us, option.node], groups=last[at_us, option.effort])
-        recovery.verdicts[start.vm.id] = replace(start.verdict, vm=start.vm.id, rto_us=own_us + copy_us + queue_us)
+        rto_us = own_us + copy_us + queue_us
+        recovery.verdicts[start.vm.id] = evolve(start.verdict, vm=start.vm.id, node=option.node, rto_us=rto_us)
 
 
 def _copy_back_us(recovery: Recovery, starts: Sequence[Start]) -> list[int]:

@@ -6,7 +6,7 @@ The steps are numbered as in docs/model/failures.md. A test checks that the simu
 from collections.abc import Sequence
 from dataclasses import replace
 
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message, sentences
 from designer.model.array import PairState
 from designer.model.design import Design
@@ -23,6 +23,7 @@ from designer.resilience.evaluation.start_times import time_starts
 from designer.resilience.evaluation.staying import continue_paused, keep_running
 from designer.resilience.failover.options import has_lossy_option
 from designer.resilience.failover.placement import Prospect, open_options, prospect, surviving_nodes
+from designer.resilience.failover.representatives import with_luns_of_class
 from designer.resilience.failover.resync_wait import copied_us
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.storage.pair import after_manual_change, apply_consistency_groups, handled_together
@@ -175,12 +176,11 @@ def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, P
     recovery = keep_running(_with_resyncs(case, quorum) if has_csv else case, quorum)
     if has_csv:
         continue_paused(recovery)
-    return {
-        vm.id: Prospect(recovery.verdicts[vm.id].node)
-        if vm.id in recovery.verdicts
-        else prospect(case, quorum, vm, open_options(case, vm, nodes))
-        for vm in case.design.vms
-    }
+    found = {vm_id: Prospect(verdict.node) for vm_id, verdict in recovery.verdicts.items()}
+    for vm in recovery.undecided():
+        like = vm if recovery.claims.binds(vm.id) else with_luns_of_class(case, vm)
+        found[vm.id] = prospect(case, quorum, vm, open_options(case, like, nodes))
+    return found
 
 
 def _apply_manual_changes(design: Design, before: Condition, instant: Instant) -> Condition:
@@ -224,7 +224,7 @@ def _side(design: Design, winner: tuple[str, ...]) -> str:
 def _worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
     """Return the VM's present verdict, with an earlier outcome and I/O pause where those were worse."""
     if earlier.io_pause_us > now.io_pause_us:
-        now = replace(now, io_pause_us=earlier.io_pause_us)
+        now = evolve(now, io_pause_us=earlier.io_pause_us)
     if RANK[earlier.outcome] > RANK[now.outcome] and not earlier.never_ran:
-        return replace(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)
+        return evolve(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)
     return now

@@ -6,6 +6,8 @@ from designer.model.classes import Grouping
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.shared_volumes import on_shared_volumes
+from designer.resilience.cluster.votes import Quorum
 
 
 def representatives(case: Case, vms: Iterable[VirtualMachine]) -> dict[str, VirtualMachine]:
@@ -25,9 +27,23 @@ def storage_classes(case: Case) -> Grouping:
 
 
 def with_luns_of_class(case: Case, vm: VirtualMachine) -> VirtualMachine:
-    """Return the VM with the LUNs that represent its storage class, so that the class shares their failover options."""
+    """Return the VM with the LUNs that represent its storage class, so that the class shares their failover options.
+
+    A VM on Cluster Shared Volumes already shares them with many.
+    """
     luns = case.design.vm(storage_classes(case).of[vm.id]).luns
-    return vm if luns == vm.luns else vm.model_copy(update={"luns": luns})
+    return vm if luns == vm.luns or on_shared_volumes(case.design, vm) else vm.model_copy(update={"luns": luns})
+
+
+def timing_key(case: Case, quorum: Quorum, vm: VirtualMachine) -> Hashable:
+    """Return a key that is equal for VMs that take equally long to start in the same way.
+
+    The owner lists do not count, unless the VM's node survives: then its group first tries a neighbour.
+    """
+    home, group = case.before.node_of(vm.id), case.design.group_of(vm.id)
+    if group is None or case.copied or not vm.is_vm or vm.id in case.before.idle or quorum.lives(home):
+        return vm.id
+    return vm.make, group.behaviour, storage_classes(case).of[vm.id], home
 
 
 def pair_classes(case: Case) -> Grouping:

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from designer.base.record import record
+from designer.base.record import evolve, record
 
 
 class _Point:
@@ -113,3 +113,14 @@ def test_records_travel_between_processes_and_are_copied():
     sized = Sized("disk", 3)
 
     assert pickle.loads(pickle.dumps(sized)) == copy.copy(sized) == copy.deepcopy(sized) == sized
+
+
+def test_evolve_does_what_replace_does():
+    point = Ours(1, 2.5, ["a"], "note")
+
+    assert evolve(point, y=None, secret=3) == replace(point, y=None, secret=3) != point
+    assert evolve(Sized("a", 2), name="b") == Sized("b", 2)
+    with pytest.raises(TypeError):
+        evolve(point, z=1)
+    with pytest.raises(ValueError, match="-1"):
+        evolve(Checked(1), size=-1)

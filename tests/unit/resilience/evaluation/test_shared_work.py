@@ -9,10 +9,11 @@ from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.evaluation import verdict
+from designer.resilience.evaluation import restarts, verdict
 from designer.resilience.evaluation.matrix import events_of, matrix, row
-from designer.resilience.evaluation.verdict import apply_instant
+from designer.resilience.evaluation.verdict import apply_instant, can_lose_data, evaluate
 from designer.resilience.failover.representatives import representatives
+from designer.storage.failover_table import DataLoss
 from tests.support.pool_designs import stretch
 
 ROOT = Path(__file__).resolve().parents[4]
@@ -31,9 +32,26 @@ def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, mo
     shared = [*matrix(design), *(row(design, event) for event in later)]
 
     monkeypatch.setattr(verdict, "case_of_loss", Case)
+    monkeypatch.setattr(restarts, "timing_key", lambda _case, _quorum, vm: vm.id)
     monkeypatch.setattr(Grouping, "by_key", lambda keys: Grouping({member: member for member, _ in keys}))
 
     assert shared == [row(design, event) for event in (*events_of(design), *later)]
+
+
+@pytest.mark.parametrize("name", ["article", "active-active", "storage-replica", "s2d-campus"])
+def test_no_event_loses_data_where_the_bound_excludes_it(name):
+    design = _sample(name)
+    safe = 0
+    for *earlier, last in (parse_target(event, design) for event in events_of(design)):
+        before = evaluate(design, earlier).after if earlier else at_start(design)
+        if not can_lose_data(design, before, last):
+            safe += 1
+            found = evaluate(design, (last,), before)
+            assert {ending.data_loss for ending in (found, *dict(found.branches).values())} == {DataLoss.NONE}
+
+    (everything,) = parse_target("+".join(f"site:{site.id}" for site in design.sites), design)
+    assert safe > 0
+    assert can_lose_data(design, at_start(design), everything)
 
 
 def _case(design, event, before=None):
