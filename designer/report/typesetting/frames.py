@@ -27,7 +27,7 @@ class TextArea(Frame):  # type: ignore[misc]  # reportlab has no types
         if not self.is_trial:
             return int(super().add(flowable, canvas, trySplit))
 
-        def place(_canvas: Canvas, _x: float, y: float, **_options: float) -> None:
+        def place(_canvas: Canvas, _x: float, y: float, *_spare: float, **_options: float) -> None:
             self.filled = (self.sheet.height - self.sheet.top - y + flowable.getSpaceAfter()) / self.sheet.room_height
 
         flowable.drawOn = place

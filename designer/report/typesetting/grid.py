@@ -127,7 +127,8 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
             return []
         if halves := rows[fitting].split(room):
             return self._parts([*rows[:fitting], halves[0]], [halves[1], *rows[fitting + 1 :]])
-        return self._parts(rows[:fitting], rows[fitting:]) if fitting and rows[0].height > _HIGH_ROW else []
+        is_any_tall = any(row.height > _HIGH_ROW for row in rows[:fitting])  # then they may fit no page together
+        return self._parts(rows[:fitting], rows[fitting:]) if is_any_tall else []
 
     def draw(self) -> None:
         rows = (*self._repeated, *self._rows)
