@@ -143,6 +143,9 @@ def _manual_times(design: Design, event: str, verdict: Verdict, stopped: Cluster
     waiting = [vm for vm in verdict.vms if vm.outcome in MANUAL and vm.started]
     if not waiting or any(vm.by_settings or is_started_by_hand(design, design.vm(vm.vm)) for vm in waiting):
         return []  # these need more than forced quorum and a promotion
+    groups = (design.group_of(vm.vm) for vm in waiting)
+    if any(group is not None and group.failover_threshold is not None for group in groups):
+        return []  # a group that uses up its failovers must also be moved by hand
     timings, actions = design.cluster.timings, [fails(event)]
     if not verdict.quorum.living:
         forced_ms = timings.manual_decision_ms - timings.regroup_ms  # the decision time includes the regroup
