@@ -19,6 +19,7 @@ from designer.app.services.preferences import Preferences
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.comparison.compare import compare
+from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.comparison.summary.key_rows import Topic, key_rows
 from designer.drawing.views.view import View
 from designer.model.design import Design
@@ -194,6 +195,19 @@ def test_edits_during_an_evaluation_lead_to_one_more_of_the_latest_design(
 
     assert executor.run_all() == 2
     assert cards.cards[0].outcome.text() == "No VMs yet"
+
+
+def test_an_edit_does_not_wait_for_the_cards(qtbot: QtBot, preferences: Preferences, project: Project) -> None:
+    executor = HeldExecutor()
+    cards = FailureCards(build_context(preferences, TaskRunner(executor)))
+    qtbot.addWidget(cards)
+    site = cards.cards[1].outcome
+
+    cards.evaluate(project.designs[0])
+    assert site.text() == ""
+
+    executor.run_all()
+    assert site.text() == str(if_this_fails(project.designs[0])[1].text)
 
 
 def test_enter_on_a_card_plays_its_failure(open_window: Show, project: Project) -> None:
