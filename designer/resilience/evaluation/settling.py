@@ -104,7 +104,7 @@ def _pairs_in_use(case: Case) -> tuple[PairCondition, ...]:
 @per_case()
 def _pairs_without_failover(case: Case) -> tuple[tuple[PairCondition, ...], Mapping[str, PairCondition]]:
     """Return the settled pairs if all LUNs are written to, and by class those that settle differently if not."""
-    classes, changed, unused = pair_classes(case), {}, {}
+    classes, changed, unused = pair_classes(case), dict[str, PairCondition](), {}
     for lun in map(case.design.lun, classes.members):
         pair = case.before.pair(lun.id)
         if (settled := settle_pair(case, lun, pair, written=True)) != pair:
