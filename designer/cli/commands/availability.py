@@ -102,14 +102,6 @@ def _document(found: Availability, chance: Estimate, spread: Range, console: Con
             "planned": minutes.planned,
             "total": minutes.total,
         },
-        "approximations": [
-            {
-                "id": approximation.id,
-                "bound_minutes_per_year": approximation.bound_minutes,
-                "text": console.text(approximation.text),
-            }
-            for approximation in approximations(found)
-        ],
         "low": min(spread.low, minutes.unavailability),
         "high": max(spread.high, minutes.unavailability),
         "single_points": [cause.ids[0] for cause in found.single_points],
@@ -129,6 +121,14 @@ def _document(found: Availability, chance: Estimate, spread: Range, console: Con
         "causes": [
             {"ids": list(cause.ids), "probability": cause.probability, "text": console.text(cause.sentence)}
             for cause in (*found.single_points, *found.pairs)
+        ],
+        "approximations": [
+            {
+                "id": approximation.id,
+                "bound_minutes_per_year": approximation.bound_minutes,
+                "text": console.text(approximation.text),
+            }
+            for approximation in approximations(found)
         ],
         "assumptions": {
             # Kept from when all kinds had the same share; the maximum equals it if they still do.

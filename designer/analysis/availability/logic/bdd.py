@@ -165,7 +165,8 @@ class Bdd:
     def crossed(self, first: int, second: int, pairs: frozenset[tuple[int, int]]) -> int:
         """Return the BDD for "the terminals of the two functions form one of ``pairs``"."""
         if pairs not in self._crossed_caches:
-            self._crossed_caches[pairs] = {pair: int(pair in pairs) for pair in product(range(TERMINALS), repeat=2)}
+            ends = product(range(TERMINALS), range(TERMINALS))
+            self._crossed_caches[pairs] = {pair: int(pair in pairs) for pair in ends}
         known = self._crossed_caches[pairs]
         return self._crossed(first, second, known, must_differ=all(starmap(ne, pairs)))
 
