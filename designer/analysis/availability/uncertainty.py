@@ -21,6 +21,8 @@ _Z_95 = 1.6448536269514722
 """The 95th percentile of the standard normal distribution."""
 _MOST_FIGURES = 20_000_000
 """Values held in memory at once, about 160 MB."""
+_MOST_AT_ONCE = 200
+"""Samples in a batch; more would cost much memory and save little time."""
 
 
 @record
@@ -57,7 +59,8 @@ def uncertainty(study: Study, *, samples: int = DEFAULT_SAMPLES, seed: int = SEE
         return Range(0.0, 0.0)
     scores = {kind: chance.standard_normal((2, samples)) for kind in kinds}
     others = chance.standard_normal((2, samples))
-    batches = ceil(samples / max(1, _MOST_FIGURES // study.size))  # every BDD node holds one value per sample
+    fitting = max(1, _MOST_FIGURES // study.size)  # every BDD node holds one value per sample
+    batches = ceil(samples / min(fitting, _MOST_AT_ONCE))
     step = ceil(samples / batches)
     parts = [slice(start, start + step) for start in range(0, samples, step)]
     totals = [
