@@ -6,7 +6,6 @@ from designer.model.classes import Grouping
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.failover_kind import Option
-from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.votes import Quorum
 
 
@@ -27,12 +26,9 @@ def storage_classes(case: Case) -> Grouping:
 
 
 def with_luns_of_class(case: Case, vm: VirtualMachine) -> VirtualMachine:
-    """Return the VM with the LUNs that represent its storage class, so that the class shares their failover options.
-
-    A VM on Cluster Shared Volumes already shares them with many.
-    """
+    """Return the VM with the LUNs that represent its storage class, so that the class shares their failover options."""
     luns = case.design.vm(storage_classes(case).of[vm.id]).luns
-    return vm if luns == vm.luns or on_shared_volumes(case.design, vm) else vm.model_copy(update={"luns": luns})
+    return vm if luns == vm.luns else vm.model_copy(update={"luns": luns})
 
 
 def timing_key(case: Case, quorum: Quorum, vm: VirtualMachine) -> Hashable:
