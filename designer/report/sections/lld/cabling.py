@@ -31,7 +31,7 @@ def cabling_section(design: Design, *, compact: bool = True) -> Section | None:
     if not blocks:
         return None
     intro = msg(
-        "Port numbers are proposals. The site survey decides rack positions, cable types and lengths. Out-of-band "
+        "Port numbers are proposals. The site survey decides mounting places, cable types and lengths. Out-of-band "
         "management and the uplinks to the core network are not listed."
     )
     return Section(msg("Cabling and switch ports"), (Paragraph(intro), *blocks))
