@@ -33,7 +33,7 @@ def compliance_row(check: TargetCheck) -> str:
     """A pattern for the target's row, which may name the deciding failure and a test."""
     start, result = "".join(map(squeezed, (check.title, check.covers, check.target or "–"))), squeezed(check.result)
     status = {True: "met", False: "notmet", None: "tobeconfirmed" if check.target else "notarget"}[check.is_met]
-    return rf"{re.escape(start)}(Failureof[^:]+:)?{re.escape(result)}(T\d+|–){status}"
+    return rf"{re.escape(start)}{re.escape(result)}(;worstfailure:[^;]{{1,80}}?)?(T\d+|–){status}"
 
 
 def word_text(path: Path) -> str:

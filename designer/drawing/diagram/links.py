@@ -232,7 +232,8 @@ class Wiring:
         gates = ((link.a, start), (link.b, end)) if lane == 0 else ()
         inner = [(piece, self._health(site_id)) for site_id, gate in gates for piece in self._bus(site_id, gate)]
         if lane and link.switches and start.side in LEVEL_SIDES:
-            inner = [(self._to_bus(link.a, start), health), (self._to_bus(link.b, end), health)]
+            ends = ((link.a, start), (link.b, end))
+            inner = [(self._to_bus(site, gate), health) for site, gate in ends if self.design.nodes_in(site)]
         marks: list[Mark] = list(line_marks(rounded_polyline(crossing, CORNER), stroke))
         for piece, _ in inner:
             self.router.take(piece)

@@ -227,7 +227,7 @@ def test_the_guide_stays_while_drawing_until_an_element_is_clicked(mouse: Mouse)
     mouse.click(mouse.window.canvas.view.viewport(), mouse.on(mouse.design.nodes[0].id))
     assert inspector.isVisible()
 
-    mouse.click(mouse.window.canvas.view.viewport(), mouse.on_canvas(0.02, 0.02))
+    mouse.click(mouse.window.canvas.view.viewport(), mouse.on_canvas(0.9, 0.1))
     assert guide.steps.isVisible()
 
 

@@ -23,7 +23,8 @@ SHOP_TALK = re.compile(
     r"|\blink (Replication|LAN|Path)|over Replication\b(?! link)|\(2016 and later\)",
     re.IGNORECASE,
 )
-MOST_REPEATS = 6
+MOST_REPEATS = 7
+"""The vote count after a site's loss opens six rows of the failure table, and the quorum chapter states it once."""
 
 
 @cache
