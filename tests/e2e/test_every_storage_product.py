@@ -119,10 +119,12 @@ def test_the_vms_recover_from_a_site_loss(run: Run) -> None:
     assert result(run, "simulate", "--fail", "site:site-p@10")["outcome"] == "recovered"
 
 
+@pytest.mark.sweep(every=7)
 def test_the_availability_is_estimated(run: Run) -> None:
     assert re.search(r"99\.\d+\s%", run("availability"))
 
 
+@pytest.mark.sweep(every=7)
 def test_the_design_is_compared(product: StorageProduct, run: Run) -> None:
     assert smallest(product) in run("compare")
 
@@ -147,6 +149,7 @@ def test_the_drawing_has_the_products_own_words(product: StorageProduct, run: Ru
     assert not (found := foreign_words(product, text)), "\n".join(found)
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("ending", ["md", "ps1"])
 def test_the_runbook_names_the_product(product: StorageProduct, run: Run, tmp_path: Path, ending: str) -> None:
     run("runbook", "-o", tmp_path / f"runbook.{ending}")

@@ -35,7 +35,10 @@ def trace(timeline: Timeline) -> str:
     return "\n".join([*lines, end, timeline.fingerprint, ""])
 
 
-@pytest.mark.parametrize("name", shipped())
+@pytest.mark.parametrize(
+    "name",
+    [pytest.param(name, marks=pytest.mark.slow if name.startswith("active-active") else ()) for name in shipped()],
+)
 def test_a_shipped_scenario_runs_as_before(name, golden):
     timeline = run(*shipped()[name])
 

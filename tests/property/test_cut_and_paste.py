@@ -29,6 +29,7 @@ def _cuttings(draw, *collections):
     return project, after, design, Paste(design.id, text, cutting=Cutting(design, after.design(design.id), chosen))
 
 
+@pytest.mark.slow
 @given(_cuttings())
 def test_what_is_cut_and_pasted_is_what_it_was(cutting):
     before, after, design, paste = cutting

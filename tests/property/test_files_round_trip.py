@@ -16,6 +16,7 @@ from tests.support.sample_projects import file_of
 _WHOLE = encode(full_project())
 
 
+@pytest.mark.slow
 @given(project=projects())
 def test_opening_what_was_saved_gives_an_equal_project(tmp_path_factory, project):
     path = tmp_path_factory.mktemp("projects") / "one.geocluster"

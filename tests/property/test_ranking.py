@@ -52,6 +52,7 @@ def test_every_row_ranks():
     assert {measure.topic for measure in MEASURES} == set(Topic)
 
 
+@pytest.mark.slow
 @settings(max_examples=10)
 @given(PROJECTS, DISMISSED)
 def test_no_variant_ranks_below_one_that_is_no_better_in_any_row(designs, dismissed):
@@ -61,6 +62,7 @@ def test_no_variant_ranks_below_one_that_is_no_better_in_any_row(designs, dismis
         assert is_no_worse(higher, lower) or not is_no_worse(lower, higher)
 
 
+@pytest.mark.slow
 @settings(max_examples=10)
 @given(PROJECTS, DISMISSED)
 def test_a_cheaper_or_smaller_rival_is_named(designs, dismissed):

@@ -54,6 +54,7 @@ def with_another_writer(design):
     return design.evolve(vms=(*design.vms, vm), groups=(*design.groups, group))
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_another_writing_vm_never_lowers_the_data_lost(seed, geocluster):
     design = changed(real_cluster(seed), "luns", "lun-01", csv=True)
@@ -71,6 +72,7 @@ def test_another_writing_vm_never_lowers_the_data_lost(seed, geocluster):
     assert after["lost_s"] == before["lost_s"] >= 600 - paused_s
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize(
     ("part", "setting", "short", "long"),
@@ -89,6 +91,7 @@ def test_a_longer_wait_never_lowers_an_rto(seed, part, setting, short, long):
     assert lowered == set()
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_resiliency_period_adds_to_the_rto_of_a_node_where_windows_has_it(seed):
     design = real_cluster(seed)
@@ -103,6 +106,7 @@ def test_the_resiliency_period_adds_to_the_rto_of_a_node_where_windows_has_it(se
         assert added == 0
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("collection", ["nodes", "vms"])
 def test_reordering_changes_no_worst_case(seed, collection):

@@ -84,7 +84,7 @@ def check(design: Design, change: object) -> None:
             assert warnings & ABOUT_OUTAGES, (change, element.id)
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep
 @pytest.mark.parametrize("nodes", [1, 2])
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_no_false_all_clear_after_one_change(product, nodes):

@@ -35,6 +35,7 @@ def single_endings(design):
             yield from ((row.event, ending) for ending in dict(row.verdict.branches).values() or [row.verdict])
 
 
+@pytest.mark.slow
 @settings(max_examples=40)
 @given(SHAPES | offered_designs(), st.sampled_from([60, 150, 300, 900, 7200]))
 def test_a_target_shown_as_met_is_met_after_every_single_failure(design, rto_s):

@@ -75,6 +75,7 @@ def test_more_servers_are_recommended_where_fewer_miss_the_target():
     assert with_priorities(found, Priorities(dismissed=(HEADROOM,))).recommendation.design == tight.id
 
 
+@pytest.mark.slow
 def test_better_failure_outcomes_come_before_headroom_which_is_then_a_trade_off():
     tight, roomy = cluster(2, 6 * VM_MIB + 100), cluster(3, 6 * VM_MIB, WitnessPlace.NONE)
     found = compare(Project(designs=(roomy, tight))).recommendation
@@ -83,6 +84,7 @@ def test_better_failure_outcomes_come_before_headroom_which_is_then_a_trade_off(
     assert str(found.price[0]).startswith("3+3 keeps the required memory headroom")
 
 
+@pytest.mark.slow
 def test_the_recommendation_admits_a_target_that_every_variant_misses():
     found = compare(Project(designs=(cluster(2, 6 * VM_MIB + 100), cluster(3, 4 * VM_MIB + 100)))).recommendation
 

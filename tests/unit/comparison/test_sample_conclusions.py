@@ -1,25 +1,18 @@
 """The conclusions about the samples agree with each other and use the design's own terms."""
 
-from functools import cache
-
 import pytest
 
 from designer.assessment.effects import FailureKind
-from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
-from designer.comparison.compare import compare
 from designer.comparison.summary.key_rows import Topic, key_rows
-from designer.persistence.codec import decode
 from designer.report.sections.comparison import criterion_cell
-
-
-@cache
-def compared(name):
-    return compare(decode(sample_bytes(name), name))
+from tests.support.sample_comparisons import compared
 
 
 @pytest.mark.parametrize("kind", [FailureKind.NODE, FailureKind.SITE])
-@pytest.mark.parametrize("name", ["active-active", "article", "s2d-campus", "storage-replica"])
+@pytest.mark.parametrize(
+    "name", [pytest.param("active-active", marks=pytest.mark.slow), "article", "s2d-campus", "storage-replica"]
+)
 def test_the_criteria_state_the_worst_single_failure(name, kind):
     found = compared(name)
     worst = [column.assessment.singles.worst(kind) for column in found.columns]
@@ -28,6 +21,7 @@ def test_the_criteria_state_the_worst_single_failure(name, kind):
     assert [cell.value for cell in found.criterion(f"rto-{kind}-s").cells] == [effect.rto_s for effect in worst]
 
 
+@pytest.mark.slow
 def test_a_slow_recovery_is_not_reported_as_vms_that_stay_off():
     criterion = compared("active-active").criterion("rto-site-s")
 

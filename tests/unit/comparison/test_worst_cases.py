@@ -108,6 +108,7 @@ def uneven(seed):
     return design
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(6))
 @pytest.mark.parametrize("availability", [False, pytest.param(True, marks=pytest.mark.slow)])
 def test_reordering_nodes_and_vms_changes_no_criterion(seed, availability, request):

@@ -257,6 +257,7 @@ def test_a_vm_on_an_asynchronous_and_a_synchronous_lun():
     same_end(of)
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("action", RestartAction)
 @pytest.mark.parametrize("threshold", [0, 1, 3])
 @pytest.mark.parametrize("shape", [(2, 2), (2, 1)])

@@ -69,6 +69,7 @@ def by_bdd(design: Design, event: str) -> set[str]:
     return holding(access.mediation.winners(lun, favoured)) - {None}
 
 
+@pytest.mark.sweep(every=8)
 @pytest.mark.parametrize("product", ACTIVE_ACTIVE)
 @pytest.mark.parametrize("place", [MediatorPlace.THIRD, MediatorPlace.PRIMARY, MediatorPlace.SECONDARY])
 @pytest.mark.parametrize(

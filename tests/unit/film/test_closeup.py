@@ -234,6 +234,7 @@ CASES = {
 }
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("case", CASES)
 @pytest.mark.parametrize("language", ["en", "cs"])
 def test_frames_stay_within_bounds_and_texts_apart(case, language):

@@ -199,6 +199,7 @@ def test_a_newer_file_is_refused_as_ever() -> None:
     assert refusal.value.code == "schema-newer"
 
 
+@pytest.mark.slow
 def test_every_single_cut_byte_range_still_gives_a_project_that_holds_together() -> None:
     data = encode(full_project())
     step = len(data) // 60

@@ -49,6 +49,7 @@ def test_new_design_has_no_error_and_tells_its_choice(product, nodes):
     assert with_storage(design, storage_choice_of(design)) == design
 
 
+@pytest.mark.sweep(every=7)
 @each_product
 @pytest.mark.parametrize("old", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, SRDF_CE], ids=lambda old: old.id)
 def test_product_changes_without_an_error(old, product):

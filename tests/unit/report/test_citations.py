@@ -48,6 +48,7 @@ def test_a_published_limit_of_a_product_has_a_vendor_document(product):
         assert limit is None or limit.standing is not Standing.PUBLISHED or vendor_documents(limit.references)
 
 
+@pytest.mark.slow
 def test_pdf_and_word_link_the_same_addresses_and_a_template_omits_the_program():
     project = Project(designs=(build(Blueprint(1, 1)),))
     template = project.document.template.evolve(names_program=False)

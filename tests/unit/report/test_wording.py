@@ -50,6 +50,7 @@ def test_the_summary_names_no_rule_and_words_missed_targets_as_sentences():
     assert "Not all VMs recover automatically after the failure of" in text
 
 
+@pytest.mark.slow
 def test_an_assumed_limit_is_to_be_confirmed_and_neither_met_nor_missed():
     pure = sample("active-active")
     (row,) = (row for row in requirements_table(pure).rows if "limit of Pure" in plain(row[0]))
@@ -68,6 +69,7 @@ def test_a_campus_has_no_figures_of_sites():
     assert "across subnets" not in text_of(assumptions_section(campus.chosen))
 
 
+@pytest.mark.slow
 def test_static_memory_has_no_buffer():
     assert "Dynamic Memory" not in text_of(capacity_section(sample("active-active").chosen))
 
@@ -82,5 +84,6 @@ def test_default_names_read_as_words_inside_a_sentence():
     assert [plain(mediator_text(name)) for name in ("Mediator", "Pure1")] == ["the mediator", "Pure1"]
 
 
+@pytest.mark.slow
 def test_the_summary_leaves_the_diagram_to_the_architecture_chapter():
     assert not any(isinstance(block, Figure) for block in summary_section(sample("active-active"), ()).blocks)

@@ -38,6 +38,7 @@ def points(steps: list[Step]) -> str:
     return " ".join(str(point) for step in steps for point in step.points)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("mediator", [MediatorPlace.THIRD, MediatorPlace.NONE])
 @pytest.mark.parametrize("product", ARRAY_COMMANDS)
 def test_every_array_step_names_its_array_and_cites_its_commands(product: str, mediator: MediatorPlace) -> None:

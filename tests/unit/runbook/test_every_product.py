@@ -34,9 +34,12 @@ DESIGNS: dict[str, Callable[[], Design]] = {
     "2012r2": lambda: build(Blueprint(2, 1, era=Era.W2012R2, vms=2)),
     "no-enabler": lambda: with_settings(build(Blueprint(2, 2, vms=2)), "enabler", product=EnablerProduct.NONE),
 }
+QUICK = {"activecluster", "storage-replica", "s2d-campus", "srdf-ce-no-witness", "2008r2"}
 
 
-@pytest.fixture(scope="module", params=DESIGNS)
+@pytest.fixture(
+    scope="module", params=[pytest.param(name, marks=() if name in QUICK else pytest.mark.slow) for name in DESIGNS]
+)
 def steps(request: pytest.FixtureRequest) -> list[Step]:
     return [step for procedure in assemble(DESIGNS[request.param]()).procedures for step in procedure.steps]
 

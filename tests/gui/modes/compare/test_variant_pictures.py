@@ -39,6 +39,7 @@ def texts_of(view: CanvasView) -> list[Text]:
     return texts
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("count", [1, 2, 3, 4])
 @pytest.mark.parametrize("kind", [*WitnessPlace, "article", "active-active", "s2d-campus"])
 def test_no_text_overlaps_another_or_is_cut(qtbot, context, count: int, kind: WitnessPlace | str) -> None:

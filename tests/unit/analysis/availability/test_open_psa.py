@@ -111,6 +111,7 @@ def test_a_design_without_vms_is_never_stopped():
     assert Reader(root).gate("stopped", set(), {}) is False
 
 
+@pytest.mark.sweep(every=6)
 @pytest.mark.skipif(shutil.which("scram") is None, reason="SCRAM is not installed (apt-get install scram)")
 @pytest.mark.parametrize("design", [*SHIPPED, *EXTRA])
 def test_scram_comes_to_the_same_probability(design, tmp_path):

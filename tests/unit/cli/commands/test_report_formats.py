@@ -74,6 +74,7 @@ def test_a_bad_template_is_refused(capsys: pytest.CaptureFixture[str], output: s
     assert sorted(path.name for path in Path().iterdir()) == ["a.geocluster", "bad.docx"]
 
 
+@pytest.mark.slow
 def test_the_workbook_lists_every_cable_zone_and_address(tmp_path):
     project, book = str(tmp_path / "cabled.geocluster"), str(tmp_path / "cabled.xlsx")
     assert main(["new", project, "--nodes", "5+5", "--storage", "activecluster", "--network", "separate-storage"]) == 0

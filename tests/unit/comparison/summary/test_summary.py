@@ -1,23 +1,15 @@
 """A comparison in words: outcomes, merged failures and the key rows."""
 
-from functools import cache
-
 import pytest
 
 from designer.assessment.outcome_words import Judgement, impact_of
-from designer.assets.loader import sample_bytes
-from designer.comparison.compare import Comparison, compare
+from designer.comparison.compare import compare
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.comparison.summary.key_rows import Topic, key_caveats, key_rows
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix, row
 from tests.support.networked import sample_on_one_lan
-
-
-@cache
-def compared(sample: str) -> Comparison:
-    return compare(decode(sample_bytes(sample), sample))
+from tests.support.sample_comparisons import compared
 
 
 def answers(sample: str, topic: Topic) -> list[str]:

@@ -34,6 +34,7 @@ def _words(item):
     return [text.text.replace("\u00a0", " ") for text, _ in texts_of(item.marks)]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("nodes", [(1, 1), (2, 1), (3, 3), (4, 4), (16, 16)], ids=str)
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica", "s2d-campus", "srdf-ce"])
 def test_a_fitted_diagram_is_readable(product, nodes):

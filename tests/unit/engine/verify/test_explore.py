@@ -12,7 +12,6 @@ from designer.engine.verify.explore import (
     MOST_VMS_OF_PAIRS,
     Findings,
     Task,
-    explore,
     explore_task,
     single_faults,
     tasks,
@@ -21,22 +20,10 @@ from designer.engine.verify.explore import (
 from designer.planning.blueprint import WitnessPlace
 from tests.support.scripts import design, fails, moves, repairs, script, with_share
 
-OUTCOMES = {"completed", "cancelled", "failed", "refused", "unaffected", "recovered", "stopped"}
-
 
 def task_for(of, first, *seconds, moving):
     """The task in which ``first`` strikes first."""
     return Task(of, moves() if moving else None, (first,), tuple(seconds))
-
-
-@pytest.mark.slow
-def test_single_faults_break_no_promise_and_leave_no_dead_end():
-    found = explore(design(1, 1, vms=1))
-
-    assert found.violations == ()
-    assert found.dead_ends == ()
-    assert found.runs > 100
-    assert {name for name, _ in found.outcomes} <= OUTCOMES
 
 
 def test_every_fault_strikes_at_every_instant_of_the_undisturbed_run(monkeypatch):

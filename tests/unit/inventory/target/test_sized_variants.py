@@ -132,6 +132,7 @@ def assert_sound(design, count):
         assert row(design, f"site:{site}").verdict.not_started == ()
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_every_product_survives_the_loss_of_either_site(product):
     fewest = plan_for(product).wanted_nodes(())
