@@ -96,6 +96,8 @@ def _times(design: Design, timeline: Timeline, event: str) -> list[str]:
     before = row(design, earlier).verdict.after if earlier else at_start(design)
     if any(node is None for _, node in before.vms):
         return []
+    if earlier and _gave_up(timeline):
+        return []  # the matrix does not count the failovers of earlier instants (docs/model/limits.md)
     verdict = row(design, last, before).verdict
     skipped = len(run(design, script(None, fails(earlier))).steps) if earlier else 0
     if verdict.is_manual:

@@ -455,8 +455,8 @@ class ComparePage(QWidget):
             # A disabled table loses focus to the next widget, so restore it later.
             self._focus_later = next(table for table in tables if table.hasFocus())
         self.card.setEnabled(not stale)
-        for index in range(self.tabs.count()):
-            self.tabs.widget(index).setEnabled(not stale)
+        for tab in filter(None, map(self.tabs.widget, range(self.tabs.count()))):
+            tab.setEnabled(not stale)
         if not stale:
             self._restore_focus()
         self._progress.setVisible(stale)
