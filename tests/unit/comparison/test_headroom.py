@@ -13,8 +13,6 @@ from designer.model.workload import MemoryKind, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, with_settings
 
-pytestmark = pytest.mark.usefixtures("without_availability")
-
 VM_MIB = 4096 + 56
 """4 GiB with the overhead of 32 MiB for the first GiB and 8 MiB for each further one."""
 

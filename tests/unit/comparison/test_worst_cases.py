@@ -110,10 +110,7 @@ def uneven(seed):
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(6))
-@pytest.mark.parametrize("availability", [False, pytest.param(True, marks=pytest.mark.slow)])
-def test_reordering_nodes_and_vms_changes_no_criterion(seed, availability, request):
-    if not availability:
-        request.getfixturevalue("without_availability")
+def test_reordering_nodes_and_vms_changes_no_criterion(seed):
     design = uneven(seed)
     reordered = design.evolve(id="reordered", nodes=design.nodes[::-1], vms=design.vms[::-1])
 
