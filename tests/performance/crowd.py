@@ -26,7 +26,8 @@ def crowd(count: int) -> Design:
         side, place = divmod(index, half) if index < 2 * half else (1, index - half)
         site_id, array = homes[side]
         row, column = divmod(place, columns)
-        node = pattern.evolve(id=f"node-{index}", name=f"NODE-{index}", site=site_id)
+        memory = pattern.memory_mib + index  # equal nodes would be drawn as one card
+        node = pattern.evolve(id=f"node-{index}", name=f"NODE-{index}", site=site_id, memory_mib=memory)
         nodes.append(node)
         lines.append(SanLink(id=f"san-{index}", node=node.id, array=array.id, rate_mbit=line.rate_mbit))
         x, y = 60 + side * width + column * (NODE_WIDTH + _GAP), 120 + row * (NODE_HEIGHT + _GAP)

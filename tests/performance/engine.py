@@ -23,7 +23,7 @@ from heapq import heappop, heappush
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.event_queue import EventQueue, Priority
 from designer.engine.kernel.events import EvaluateGroups
-from designer.engine.kernel.memory_copy import precopy
+from designer.engine.migration import precopy
 from designer.engine.run import run
 from designer.engine.verify.explore import explore_task, tasks
 from designer.model.design import Design
