@@ -109,7 +109,7 @@ def test_the_articles_two_plus_one_without_a_mouse(
         hands.insert(Key.Key_A, f"Array {site}")
         for name in names:  # what comes goes beside what is selected
             hands.insert(Key.Key_N, name)
-    hands.connect("Praha", "Brno")  # a second link; the first came with the site
+    hands.connect("Praha", "Brno")  # a third link; two routes came with the site
     for node, numbers in (("P1", "123"), ("P2", "456")):
         hands.go_to(node)
         for number in numbers:
@@ -131,7 +131,7 @@ def test_the_articles_two_plus_one_without_a_mouse(
         ("S1", secondary.id),
     ]
     assert design.nodes[2].memory_mib == 64 * 1024
-    assert (len(design.replication_links), len(design.network_links), len(design.san_links)) == (1, 2, 3 * 2)
+    assert (len(design.replication_links), len(design.network_links), len(design.san_links)) == (1, 3, 3 * 2)
     assert [design.name_of(vm.node) for vm in design.vms] == ["P1", "P1", "P1", "P2", "P2", "P2"]
     assert all(vm.luns for vm in design.vms)
 

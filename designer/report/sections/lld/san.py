@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
+from functools import reduce
 
 from designer.base.texts import Message, msg, sentences
 from designer.model.array import Array, ArrayFamily
@@ -66,11 +67,12 @@ def _zone_row(design: Design, zones: list[Zone]) -> Row:
     )
 
 
-def _targets(design: Design, targets: tuple[SanPort, ...]) -> str:
+def _targets(design: Design, targets: tuple[SanPort, ...]) -> Message | str:
     ports: defaultdict[str, list[str]] = defaultdict(list)
     for target in targets:
         ports[target.element].append(target.name)
-    return "; ".join(f"{design.name_of(array)}: {', '.join(names)}" for array, names in ports.items()) or "–"
+    parts = [msg("{name}: {value}", name=design.name_of(key), value=", ".join(names)) for key, names in ports.items()]
+    return reduce(lambda first, second: msg("{first}; {second}", first=first, second=second), parts) if parts else "–"
 
 
 def _multipathing(design: Design) -> Iterator[Message]:
