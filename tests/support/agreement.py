@@ -112,7 +112,10 @@ def _times(design: Design, timeline: Timeline, event: str) -> list[str]:
     if not outages:  # the VMs only waited for their disks
         return [] if timeline.blackout_us == verdict.rto_us else [f"downtime: {timeline.blackout_us}, {verdict.rto_us}"]
     back_us = max(until for _, until in outages.values()) - began_us
-    found = [] if abs(back_us - verdict.rto_us) <= _rounding_us(design) else [f"time: {back_us}, {verdict.rto_us}"]
+    early_us = verdict.rto_us - back_us
+    if any(vm.paused for vm in verdict.vms) and verdict.after.down.nodes:
+        early_us = min(early_us, 0)  # the matrix gives an upper bound (docs/model/limits.md)
+    found = [] if abs(early_us) <= _rounding_us(design) else [f"time: {back_us}, {verdict.rto_us}"]
     case, _ = apply_instant(design, before, parse_target(last, design)[0])
     return found + [
         f"downtime of {vm_id}: begins after {since - began_us}"
