@@ -67,18 +67,24 @@ class FailoverAdvice:
 def failover_advice(design: Design) -> FailoverAdvice | None:
     """Return the smallest change; None if failover is already automatic or no witness and votes would help."""
     sites = _main_sites(design)
-    if len(sites) < 2 or _fails_over_automatically(design, sites):
+    if len(sites) < 2 or _without_failover(design, sites) is None:
         return None
     try:
         present = shape_of(design)
     except DesignerError:
         return None
+    in_vain: set[WitnessPlace] = set()
     for shape in _changes(present):
+        if shape.witness in in_vain:
+            continue
         changed = reshape(design, shape)
-        if _fails_over_automatically(changed, sites):
+        verdict = _without_failover(changed, sites)
+        if verdict is None:
             silent = tuple(node.name for node in changed.nodes if node.votes == 0 and design.node(node.id).votes)
             races = _races(changed) and not _races(design)
             return FailoverAdvice(shape, silent, shape.witness is not witness_place(design), races)
+        if verdict.quorum.winners and len(verdict.quorum.standings) == 1:
+            in_vain.add(shape.witness)  # all survivors have quorum, so other votes would change nothing
     return None
 
 
@@ -87,8 +93,10 @@ def _main_sites(design: Design) -> tuple[str, ...]:
     return tuple(site.id for site in found if site is not None and design.nodes_in(site.id))
 
 
-def _fails_over_automatically(design: Design, sites: tuple[str, ...]) -> bool:
-    return all(_loss(design, f"site:{site}").outcome in _ACCEPTABLE for site in sites)
+def _without_failover(design: Design, sites: tuple[str, ...]) -> Verdict | None:
+    """Return the verdict of the first site whose failure has no automatic failover, or None."""
+    verdicts = (_loss(design, f"site:{site}") for site in sites)
+    return next((verdict for verdict in verdicts if verdict.outcome not in _ACCEPTABLE), None)
 
 
 def _loss(design: Design, event: str) -> Verdict:

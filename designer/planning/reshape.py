@@ -275,19 +275,20 @@ def _distribute_vms(design: Design, nodes: tuple[Node, ...]) -> tuple[VirtualMac
 def groups_for(design: Design, nodes: tuple[Node, ...], vms: tuple[VirtualMachine, ...]) -> tuple[ResourceGroup, ...]:
     """Rebuild owner lists: preferred owners local first, from the VM's node; possible owners at the same sites."""
     home = {vm.id: vm.node for vm in vms}
+    site_before = {node.id: node.site for node in design.nodes}
     site_of = {node.id: node.site for node in nodes}
     local = local_owners(vms, ([node.id for node in nodes if node.site == site] for site in set(site_of.values())))
     turn: dict[str, int] = {}
     groups = []
     for group in design.groups:
         own = site_of[home[group.vm]]
-        allowed = {design.node(owner).site for owner in group.possible_owners} or set(site_of.values())
-        away = [node.id for node in nodes if node.site != own and node.site in allowed]
+        allowed = {site_before[owner] for owner in group.possible_owners} or set(site_of.values())
+        away = [node_id for node_id, site in site_of.items() if site != own and site in allowed]
         number = turn.get(own, 0)
         turn[own] = number + 1
         shift = number % len(away) if away else 0
         preferred = (*local[group.vm], *away[shift:], *away[:shift])
-        possible = tuple(node.id for node in nodes if node.id in preferred)
+        possible = tuple(node_id for node_id, site in site_of.items() if site == own or site in allowed)
         kept = group.with_hosts(lambda hosts: tuple(node.id for node in nodes if node.id in hosts))
         groups.append(kept.evolve(preferred_owners=preferred, possible_owners=possible))
     return tuple(groups)
