@@ -59,16 +59,22 @@ class MemoryLeft:
 
 def memory_left(design: Design, verdict: Verdict) -> MemoryLeft:
     """Compute memory use after the event, once all VMs that can start have started, automatically or manually."""
+    nodes = sorted(
+        hosting_nodes(design, verdict), key=lambda node: (-node.highest_pressure_percent, -node.load, node.node)
+    )
+    survivors = (node_id for node_id in design.node_ids if node_id not in verdict.after.down.nodes)
+    vms = design.vms_by_id(chain((share.vm for node in nodes for share in node.shares), verdict.not_started))
+    return MemoryLeft(tuple(nodes), verdict.not_started, tightest_pool(design, survivors, vms))
+
+
+def hosting_nodes(design: Design, verdict: Verdict) -> list[NodeMemory]:
+    """Compute the memory use of each node that hosts VMs after the event."""
     hosted: dict[str, list[str]] = {}
     for vm in verdict.vms:
         if vm.started and vm.node is not None:
             hosted.setdefault(vm.node, []).append(vm.vm)
     memory_of = node_memories(design)
-    nodes = [memory_of(node_id, tuple(vm_ids)) for node_id, vm_ids in hosted.items()]
-    nodes.sort(key=lambda node: (-node.highest_pressure_percent, -node.load, node.node))
-    survivors = (node_id for node_id in design.node_ids if node_id not in verdict.after.down.nodes)
-    vms = design.vms_by_id(chain(*hosted.values(), verdict.not_started))
-    return MemoryLeft(tuple(nodes), verdict.not_started, tightest_pool(design, survivors, vms))
+    return [memory_of(node_id, tuple(vm_ids)) for node_id, vm_ids in hosted.items()]
 
 
 def fullest(left: MemoryLeft) -> NodeMemory:

@@ -15,7 +15,7 @@ from designer.drawing.symbols.site import RADIUS, ROLE_OF, title_text
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, NodeCondition
 from designer.film.closeup_layout import PADDING, Layout, SiteBox, item
-from designer.help.role_texts import has_only_vms
+from designer.help.role_texts import counted, has_only_vms
 from designer.model.design import Design
 
 FAILED = msg_in("state of an element", "failed")
@@ -81,22 +81,17 @@ def _other_nodes(
     """Draw a card for each other node of the site; those beyond ``slots`` are counted on the last card."""
     nodes = [node for node in design.nodes_in(site.id) if node.id not in dict(layout.nodes)]
     shown = nodes if len(nodes) <= slots else nodes[: slots - 1]
-    hosted = Counter(vm.node for vm in state.vms)
+    hosted, roles = Counter(vm.node for vm in state.vms), not has_only_vms(design)
     for index, node in enumerate(shown):
         fault = NODE_FAULTS.get(state.node(node.id).condition)
-        note = fault or _hosted_text(design, hosted[node.id])
+        note = fault or counted(hosted[node.id], roles=roles)
         yield item(node.id, node.id, _small_card(_slot(site, index), node.name, note, lettering, failed=bool(fault)))
     if rest := nodes[len(shown) :]:
         lost = sum(state.node(node.id).condition in NODE_FAULTS for node in rest)
-        note = msg("{n} down", n=lost) if lost else _hosted_text(design, sum(hosted[node.id] for node in rest))
+        note = msg("{n} down", n=lost) if lost else counted(sum(hosted[node.id] for node in rest), roles=roles)
         title = msg_n("+{n} node", "+{n} nodes", len(rest))
         marks = _small_card(_slot(site, len(shown)), title, note, lettering, failed=bool(lost))
         yield item(f"{site.id}:more", site.id, marks)
-
-
-@lru_cache(maxsize=128)
-def _hosted_text(design: Design, count: int) -> Message:
-    return msg_n("{n} VM", "{n} VMs", count) if has_only_vms(design) else msg_n("{n} role", "{n} roles", count)
 
 
 def _small_card(

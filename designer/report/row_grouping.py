@@ -60,13 +60,17 @@ def merge_failure_rows(design: Design, rows: Sequence[Row]) -> Iterator[Row]:
     kinds: defaultdict[tuple[str, ...], list[Row]] = defaultdict(list)
     for row in rows:
         kinds[_failed_sites(design, row)].append(row)
+    merged = {
+        kind: alike
+        for kind, alike in kinds.items()
+        if kind and len(alike) >= _LEAST_ALIKE and len(set(map(_effect, alike))) == 1
+    }
     for row in rows:
         kind = _failed_sites(design, row)
-        alike = kinds[kind]
-        if not kind or len(alike) < _LEAST_ALIKE or len(set(map(_effect, alike))) > 1:
+        if kind not in merged:
             yield row
-        elif row is alike[0]:
-            yield _merged_row(design, kind, max(alike, key=_outage_us))
+        elif row is merged[kind][0]:
+            yield _merged_row(design, kind, max(merged[kind], key=_outage_us))
 
 
 def _failed_sites(design: Design, row: Row) -> tuple[str, ...]:

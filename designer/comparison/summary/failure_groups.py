@@ -1,6 +1,6 @@
 """The failures of one or more designs in order of importance, with equivalent ones merged into one row."""
 
-from collections.abc import Sequence
+from collections.abc import Hashable, Iterable, Sequence
 
 from designer.assessment.outcome_words import impact_of
 from designer.assessment.rack_words import SiteText, worded_for
@@ -52,7 +52,7 @@ class _Event:
     title: Message
     rank: tuple[int, int]
     family: Message | None
-    effects: tuple[object, ...]
+    effects: tuple[Hashable, ...]
 
 
 def failure_groups(columns: Sequence[tuple[Design, Sequence[Row]]]) -> tuple[FailureGroup, ...]:
@@ -66,24 +66,31 @@ def failure_groups(columns: Sequence[tuple[Design, Sequence[Row]]]) -> tuple[Fai
                     _effect(other, table.get(row.event)) for (other, _), table in zip(columns, tables, strict=True)
                 )
                 events[row.event] = _Event(row.event, row.title, *_classify(design, row.event), effects)
-    groups: list[list[_Event]] = []
-    for event in sorted(events.values(), key=lambda found: found.rank):
-        alike = next((group for group in groups if all(_is_alike(event, member) for member in group)), None)
-        if alike is None:
-            groups.append([event])
-        else:
-            alike.append(event)
     return tuple(
         FailureGroup(
             _title(group, sum(event.family == group[0].family for event in events.values())),
             tuple(event.expression for event in group),
             tuple(worst([table[e.expression] for e in group if e.expression in table]) for table in tables),
         )
-        for group in groups
+        for group in _grouped(events.values())
     )
 
 
-def _effect(design: Design, row: Row | None) -> object:
+def _grouped(events: Iterable[_Event]) -> list[list[_Event]]:
+    """Put each event, in order of rank, into the first group with whose members it may merge."""
+    groups: list[list[_Event]] = []
+    group_of: dict[Hashable, list[_Event]] = {}
+    for event in sorted(events, key=lambda found: found.rank):
+        key = event.family or event.expression, event.effects
+        if key not in group_of:
+            group_of[key] = next((group for group in groups if all(_is_alike(event, member) for member in group)), [])
+        if not group_of[key]:
+            groups.append(group_of[key])
+        group_of[key].append(event)
+    return groups
+
+
+def _effect(design: Design, row: Row | None) -> Hashable:
     return None if row is None else (row.verdict.outcome, impact_of(design, row.verdict))
 
 

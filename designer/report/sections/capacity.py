@@ -7,7 +7,7 @@ from designer.analysis.figures.memory import node_memory
 from designer.analysis.headroom import missed_headroom, verdict_text, worst_headroom
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.base.units import memory_text, percent_text
-from designer.comparison.memory_left import fullest, memory_left
+from designer.comparison.memory_left import fullest, hosting_nodes, memory_left
 from designer.comparison.metrics import least_memory, of_kind
 from designer.drawing.charts.memory_bars import memory_bars
 from designer.drawing.graphics.lettering import Lettering
@@ -139,8 +139,7 @@ def _states(studied: AnalysedDesign) -> list[tuple[Message, Verdict]]:
 
 def _shortage_key(design: Design, verdict: Verdict) -> tuple[int, float]:
     """Sort key: the number of VMs that stay off, then the load of the fullest node."""
-    left = memory_left(design, verdict)
-    return len(left.off), fullest(left).load if left.nodes else 0.0
+    return len(verdict.not_started), max((node.load for node in hosting_nodes(design, verdict)), default=0.0)
 
 
 def _titled(title: Message, verdict: Verdict) -> Message:

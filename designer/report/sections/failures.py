@@ -1,11 +1,10 @@
 """The failure modes and effects (FMEA) and single points of failure chapters."""
 
-from dataclasses import replace
-
 from designer.analysis.caveats import Result, caveats_note
 from designer.assessment.effects import Effect, effect_of, is_single_failure
 from designer.assessment.outcome_words import impact_of, outcome_impact
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
+from designer.base.record import evolve
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text
 from designer.comparison.summary.failure_groups import FailureGroup, failure_groups
@@ -140,7 +139,7 @@ def _explanation(design: Design, verdict: Verdict) -> Message:
 
 def _reason(design: Design, verdict: Verdict) -> Message:
     """The verdict's reason, without what the introduction and the outcome column already say."""
-    vms = tuple(replace(vm, held_us=0) for vm in verdict.vms)
+    vms = tuple(evolve(vm, held_us=0) if vm.held_us else vm for vm in verdict.vms)
     votes = verdict.quorum if affected(vms) else None
     return sentences(reason(design, votes, vms, unprotected=False, pool=verdict.pool), verdict.arbitration)
 
