@@ -4,11 +4,10 @@ Every state change goes through here, and through a transition table of :mod:`de
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from itertools import chain
 from typing import Any, TypeVar
 
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message
 from designer.engine.kernel.active_sides import with_open_sides
 from designer.engine.kernel.compile import Plan
@@ -84,8 +83,8 @@ class Narration:
     def naming(self, **names: str) -> "Narration":
         """Fill the names into the sentences of a table's row."""
         params = tuple(names.items())
-        text, why, otherwise = (replace(sentence, params=params) for sentence in (self.text, self.why, self.otherwise))
-        return replace(self, text=text, why=why, otherwise=otherwise)
+        text, why, otherwise = (evolve(sentence, params=params) for sentence in (self.text, self.why, self.otherwise))
+        return evolve(self, text=text, why=why, otherwise=otherwise)
 
 
 @record
@@ -193,7 +192,7 @@ class EventContext:
         """Replace whole parts of the state."""
         if self.plan.shares_luns and not STORAGE_PATHS.isdisjoint(parts):
             self._count_all_writes()
-        self.state = replace(self.state, **parts)
+        self.state = evolve(self.state, **parts)
 
     # --- VMs ---
 
@@ -204,15 +203,15 @@ class EventContext:
         """Apply a transition to a VM and track its downtime."""
         vm = self.vm(vm_id)
         condition = VM.after(vm.condition, trigger)
-        changed = replace(vm, condition=condition)
+        changed = evolve(vm, condition=condition)
         runs, ran = condition is VmCondition.RUNNING, vm.condition is VmCondition.RUNNING
         if runs is not ran:
             for pair_id in self.plan.vms[vm_id].luns:
                 self.count_writes(pair_id)
         if ran and not runs:
-            changed = replace(changed, down_since_us=self.now_us)
+            changed = evolve(changed, down_since_us=self.now_us)
         if runs and not ran and vm.down_since_us is not None:
-            changed = replace(changed, down_since_us=None, outage_us=max(vm.outage_us, self.now_us - vm.down_since_us))
+            changed = evolve(changed, down_since_us=None, outage_us=max(vm.outage_us, self.now_us - vm.down_since_us))
         self.put_vm(changed)
         if runs:
             for pair_id in self.plan.vms[vm_id].luns:
@@ -244,7 +243,7 @@ class EventContext:
         resources = tuple(
             _apply_trigger(resource, trigger) if resource.kind == kind else resource for resource in group.resources
         )
-        self.put_group(replace(group, resources=resources))
+        self.put_group(evolve(group, resources=resources))
         return next(resource.status for resource in resources if resource.kind == kind)
 
     def resources_do(self, vm_id: str, *triggers: ResourceTrigger) -> None:
@@ -255,14 +254,14 @@ class EventContext:
         resources = group.resources
         for trigger in triggers:
             resources = tuple(_apply_trigger(resource, trigger) for resource in resources)
-        self.put_group(replace(group, resources=resources))
+        self.put_group(evolve(group, resources=resources))
 
     def own(self, vm_id: str, node: str) -> None:
         """Move a VM with its group to a node."""
-        self.put_vm(replace(self.vm(vm_id), node=node))
+        self.put_vm(evolve(self.vm(vm_id), node=node))
         group = self.group(vm_id)
         if group is not None:
-            self.put_group(replace(group, owner=node))
+            self.put_group(evolve(group, owner=node))
 
     def crash(self, vm_id: str) -> None:
         """Fail a VM and its group in place, without an orderly shutdown: the node has failed or must stop."""
@@ -275,7 +274,7 @@ class EventContext:
         """Apply a transition to a node."""
         self.set(
             nodes=tuple(
-                replace(node, condition=NODE.after(node.condition, trigger)) if node.id == node_id else node
+                evolve(node, condition=NODE.after(node.condition, trigger)) if node.id == node_id else node
                 for node in self.state.nodes
             )
         )
@@ -292,9 +291,9 @@ class EventContext:
         """Apply a transition to a pair and update host access, personalities, copy age and write counters."""
         self.count_writes(pair_id)
         pair = self.pair(pair_id)
-        changed = _apply_side_effects(replace(pair, state=PAIR.after(pair.state, trigger)), trigger, self.now_us)
+        changed = _apply_side_effects(evolve(pair, state=PAIR.after(pair.state, trigger)), trigger, self.now_us)
         changed = with_open_sides(self.plan, pair, changed, self.down)
-        account = replace(after_change(self.plan, self.writes(pair_id), pair, changed, trigger=trigger), held=False)
+        account = evolve(after_change(self.plan, self.writes(pair_id), pair, changed, trigger=trigger), held=False)
         self.put_pair(changed)
         self.put_writes(account)
         if writing(self.plan, self.state, pair_id):
@@ -304,7 +303,7 @@ class EventContext:
         """Mark the copies of a Failed Over pair as diverged, on the first host write to R2."""
         pair = self.pair(pair_id)
         if pair.state is PairState.FAILED_OVER and pair.copy is CopyAge.EQUAL:
-            self.put_pair(replace(pair, copy=CopyAge.OLD, stale_since_us=self.now_us))
+            self.put_pair(evolve(pair, copy=CopyAge.OLD, stale_since_us=self.now_us))
 
     def put_pair(self, pair: PairCondition) -> None:
         self.set(pairs=spliced(self.state.pairs, self.plan.pair_index[pair.id], 1, pair))
@@ -344,7 +343,7 @@ class EventContext:
         stages = procedure.stages
         if procedure.subject in self.plan.group_index:
             stages = apply_timeouts(self.plan.chain(procedure.subject), stages)
-        numbered = replace(procedure, serial=serial, since_us=self.now_us, cause=self.cause, stages=stages)
+        numbered = evolve(procedure, serial=serial, since_us=self.now_us, cause=self.cause, stages=stages)
         self._count_shared_writes(swapped_by(numbered))
         self._exchange(serial, numbered, next_serial=serial + 1)
         self.call(Advance(serial), PRIORITY_OF[procedure.kind])
@@ -352,7 +351,7 @@ class EventContext:
     def reserve(self, procedure: Procedure) -> None:
         """Add a procedure with the next serial number without starting it."""
         serial = self.state.next_serial
-        self._exchange(serial, replace(procedure, serial=serial), next_serial=serial + 1)
+        self._exchange(serial, evolve(procedure, serial=serial), next_serial=serial + 1)
 
     def procedure_of(self, subject: str) -> Procedure | None:
         """Return the procedure in progress for a VM, a pair or the cluster."""
@@ -426,13 +425,13 @@ _RESUMED = frozenset({PairTrigger.RESUME, PairTrigger.TAKE_OVER, PairTrigger.PRO
 def _apply_side_effects(pair: PairCondition, trigger: PairTrigger, now_us: int) -> PairCondition:
     """Update host access, personalities and copy age after a transition (docs/model/storage.md)."""
     if trigger is PairTrigger.SWAP:
-        pair = replace(pair, source=pair.target or pair.source, target=pair.source)
+        pair = evolve(pair, source=pair.target or pair.source, target=pair.source)
     source_access, target_access = _ACCESS.get(trigger, (pair.source_access, pair.target_access))
     writable = pair.target if trigger in _TO_R2 else pair.source if trigger in _TO_R1 else pair.writable
     copy = _copy_after(pair, trigger)
     keeps_up = copy in {CopyAge.EQUAL, CopyAge.RECENT}
     stale = now_us if pair.stale_since_us is None else pair.stale_since_us
-    return replace(
+    return evolve(
         pair,
         source_access=source_access,
         target_access=target_access,

@@ -109,7 +109,7 @@ def a_vm_runs_once(change: Change) -> Iterator[tuple[str, str]]:
     """
     procedures = change.after.procedures
     is_new = procedures is not change.before.procedures
-    if is_new and change.plan.procedures.count_subjects(change.after) < len(procedures):
+    if is_new and len(change.plan.procedures.subjects(change.after)) < len(procedures):
         subjects = Counter(procedure.subject for procedure in procedures)
         for subject, count in subjects.items():
             if count > 1:

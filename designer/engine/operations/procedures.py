@@ -1,8 +1,8 @@
 """Advance procedures stage by stage and dispatch each act to its handler."""
 
 from collections.abc import Callable
-from dataclasses import replace
 
+from designer.base.record import evolve
 from designer.engine.cluster.acts.attempts import end_tries, fail_or_pause, restart_service, stall, try_again
 from designer.engine.cluster.acts.checks import check_hosts, check_memory, check_state, check_storage
 from designer.engine.cluster.acts.group import hand_over, move_resource, take_down_rest, terminate
@@ -47,7 +47,7 @@ def advance(context: EventContext, serial: int, index: int | None = None) -> Non
     procedure = context.plan.procedures.numbered(context.state, serial)
     if procedure is None or not _is_over(procedure, index, context.now_us):
         return
-    moved = begin_transfer(context, replace(procedure, index=procedure.index + 1, since_us=context.now_us))
+    moved = begin_transfer(context, evolve(procedure, index=procedure.index + 1, since_us=context.now_us))
     stage = moved.stages[moved.index]
     if stage.act in _BY_BOTH_NODES and moved.kind in MOVEMENTS and hold_for_regroup(context, moved):
         return
@@ -80,7 +80,7 @@ def _wait(context: EventContext, procedure: Procedure, stage: Stage) -> None:
 
 
 def _clean_up(context: EventContext, procedure: Procedure, stage: Stage) -> None:
-    context.put_procedure(replace(procedure, reserved_mib=0))
+    context.put_procedure(evolve(procedure, reserved_mib=0))
     heard = are_connected(context.plan, context.state, procedure.source, procedure.target)
     vm, source = map(context.plan.name, (procedure.subject, procedure.source))
     narration = explain_cleanup(vm, source, heard=heard, is_vm=context.plan.is_vm(procedure.subject))

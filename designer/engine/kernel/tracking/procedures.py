@@ -2,6 +2,7 @@
 
 from bisect import bisect_left
 from collections import Counter, defaultdict
+from collections.abc import Collection
 from operator import attrgetter
 
 from designer.engine.kernel.state import Act, ClusterState, Procedure, ProcedureKind
@@ -84,9 +85,10 @@ class ProcedureIndex:
         self._follow(state)
         return bool(self._transfers)
 
-    def count_subjects(self, state: ClusterState) -> int:
+    def subjects(self, state: ClusterState) -> Collection[str]:
+        """Return the subjects that have a procedure, as a view that holds until another state is asked about."""
         self._follow(state)
-        return len(self._by_subject)
+        return self._by_subject.keys()
 
     def edited(self, state: ClusterState, serial: int, new: Procedure | None) -> tuple[Procedure, ...]:
         """Return the state's procedures after adding, replacing or removing the one with this serial number."""
