@@ -1,5 +1,6 @@
 """The entry point. Chooses between the window and the command line, and imports only the one that is needed."""
 
+import atexit
 import gc
 import sys
 from collections.abc import Callable, Sequence
@@ -15,8 +16,8 @@ if TYPE_CHECKING:
 PROJECT_SUFFIX = ".geocluster"
 WINDOW_OPTIONS = ("--theme=", "--mode=", "--reset-ui")
 CANNOT_BE_DONE = 2
-_YOUNG_OBJECTS = 50_000
-"""Allocations between garbage collections. Results hold few cycles, and the default 700 rescans them too often."""
+_GC_THRESHOLDS = (50_000, 100)
+"""Results hold few cycles, and the garbage collector's default thresholds rescan them too often."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -74,7 +75,8 @@ def _print_version() -> int:
 
 
 def _run_command(words: Sequence[str]) -> int:
-    gc.set_threshold(_YOUNG_OBJECTS)
+    atexit.register(gc.freeze)  # else the exiting interpreter searches all results for cycles, several times
+    gc.set_threshold(*_GC_THRESHOLDS)
     gc.disable()  # imports allocate much and free nothing; the command enables the collector again
     try:
         from designer.cli.main import main as run_command  # noqa: PLC0415 - the window starts without it

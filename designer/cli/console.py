@@ -192,6 +192,8 @@ def _longest_word(text: str) -> int:
 
 
 def _wrapped(text: str, width: int) -> list[str]:
+    if len(text) <= width and "\n" not in text:
+        return [text] if text else []
     return [
         part
         for paragraph in text.split("\n")

@@ -8,6 +8,7 @@ fields that have defaults. Unknown fields are rejected, so that typos are not si
 import json
 import re
 from collections import Counter
+from itertools import accumulate
 from typing import Any, NoReturn
 
 from pydantic import ValidationError
@@ -27,9 +28,7 @@ MAX_DEPTH = 32
 _MAX_BYTES_WITH_FULL_BASELINES = 8 * 1024 * 1024
 _ENVELOPE = {"format": FORMAT, "schema": SCHEMA, "producer": PRODUCER}
 _MAX_QUOTED = 40
-# Possessive quantifiers and an optional closing quote keep matching linear on any input.
-_STRINGS = re.compile(r'"(?:[^"\\]++|\\.)*+"?+', re.DOTALL)
-_BRACKETS = re.compile(r"[\[\]{}]")
+_NEITHER_QUOTE_NOR_BRACKET = bytes(byte for byte in range(256) if byte not in b'"[]{}')
 
 
 def encode(project: Project) -> bytes:
@@ -211,8 +210,6 @@ def _shortened(text: str) -> str:
 
 def _depth(text: str) -> int:
     """Return the maximum bracket nesting outside strings."""
-    deepest = depth = 0
-    for bracket in _BRACKETS.findall(_STRINGS.sub("", text)):
-        depth += 1 if bracket in "[{" else -1
-        deepest = max(deepest, depth)
-    return deepest
+    marks = re.sub(rb"\\.", b"", text.encode()).translate(None, _NEITHER_QUOTE_NOR_BRACKET)
+    brackets = b"".join(marks.split(b'"')[::2])
+    return max(accumulate(1 if bracket in b"[{" else -1 for bracket in brackets), default=0)
