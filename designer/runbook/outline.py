@@ -4,13 +4,14 @@ from collections.abc import Iterator
 from math import fsum
 
 from designer.analysis.figures.migration_estimate import moves_of
+from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_S, duration_text
 from designer.comparison.metrics import longest_outage_us
 from designer.model.design import Design
-from designer.resilience.evaluation.matrix import row
+from designer.resilience.cluster.fault_syntax import parse_target
 from designer.runbook.timing.rehearsal import SitePair, cut_of, ends_of
 
 
@@ -69,7 +70,8 @@ def evacuation_us(design: Design, ends: SitePair) -> int:
 
 
 def _outage(design: Design, event: str) -> Message:
-    verdict = row(design, event).verdict
+    (instant,) = parse_target(event, design)
+    verdict = verdicts_of(design)(instant)
     expected, worst = _outage_text(verdict.outage_us), _outage_text(longest_outage_us(verdict))
     if str(expected) == str(worst):
         return expected
