@@ -63,7 +63,7 @@ def decode(data: bytes, name: str) -> Project:
     document = upgraded(_expand_baselines(document, name), name)
     fields = {key: value for key, value in document.items() if key not in _ENVELOPE}
     try:
-        return Project.model_validate_json(json.dumps(fields, allow_nan=False))
+        return Project.model_validate_json(to_json(fields))
     except ValidationError as error:
         if error.errors(include_url=False)[0]["type"] == "json_invalid":
             raise damaged(name) from error
@@ -211,5 +211,5 @@ def _shortened(text: str) -> str:
 def _depth(text: str) -> int:
     """Return the maximum bracket nesting outside strings."""
     marks = re.sub(rb"\\.", b"", text.encode()).translate(None, _NEITHER_QUOTE_NOR_BRACKET)
-    brackets = b"".join(marks.split(b'"')[::2])
+    brackets = b"".join(marks.replace(b'""', b"").split(b'"')[::2])
     return max(accumulate(1 if bracket in b"[{" else -1 for bracket in brackets), default=0)

@@ -132,6 +132,13 @@ def test_a_newer_schema_is_told_with_both_numbers():
     assert f"up to {SCHEMA}" in str(refused)
 
 
+@pytest.mark.parametrize("before", ["", '"', "\\", '\\"'])
+def test_brackets_in_a_text_are_not_nesting(before):
+    project = full_project().evolve(title=before + "[" * 40)
+
+    assert decode(encode(project), "plan.geocluster") == project
+
+
 def test_half_a_character_is_damage():
     assert _refusal(_TEXT.replace('"title": "Návrh"', '"title": "\\ud800"')).code == "file-damaged"
 
