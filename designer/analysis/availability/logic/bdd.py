@@ -186,10 +186,14 @@ class Bdd:
 
     def with_terminals(self, function: int, renamed: Sequence[int]) -> int:
         """Replace each terminal ``t`` with ``renamed[t]``."""
+        return self.all_with_terminals(function, renamed)[function]
+
+    def all_with_terminals(self, function: int, renamed: Sequence[int]) -> dict[int, int]:
+        """Return :meth:`with_terminals` for every node of the function."""
         done: dict[int, int] = dict(enumerate(renamed))
         for node in self.reached([function]):
             done[node] = self.node(self.variable[node], done[self.low[node]], done[self.high[node]])
-        return done[function]
+        return done
 
     def with_few(self, function: int, sets: Sequence[range], most: int) -> int:
         """Truncate the function to ``most`` true variables per set; further ones have no effect.

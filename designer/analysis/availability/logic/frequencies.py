@@ -4,7 +4,7 @@ All passes are sums of products and accept arrays as well as scalars. Transition
 function is not coherent, so a repair that stops a VM counts like a failure.
 """
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping
 from enum import Enum
 from itertools import pairwise
 from math import inf, log
@@ -179,15 +179,27 @@ def crossings(
     diagram: Bdd, root: int, changes: tuple[Change, ...], left_out: Container[int] = ()
 ) -> tuple[Crossing, ...]:
     """Find every node at which a single variable triggers one of the transitions, except those ``left_out``."""
-    found, pairs = [], [(change, change.value) for change in changes]
-    for node in diagram.reached([root]):
+    nodes, found = diagram.reached([root]), []
+    occurring = {child for node in nodes for child in (diagram.low[node], diagram.high[node]) if child < TERMINALS}
+    coarse = {change: diagram.all_with_terminals(root, _merged_levels(change, occurring)) for change in changes}
+    for node in nodes:
         if diagram.variable[node] in left_out:
             continue
-        for change, levels in pairs:
-            when = diagram.crossed(diagram.low[node], diagram.high[node], levels)
+        for change, seen in coarse.items():
+            when = diagram.crossed(seen[diagram.low[node]], seen[diagram.high[node]], change.value)
             if when != FALSE:
                 found.append(Crossing(node, diagram.variable[node], change, when))
     return tuple(found)
+
+
+def _merged_levels(change: Change, occurring: Collection[int]) -> list[int]:
+    """Map each level to the first that the transition does not tell from it, which makes most BDDs much smaller."""
+    first: dict[object, int] = {}
+    pairs = change.value
+    roles = (
+        (level, tuple(((level, other) in pairs, (other, level) in pairs) for other in occurring)) for level in Level
+    )
+    return [first.setdefault(role, level) if level in occurring else level for level, role in roles]
 
 
 def likeliest_states(

@@ -3,7 +3,7 @@
 Where memory or other limits matter, the failure evaluator runs once per combination of surviving nodes.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import islice
 
@@ -14,6 +14,7 @@ from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ArrayPair, ElementStates
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator
 from designer.analysis.availability.logic.storage_options import StorageOptions
+from designer.model.classes import Grouping
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -62,17 +63,27 @@ class SharedBdds:
         return self.diagram.every(parts) if gate.needs_all else self.diagram.some(parts)
 
 
-class _StartConditions:
-    """BDDs for when a VM can start; ``efforts`` holds the condition per kind of failover and node.
+_Efforts = dict[FailoverKind, dict[str, int]]
+"""By kind of failover and node, the BDD for when a VM can start there."""
 
-    ``carried`` is true when an owner has redirected I/O through a non-owner, with or without quorum.
+
+class _StartConditions:
+    """BDDs for when a VM can start. ``efforts`` holds the conditions without CSV redirected I/O.
+
+    ``cases`` are the conditions with it, each with the BDD for when they apply. ``carried`` is true when an owner has
+    redirected I/O through a non-owner, with or without quorum.
     """
 
     def __init__(
-        self, situation: "ReplicationCase", efforts: dict[FailoverKind, dict[str, int]], carried: int = FALSE
+        self,
+        situation: "ReplicationCase",
+        efforts: _Efforts,
+        cases: Sequence[tuple[int, _Efforts]] = (),
+        carried: int = FALSE,
     ) -> None:
         self._situation = situation
         self._efforts = efforts
+        self._cases = cases or ((TRUE, efforts),)
         self._carried = carried
 
     @cached_property
@@ -106,11 +117,14 @@ class _StartConditions:
         return diagram.either(asked, diagram.both(diagram.negation(situation.arbitration.any_living), forced))
 
     def _starts(self, *efforts: FailoverKind) -> int:
-        diagram, conditions = self._situation.diagram, dict[str, int]()
-        for effort in efforts:
-            for node_id, when in self._efforts[effort].items():
-                conditions[node_id] = diagram.either(when, conditions.get(node_id, FALSE))
-        return self._situation.arbitration.some_living(conditions)
+        diagram, found = self._situation.diagram, FALSE
+        for applies, by_effort in self._cases:
+            conditions: dict[str, int] = {}
+            for effort in efforts:
+                for node_id, when in by_effort[effort].items():
+                    conditions[node_id] = diagram.either(when, conditions.get(node_id, FALSE))
+            found = diagram.either(diagram.both(applies, self._situation.arbitration.some_living(conditions)), found)
+        return found
 
 
 class ReplicationCase:
@@ -212,7 +226,7 @@ class ReplicationCase:
         return self._start_cache[key]
 
     def _build_start_conditions(self, vm: VirtualMachine, group: ResourceGroup | None) -> "_StartConditions":
-        efforts: dict[FailoverKind, dict[str, int]] = {effort: {} for effort in FailoverKind}
+        efforts: _Efforts = {effort: {} for effort in FailoverKind}
         if group is not None and not vm.luns:
             efforts[FailoverKind.LOCAL][vm.node] = TRUE  # its disks are local to the node
             return _StartConditions(self, efforts)
@@ -225,34 +239,33 @@ class ReplicationCase:
                         at_node[node.id] = self.diagram.either(when, at_node.get(node.id, FALSE))
         if not on_shared_volumes(self.design, vm):
             return _StartConditions(self, efforts)
-        return _StartConditions(self, efforts, self._add_carried(vm, group, owners, efforts))
+        cases = tuple(self._redirection_cases(vm, group, efforts))
+        through = (
+            self.diagram.both(self.arbitration.stand_together(other, node_id), when)
+            for node_id in (sorted(owners) if owners != self.design.node_ids else ())
+            for other, when in self._carriers(vm, group, node_id).items()
+            if other not in owners
+        )
+        return _StartConditions(self, efforts, cases, self.diagram.some(through))
 
-    def _add_carried(
-        self,
-        vm: VirtualMachine,
-        group: ResourceGroup | None,
-        owners: frozenset[str],
-        efforts: dict[FailoverKind, dict[str, int]],
-    ) -> int:
-        """Add CSV redirected I/O for owners that have no storage path of their own.
+    def _redirection_cases(
+        self, vm: VirtualMachine, group: ResourceGroup | None, efforts: _Efforts
+    ) -> Iterator[tuple[int, _Efforts]]:
+        """Split by whether a member can redirect I/O, which is one large BDD for all owners of a site.
 
-        Returns the BDD for redirection through a node that is not an owner.
+        If one can, an owner without a storage failover of its own starts locally. Replication is not reversed while a
+        member reaches the source.
         """
-        diagram, local, through = self.diagram, efforts[FailoverKind.LOCAL], FALSE
-        stays_behind = leaves_volumes_behind(self.design, vm.luns)
-        for node_id in sorted(owners):
-            if stays_behind:  # replication is reversed only if no member reaches the source
-                alone = diagram.negation(self._carried(vm, group, node_id))
-                for found in (found for found in efforts.values() if found is not local and node_id in found):
-                    found[node_id] = diagram.both(found[node_id], alone)
-            itself = diagram.some(found.get(node_id, FALSE) for found in efforts.values())
-            carried = diagram.both(diagram.negation(itself), self._carried(vm, group, node_id))
-            local[node_id] = diagram.either(carried, local.get(node_id, FALSE))
-            for other, when in self._carriers(vm, group, node_id).items():
-                if other not in owners:
-                    near = diagram.both(self.arbitration.stand_together(other, node_id), when)
-                    through = diagram.either(near, through)
-        return through
+        diagram, stays_behind = self.diagram, leaves_volumes_behind(self.design, vm.luns)
+        by_carrier = Grouping.by_key((owner, self._carried(vm, group, owner)) for owner in sorted(self._owners(group)))
+        for first, owners in by_carrier.members.items():
+            own = {effort: {owner: found.get(owner, FALSE) for owner in owners} for effort, found in efforts.items()}
+            helped: _Efforts = {effort: {} if stays_behind else dict(found) for effort, found in own.items()}
+            for owner in owners:
+                itself = diagram.some(found.get(owner, FALSE) for found in helped.values())
+                helped[FailoverKind.LOCAL][owner] = diagram.choose(itself, own[FailoverKind.LOCAL][owner], TRUE)
+            carried = self._carried(vm, group, first)
+            yield from ((diagram.negation(carried), own), (carried, helped))
 
     def _carried(self, vm: VirtualMachine, group: ResourceGroup | None, node_id: str) -> int:
         """Return the BDD for "some cluster member reaches the VM's CSVs and can redirect I/O for the node"."""
