@@ -924,7 +924,9 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     },
     "resilience.failover.placement": {
         "going_on": "resilience.failover.placement:surviving_nodes",
-        "in_turns": "resilience.failover.placement:option_tiers",
+        "in_turns": "compat.placement:in_turns",
+        "open_options": "compat.placement:open_options",
+        "prospect": "compat.placement:prospect",
         "one_by_one": "resilience.failover.placement:place_in_start_order",
         "taken": "resilience.failover.placement:choose_option",
     },

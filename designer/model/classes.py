@@ -57,7 +57,15 @@ class Classes:
 
         They, their groups and their LUNs have the same ``make``. Shared LUNs and consistency groups are identical.
         """
-        luns, groups = self._lun_keys(), {group.vm: group.make for group in self._groups}
+        preferred = {group.vm: group.preferred_owners for group in self._groups}
+        return Grouping.by_key((vm_id, (first, preferred.get(vm_id))) for vm_id, first in self.vm_kinds.of.items())
+
+    @cached_property
+    def vm_kinds(self) -> Grouping:
+        """Like :attr:`vms`, but the preferred owners may differ, as they do where the VMs of a node spread out."""
+        luns, by_make = self._lun_keys(), {group.make: group for group in self._groups}
+        kinds = Grouping.by_key((make, (group.behaviour, group.possible_owners)) for make, group in by_make.items()).of
+        groups = {group.vm: kinds[group.make] for group in self._groups}
         return Grouping.by_key(
             (vm.id, vm.id if vm.id in self._arbiter_hosts else (vm.make, groups.get(vm.id), *map(luns.get, vm.luns)))
             for vm in self._vms

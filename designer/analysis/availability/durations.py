@@ -7,7 +7,7 @@ from math import prod
 from designer.analysis.availability.logic.bdd import Bdd
 from designer.analysis.availability.logic.frequencies import Change, Crossing, ShortestPaths, likeliest_states
 from designer.analysis.availability.logic.states import Level, level_of
-from designer.resilience.evaluation.verdict import Verdict
+from designer.resilience.cluster.outcome import VmVerdict
 
 US_PER_HOUR = 3_600_000_000
 LEVEL_AFTER = {
@@ -45,7 +45,7 @@ class Durations:
 
     def __init__(  # noqa: PLR0917 - the durations depend on all of these
         self,
-        verdict_of: Callable[[Iterable[int]], Verdict],
+        verdicts_of: Callable[[Iterable[int], Iterable[str]], Iterable[VmVerdict]],
         states: _States,
         vms: tuple[str, ...],
         down: list[float],
@@ -54,7 +54,7 @@ class Durations:
         approximate: bool,
     ) -> None:
         """``down`` and ``per_hour`` are the base unavailabilities and failure frequencies."""
-        self._verdict_of = verdict_of
+        self._verdicts_of = verdicts_of
         self._states = states
         self._down = down
         self._per_hour = per_hour
@@ -87,11 +87,10 @@ class Durations:
         least = _RARE * max(often.values(), default=0.0)
         return frozenset(key for key in often if often[key] < least)
 
-    def _hours_of(self, vms: Iterable[str], exchanged: Mapping[int, int], keys: Iterable[tuple[int, Change]]) -> Hours:
+    def _hours_of(self, vms: Sequence[str], exchanged: Mapping[int, int], keys: Iterable[tuple[int, Change]]) -> Hours:
         """Return the mean duration of these transitions over the VMs, each in its likeliest state."""
-        mine = frozenset(vms)
-        verdicts = {key: self._verdict_of({exchanged.get(at, at) for at in self._states[key]}) for key in keys}
-        return {key: _mean_hours(verdict, LEVEL_AFTER[key[1]], mine) for key, verdict in verdicts.items()}
+        verdicts = {key: self._verdicts_of({exchanged.get(at, at) for at in self._states[key]}, vms) for key in keys}
+        return {key: _mean_hours(own, LEVEL_AFTER[key[1]]) for key, own in verdicts.items()}
 
     def _without_remote_states(self) -> _States:
         """Replace the state of each remote transition with that of the most frequent one of its kind."""
@@ -112,10 +111,6 @@ class Durations:
         }
 
 
-def _mean_hours(verdict: Verdict, level: Level, mine: frozenset[str]) -> float:
-    times = [
-        vm.rto_us / US_PER_HOUR
-        for vm in verdict.vms
-        if vm.vm in mine and vm.rto_us is not None and level_of(vm) is level
-    ]
-    return sum(times) / len(times) if times else 0.0
+def _mean_hours(vms: Iterable[VmVerdict], level: Level) -> float:
+    times = [vm.rto_us for vm in vms if vm.rto_us is not None and level_of(vm) is level]
+    return sum(times) / len(times) / US_PER_HOUR if times else 0.0

@@ -4,9 +4,9 @@ Equivalent VMs are computed together. Of symmetric nodes (see :mod:`.logic.symme
 the result is mapped to the others.
 """
 
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
 from designer.analysis.availability.durations import LEVEL_AFTER, US_PER_HOUR, Durations, Hours, transition_states
@@ -25,6 +25,7 @@ from designer.analysis.availability.logic.structure import BEYOND, Row, Structur
 from designer.analysis.availability.logic.symmetry import Block
 from designer.base.record import record
 from designer.resilience.cluster.fault_syntax import Loss
+from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.evaluation.verdict import Verdict
 
 if TYPE_CHECKING:
@@ -197,18 +198,23 @@ def _sum(first: Minutes, second: Minutes, weight: float) -> Minutes:
 
 
 class Verdicts:
-    """Cache of evaluator verdicts by set of failures."""
+    """The evaluator's verdicts by failed variables."""
 
     def __init__(self, structure: Structure) -> None:
         self._structure = structure
-        self._known: dict[tuple[Loss, ...], Verdict] = {}
+        self._outcomes = cache(structure.judge.outcomes)
+        self._place = {vm.id: at for at, vm in enumerate(structure.judge.design.vms)}
 
     def of(self, struck: Iterable[int]) -> Verdict:
-        """Return the verdict for these failed variables."""
-        losses = self._structure.losses(frozenset(struck).__contains__)
-        if losses not in self._known:
-            self._known[losses] = self._structure.judge.outcomes(losses)
-        return self._known[losses]
+        """Return the whole verdict."""
+        return self._structure.judge.verdict(self._losses(struck))
+
+    def of_vms(self, struck: Iterable[int], vm_ids: Iterable[str]) -> Iterator[VmVerdict]:
+        """Yield the verdicts of these VMs. Each set of losses is evaluated once."""
+        return map(self._outcomes(self._losses(struck)).__getitem__, map(self._place.__getitem__, vm_ids))
+
+    def _losses(self, struck: Iterable[int]) -> tuple[Loss, ...]:
+        return self._structure.losses(frozenset(struck).__contains__)
 
 
 class _Group:
@@ -232,7 +238,9 @@ class _Group:
         self.passes = Passes(diagram, [root])
         self.crossings: tuple[Crossing, ...] = crossings(diagram, root, changes, representatives)
         states = transition_states(diagram, root, self.crossings, year.down, paths=year.paths)
-        self.durations = Durations(year.verdicts.of, states, vms, year.down, year.per_hour, approximate=year.is_large)
+        self.durations = Durations(
+            year.verdicts.of_vms, states, vms, year.down, year.per_hour, approximate=year.is_large
+        )
 
     @cached_property
     def _triggers(self) -> dict[Change, tuple[int, ...]]:

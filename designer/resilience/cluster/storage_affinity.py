@@ -4,7 +4,7 @@ The first VM that runs or starts on such storage decides its side, and the other
 Cluster Shared Volumes and active-active pairs serve both sides, so on their own they create no affinity.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from designer.base.record import record
 from designer.model.design import Design
@@ -82,10 +82,14 @@ class Claims:
         return next((claim for claim in claims if claim.turned_to != self._new_site(claim.bond, option)), None)
 
     def open(self, vm_id: str, options: Iterable[Option]) -> tuple[Option, ...]:
-        """Return the VM's options that conflict with no claim, in order."""
+        """Return :meth:`unclaimed` as a tuple."""
+        return tuple(self.unclaimed(vm_id, options))
+
+    def unclaimed(self, vm_id: str, options: Iterable[Option]) -> Iterator[Option]:
+        """Yield the VM's options that conflict with no claim, in order."""
         if not self.binds(vm_id):
-            return tuple(options)
-        return tuple(option for option in options if self.against(vm_id, option) is None)
+            return iter(options)
+        return (option for option in options if self.against(vm_id, option) is None)
 
     def _new_site(self, bond: str, option: Option) -> str | None:
         turns = any(bond in {lun_id, self._design.lun(lun_id).consistency_group} for lun_id in option.changes)

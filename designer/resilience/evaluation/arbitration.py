@@ -12,6 +12,7 @@ from designer.resilience.cluster.condition import Case, Condition, per_case
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
+from designer.resilience.failover.representatives import host_classes
 from designer.storage.arbitration import Ruling
 from designer.storage.io_pause import crossing_text, exceeds_disk_timeout, io_pause_text, ruling_text
 from designer.storage.lookup import kind_of
@@ -39,19 +40,21 @@ def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, .
     pauses = {lun.id: kind_of(design, lun).io_pause_us(design, lun) for lun in continuing}
     if not pauses:
         return vms
-    crashed = case.down.vms
-    return tuple(
-        _paused(case, verdict, max((pauses.get(lun_id, 0) for lun_id in design.vm(verdict.vm).luns), default=0))
-        if verdict.outcome is Outcome.N or (verdict.vm not in crashed and running_node(case, design.vm(verdict.vm)))
-        else verdict
-        for verdict in vms
-    )
+    classes = host_classes(case)
+    waits = {
+        vm.id: max((pauses.get(lun_id, 0) for lun_id in vm.luns), default=0)
+        for vm in design.vms_by_id(classes.members)
+        if vm.id not in case.down.vms and running_node(case, vm)
+    }
+    times = map(waits.get, classes.of.values())
+    return tuple([_paused(case, vm, time_us) if time_us else vm for vm, time_us in zip(vms, times, strict=True)])
 
 
 def _paused(case: Case, verdict: VmVerdict, time_us: int) -> VmVerdict:
-    verdict, vm = evolve(verdict, io_pause_us=time_us), case.design.vm(verdict.vm)
+    verdict = evolve(verdict, io_pause_us=time_us)
     if verdict.outcome is not Outcome.N or not exceeds_disk_timeout(case.design, time_us):
         return verdict
+    vm = case.design.vm(verdict.vm)
     if outlasts(case.design, vm, time_us):
         return evolve(verdict, outcome=Outcome.L, rto_us=time_us, paused=True)
     restart_us = None if case.design.group_of(vm.id) is None else crashed_for_us(case, vm)

@@ -1,6 +1,7 @@
 """The explanation of an outcome: quorum, storage, memory and replication, in that order."""
 
-from dataclasses import replace
+from dataclasses import fields, replace
+from operator import attrgetter
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
@@ -34,6 +35,9 @@ _BY_OUTCOME_IF_NODES_REPLICATE = _BY_OUTCOME | {
 }
 _BY_COPY = {"D7": say.STALE_COPY, "D12": say.LAGGING_COPY, "D16": say.SUSPENDED}
 """Rows of the storage decision table that require a manual start to protect the data."""
+
+_GROUNDS = attrgetter(*(field.name for field in fields(VmVerdict) if field.name not in {"vm", "node", "rto_us"}))
+"""What the wording reads from a verdict."""
 
 _OPEN_SIDES = frozenset({"D14", "D15"})
 """Rows for an active-active pair that is synchronized, and for its winning side."""
@@ -86,11 +90,14 @@ def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: boo
     if not touched:
         return msg("No role is affected.") if roles else msg("No VM is affected.")
     groups: dict[tuple[Message, str, Message | None], list[VmVerdict]] = {}
+    kind_of_vm, group_of = design.classes.vm_kinds.of, dict[object, list[VmVerdict]]()
+    bare = {node.id for node in design.nodes if not node.cluster_enabler_installed}
     for vm in sorted(touched, key=lambda verdict: RANK[verdict.outcome], reverse=True):
         if not vm.has_no_room:
-            sentence = _sentence_for(design, vm)
-            splits = vm.outcome is Outcome.T_SPLIT and sentence in {say.STORAGE_FAILOVER, say.DESTINATION_ONLINE}
-            groups.setdefault((sentence, vm.broken, _split_brain_text(design, vm) if splits else None), []).append(vm)
+            grounds = kind_of_vm[vm.vm], vm.node in bare, _GROUNDS(vm)
+            if grounds not in group_of:
+                group_of[grounds] = groups.setdefault(_wording(design, vm), [])
+            group_of[grounds].append(vm)
     is_forced = any(key[0] in {say.FORCE_THERE, say.FORCE_AND_REVERSE, say.FORCE_AND_CHECK} for key in groups)
     texts = []
     for (sentence, resource, warning), alike in groups.items():
@@ -104,6 +111,13 @@ def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: boo
         chosen = say.ALSO_FORCED if is_forced and sentence is say.FORCE_HERE else sentence
         texts.append(sentences(replace(chosen, params=params), warning))
     return sentences(*texts) if texts else None
+
+
+def _wording(design: Design, vm: VmVerdict) -> tuple[Message, str, Message | None]:
+    """Return the verdict's sentence, the faulty resource that it names, and a warning of split brain."""
+    sentence = _sentence_for(design, vm)
+    splits = vm.outcome is Outcome.T_SPLIT and sentence in {say.STORAGE_FAILOVER, say.DESTINATION_ONLINE}
+    return sentence, vm.broken, _split_brain_text(design, vm) if splits else None
 
 
 def _redirected_text(design: Design, vms: list[VmVerdict], *, roles: bool) -> Message | None:

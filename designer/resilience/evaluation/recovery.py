@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from functools import cached_property
 from itertools import filterfalse
 
 from designer.model.workload import VirtualMachine
@@ -11,6 +12,8 @@ from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity, storage_affinity_of
 from designer.resilience.cluster.votes import Quorum
+from designer.resilience.failover.placement import surviving_nodes
+from designer.resilience.failover.vm_failover import Failovers
 
 
 @dataclass
@@ -23,6 +26,11 @@ class Recovery:
     loads: Loads
     claims: Claims
     failovers: dict[str, Option] = field(default_factory=dict)
+
+    @cached_property
+    def ways(self) -> Failovers:
+        """The failovers that are open to the stopped VMs."""
+        return Failovers(self.case, self.quorum, surviving_nodes(self.case, self.quorum, {}), self.claims)
 
     def undecided(self) -> list[VirtualMachine]:
         """Return the VMs without a verdict, in design order."""

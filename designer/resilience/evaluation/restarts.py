@@ -1,7 +1,6 @@
 """Where the stopped VMs start: the failover options in the order of policy, admitted to memory in start order."""
 
-from collections.abc import Hashable, Iterable
-from itertools import tee
+from collections.abc import Hashable
 
 from designer.base.record import record
 from designer.model.workload import VirtualMachine
@@ -17,14 +16,9 @@ from designer.resilience.failover.durations import notice_us
 from designer.resilience.failover.failed_resources import repeated_failover
 from designer.resilience.failover.options import options
 from designer.resilience.failover.pending_timeout import never_online
-from designer.resilience.failover.placement import (
-    comes_online,
-    open_options,
-    option_tiers,
-    place_in_start_order,
-    surviving_nodes,
-)
-from designer.resilience.failover.representatives import as_own, representatives, timing_key, with_luns_of_class
+from designer.resilience.failover.placement import comes_online, place_in_start_order
+from designer.resilience.failover.representatives import as_own
+from designer.resilience.failover.vm_failover import Failover
 from designer.storage.failover_table import DataLoss
 
 
@@ -41,31 +35,16 @@ class Start:
     released_us: int
 
 
-class _Failover:
-    """The options of one representative VM, which hold for all VMs like it."""
-
-    def __init__(self, case: Case, quorum: Quorum, vm: VirtualMachine, nodes: tuple[str, ...]) -> None:
-        self.vm = vm
-        self.options = open_options(case, vm, nodes)
-        self.timing_key = timing_key(case, quorum, vm)
-        tiers = option_tiers(case, quorum, vm, self.options)
-        self._tiers = [tier if isinstance(tier, tuple) else tee(tier)[0] for tier in tiers]
-
-    def tiers(self) -> list[Iterable[Option]]:
-        """Return the options in tiers. A manual one is worked out when the first VM gets as far as trying it."""
-        return [tier if isinstance(tier, tuple) else tee(tier)[1] for tier in self._tiers]
-
-
 class _Starter:
-    """Starts VMs. Those that take equally long share one verdict for each way to start, whatever the node."""
+    """Starts VMs. Those with one failover share one verdict for each way to start, whatever the node."""
 
     def __init__(self, case: Case, quorum: Quorum) -> None:
         self._case, self._quorum = case, quorum
         self._known: dict[Hashable, tuple[VmVerdict, int] | None] = {}
 
-    def start(self, vm: VirtualMachine, failover: _Failover, option: Option) -> Start | None:
+    def start(self, vm: VirtualMachine, failover: Failover, option: Option) -> Start | None:
         """Return the start of ``vm`` by one of its representative's options; None if it does not come online."""
-        key = failover.timing_key, option.effort, option.data_loss, option.row, bool(option.beside), option.over_limit
+        key = failover, option.effort, option.data_loss, option.row, bool(option.beside), option.over_limit
         if key not in self._known:
             self._known[key] = self._timed(failover.vm, option)
         timed = self._known[key]
@@ -82,44 +61,39 @@ class _Starter:
 def restart_stopped(recovery: Recovery) -> list[Start]:
     """Place the undecided VMs and return their starts, in order. Those that stay off get their verdicts."""
     case, quorum, stopped = recovery.case, recovery.quorum, recovery.undecided()
-    nodes, first_of = surviving_nodes(case, quorum, {}), representatives(case, stopped)
-    failovers = {
-        vm.id: _Failover(case, quorum, vm if recovery.claims.binds(vm.id) else with_luns_of_class(case, vm), nodes)
-        for vm in stopped
-        if first_of[vm.id] is vm
-    }
+    failovers = recovery.ways.of(stopped) if stopped else {}
     starter, starts = _Starter(case, quorum), []
     for vm, option in place_in_start_order(
         case.design,
         stopped,
-        lambda vm: failovers[first_of[vm.id].id].tiers(),
+        lambda vm: failovers[vm.id].tiers(vm),
         loads=recovery.loads,
         claims=recovery.claims,
         has_quorum=bool(quorum.winners),
     ):
-        failover = failovers[first_of[vm.id].id]
+        failover = failovers[vm.id]
         start = None if option is None else starter.start(vm, failover, option)
         if start is None:
-            recovery.verdicts[vm.id] = _left_off(recovery, vm, failover.options, option)
+            recovery.verdicts[vm.id] = _left_off(recovery, vm, failover, option)
         else:
             recovery.place(vm, start.option.node, start.option)
             starts.append(start)
     return starts
 
 
-def _left_off(recovery: Recovery, vm: VirtualMachine, found: tuple[Option, ...], tried: Option | None) -> VmVerdict:
+def _left_off(recovery: Recovery, vm: VirtualMachine, failover: Failover, tried: Option | None) -> VmVerdict:
     """Return the verdict that says why the VM does not start."""
     case = recovery.case
     if vm.id in case.before.idle:
         return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, never_ran=True)
     if tried is not None:
         return kept_down(vm, never_online(case.design, vm, tried.effort) or "")
-    if not found:
+    if not failover.choices.by_node:
         return stranded(case, vm)
-    unclaimed = recovery.claims.open(vm.id, found)
-    if not unclaimed:
+    best = next(recovery.claims.unclaimed(vm.id, failover.options(vm)), None)
+    if best is None:
         return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, bound=True)
-    return without_room(recovery.quorum, vm, unclaimed[0])
+    return without_room(recovery.quorum, vm, best)
 
 
 def fail_over_faulty_groups(recovery: Recovery) -> None:

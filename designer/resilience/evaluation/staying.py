@@ -14,12 +14,13 @@ from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.recovery import Recovery, claims_of
 from designer.resilience.evaluation.vm_verdicts import WITH_QUORUM, kept_down
 from designer.resilience.failover.dependencies import VM, group_chain
-from designer.resilience.failover.durations import crashed_for_us, fails_over, is_passed_on, notice_us
+from designer.resilience.failover.durations import crashed_for_us, is_passed_on, notice_us
 from designer.resilience.failover.failed_resources import keeps_down
-from designer.resilience.failover.options import keeps_enabler, keeps_storage, options
+from designer.resilience.failover.options import keeps_enabler, keeps_storage
 from designer.resilience.failover.pausing import continues_after, first_automatic, pause_us, volume_failover_us
 from designer.resilience.failover.pending_timeout import pending_limit_ms
-from designer.resilience.failover.representatives import host_classes
+from designer.resilience.failover.representatives import as_own, host_classes
+from designer.resilience.failover.vm_failover import Failover
 from designer.storage.failover_table import DataLoss
 from designer.storage.volumes import needs_cluster
 
@@ -56,17 +57,19 @@ def continue_paused(recovery: Recovery) -> None:
     """Decide the VMs that are paused on their nodes while their volumes fail over, one volume after another."""
     case, quorum, design = recovery.case, recovery.quorum, recovery.case.design
     queues: defaultdict[int, dict[tuple[str, ...], int]] = defaultdict(dict)
-    for vm in recovery.undecided():
-        home = case.before.node_of(vm.id)
-        if home is None or not quorum.lives(home) or vm.id in case.down.vms:
+    at_home = [vm for vm in recovery.undecided() if quorum.lives(case.before.node_of(vm.id))]
+    failovers = recovery.ways.of(at_home) if at_home else {}
+    pauses = {failover: _pause(case, quorum, failover) for failover in set(failovers.values())}
+    for vm in at_home:
+        failover, home = failovers[vm.id], case.before.node_of(vm.id) or ""
+        if (pause := pauses[failover]) is None:
             continue
-        limit_us = pause_us(design, vm)
-        if not limit_us or not fails_over(case, vm):
+        noticed, ends_us = pause
+        option = first_automatic(recovery.claims.unclaimed(vm.id, failover.options(vm)))
+        if option is None:
             continue
-        option = first_automatic(recovery.claims.open(vm.id, options(case, vm, quorum.living)))
-        noticed = notice_us(case, quorum, vm)
-        ends_us = design.cluster.timings.disk_io_timeout_ms * US_PER_MS + limit_us
-        if option is None or not continues_after(case, option, ends_us - noticed, at_us=noticed):
+        option = as_own(option, failover.vm, vm)
+        if not continues_after(case, option, ends_us - noticed, at_us=noticed):
             continue
         position = queues[noticed].setdefault(option.changes, len(queues[noticed]))
         queued = position * design.cluster.timings.storage_per_group_ms * US_PER_MS
@@ -82,6 +85,14 @@ def continue_paused(recovery: Recovery) -> None:
             paused=True,
         )
         recovery.place(vm, home, option)
+
+
+def _pause(case: Case, quorum: Quorum, failover: Failover) -> tuple[int, int] | None:
+    """Return when the cluster notices the loss of the VM's storage and when its pause ends; None if it has none."""
+    limit_us = pause_us(case.design, failover.vm)
+    if not limit_us or failover.stays_failed or failover.vm.id in case.down.vms:
+        return None
+    return notice_us(case, quorum, failover.vm), case.design.cluster.timings.disk_io_timeout_ms * US_PER_MS + limit_us
 
 
 def _staying(case: Case) -> Iterator[NodeVms]:

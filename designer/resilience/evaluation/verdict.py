@@ -17,14 +17,15 @@ from designer.resilience.cluster.outcome import MANUAL, RANK, Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.evaluation.arbitration import arbitration_text, with_io_pauses
 from designer.resilience.evaluation.reasons import reason
+from designer.resilience.evaluation.recovery import Recovery
 from designer.resilience.evaluation.restarts import fail_over_faulty_groups, restart_stopped
 from designer.resilience.evaluation.settling import settle, with_last_writes
 from designer.resilience.evaluation.start_times import time_starts
 from designer.resilience.evaluation.staying import continue_paused, keep_running
 from designer.resilience.failover.options import has_lossy_option
-from designer.resilience.failover.placement import Prospect, open_options, prospect, surviving_nodes
-from designer.resilience.failover.representatives import with_luns_of_class
+from designer.resilience.failover.placement import Prospect, prospect_of, surviving_nodes
 from designer.resilience.failover.resync_wait import copied_us
+from designer.resilience.failover.vm_failover import Failovers
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.storage.pair import after_manual_change, apply_consistency_groups, handled_together
 from designer.storage.pool_texts import pool_text
@@ -91,6 +92,15 @@ def evaluate_next(design: Design, earlier: Verdict, instant: Instant) -> Verdict
     return _evaluate_from(design, earlier.after, (instant,), earlier.vms)
 
 
+def evaluate_vms(
+    design: Design, before: Condition, instant: Instant, earlier: tuple[VmVerdict, ...] = ()
+) -> tuple[VmVerdict, ...]:
+    """Return only the VMs' verdicts, which needs no settling, no explanation and no other ending of a race."""
+    case, quorum = apply_instant(design, before, instant)
+    _, vms = _recover(case, replace(quorum, winners=quorum.winners[:1]))
+    return tuple(map(_worst_of, earlier, vms)) if earlier else vms
+
+
 def can_lose_data(design: Design, before: Condition, instant: Instant) -> bool:
     """Bound the data loss without placing the VMs: if False, no VM loses data, whichever partition goes on."""
     case, quorum = apply_instant(design, before, instant)
@@ -131,14 +141,19 @@ def _evaluate_from(
     )
 
 
-def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlier: tuple[VmVerdict, ...]) -> Verdict:
+def _recover(case: Case, quorum: Quorum) -> tuple[Recovery, tuple[VmVerdict, ...]]:
     case = with_last_writes(_with_resyncs(case, quorum), quorum)
     recovery = keep_running(case, quorum)  # 2. Storage
     continue_paused(recovery)
     starts = restart_stopped(recovery)  # 3. Failover kind, 4. Policy, 5. Memory
     time_starts(recovery, starts)  # 6. Times
     fail_over_faulty_groups(recovery)
-    vms = with_io_pauses(case, tuple(map(recovery.verdicts.__getitem__, case.before.vm_ids)))
+    return recovery, with_io_pauses(case, tuple(map(recovery.verdicts.__getitem__, case.before.vm_ids)))
+
+
+def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlier: tuple[VmVerdict, ...]) -> Verdict:
+    recovery, vms = _recover(case, quorum)
+    case = recovery.case
     after = settle(case, quorum, affected(vms), recovery.failovers)  # 7. Settling
     if earlier:
         vms = tuple(map(_worst_of, earlier, vms))
@@ -177,10 +192,9 @@ def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, P
     if has_csv:
         continue_paused(recovery)
     found = {vm_id: Prospect(verdict.node) for vm_id, verdict in recovery.verdicts.items()}
-    for vm in recovery.undecided():
-        like = vm if recovery.claims.binds(vm.id) else with_luns_of_class(case, vm)
-        found[vm.id] = prospect(case, quorum, vm, open_options(case, like, nodes))
-    return found
+    stopped = recovery.undecided()
+    failovers = Failovers(case, quorum, nodes, recovery.claims).of(stopped)
+    return found | {vm.id: prospect_of(case, quorum, vm, failovers[vm.id].tiers(vm)) for vm in stopped}
 
 
 def _apply_manual_changes(design: Design, before: Condition, instant: Instant) -> Condition:

@@ -1,7 +1,9 @@
 """Failover options: the nodes on which a VM could start, and what its storage needs there first."""
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping
-from dataclasses import replace
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import filterfalse
 
 from designer.base.texts import msg
 from designer.model.design import Design
@@ -13,85 +15,112 @@ from designer.resilience.cluster.access import VolumeAccess, has_halted_lun, vm_
 from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
-from designer.resilience.failover.representatives import storage_classes
+from designer.resilience.failover.representatives import storage_classes, vm_classes
 from designer.resilience.failover.storage_plan import storage_plan
 from designer.storage.failover_table import DataLoss, RoleAction
 from designer.storage.lookup import kind_of
 from designer.storage.volumes import leaves_volumes_behind
 
 
+@dataclass(frozen=True)
+class Choices:
+    """A VM's options by node, in the order of its possible owners. They do not depend on its preferred owners.
+
+    ``preferable`` are the nodes that go before all others if they are preferred owners.
+    """
+
+    by_node: Mapping[str, Option]
+    preferable: frozenset[str] = frozenset()
+
+    def in_order(self, preferred: Sequence[str]) -> Iterator[Option]:
+        """Yield the preferred owners, then the other nodes by failover kind. Most VMs need only the first few."""
+        option_on, preferable = self.by_node.__getitem__, self.preferable
+        yield from map(option_on, filter(preferable.__contains__, preferred))
+        for nodes, deferred in self._by_effort:
+            yield from map(option_on, filter(deferred.__contains__, preferred) if deferred else ())
+            yield from map(option_on, filterfalse(frozenset(preferred).__contains__, nodes))
+
+    def without(self, node_id: str | None) -> "Choices":
+        by_node = {other: option for other, option in self.by_node.items() if other != node_id}
+        return Choices(by_node, self.preferable - {node_id})
+
+    @cached_property
+    def _by_effort(self) -> list[tuple[list[str], frozenset[str]]]:
+        """The nodes of each failover kind, simplest first, and those of them that are not preferable."""
+        nodes: dict[FailoverKind, list[str]] = {}
+        for node_id, option in self.by_node.items():
+            nodes.setdefault(option.effort, []).append(node_id)
+        return [(nodes[effort], frozenset(nodes[effort]) - self.preferable) for effort in sorted(nodes)]
+
+
 def options(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> tuple[Option, ...]:
-    """Return the nodes among ``node_ids`` that can start the VM, in the order in which the cluster tries them.
+    """Return the nodes among ``node_ids`` that can start the VM, in the order in which the cluster tries them."""
+    return tuple(choices(case, vm, node_ids).in_order(preferred_owners(case.design, vm)))
+
+
+def preferred_owners(design: Design, vm: VirtualMachine) -> tuple[str, ...]:
+    group = design.group_of(vm.id)
+    return () if group is None else group.preferred_owners
+
+
+def choices(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> Choices:
+    """Return the nodes among ``node_ids`` that can start the VM.
 
     Pairs are taken as they were just before the failure. A non-clustered VM has no options. A VM without a LUN has
     local disks and can start only on its own node.
     """
     group = case.design.group_of(vm.id)
     if group is None:
-        return ()
+        return Choices({})
     if not vm.luns:
         is_there = vm.node in node_ids and vm.node not in case.down.nodes
-        return (Option(vm.node, FailoverKind.LOCAL, DataLoss.NONE, None),) if is_there else ()
-    return _options_among(case, vm, group, node_ids)
+        return Choices({vm.node: Option(vm.node, FailoverKind.LOCAL, DataLoss.NONE, None)} if is_there else {})
+    return _choices_among(case, vm, group, node_ids)
 
 
-@per_case(lambda _, vm, group, node_ids: (vm.luns, vm.node, group.make, node_ids))
-def _options_among(
-    case: Case, vm: VirtualMachine, group: ResourceGroup, node_ids: tuple[str, ...]
-) -> tuple[Option, ...]:
-    design, unusable = case.design, case.down.nodes
+@per_case(
+    lambda case, vm, group, node_ids: (
+        (vm.luns, case.design.node(vm.node).site, _policy_key(group), group.possible_owners, group.hosts, node_ids)
+    )
+)
+def _choices_among(case: Case, vm: VirtualMachine, group: ResourceGroup, node_ids: tuple[str, ...]) -> Choices:
+    design, unusable, owners = case.design, case.down.nodes, _possible_owners(case.design, group)
     if case.down.enablers and has_enabler(design, group):
         unusable |= case.down.enablers
-    direct = _direct_options(case.base, vm, group, case.outside(node_ids))
-    found = tuple([option for option in direct if option.node not in unusable])
+    direct = _option_by_node(case.base, vm, group, case.outside(node_ids))
+    found = {owner: direct[owner] for owner in owners if owner in direct and owner not in unusable}
     if leaves_volumes_behind(design, vm.luns):
-        found = tuple(option for option in found if not option.changes or case.carrier_of(vm, option.node) is None)
-    if not on_shared_volumes(design, vm) or has_halted_lun(case, vm):
-        return found
-    carried = _redirected_options(case, vm, group, frozenset(node_ids) - {option.node for option in found})
-    carried += _redirected_after_resync(case, group, found, frozenset(node_ids) - {option.node for option in carried})
-    return tuple(sorted((*found, *carried), key=_order(case, vm, group))) if carried else found
+        found = {owner: way for owner, way in found.items() if not way.changes or case.carrier_of(vm, owner) is None}
+    if on_shared_volumes(design, vm) and not has_halted_lun(case, vm):
+        found |= _redirected(case, vm, found, [owner for owner in owners if owner not in found and owner in node_ids])
+    if _delays_failback(case, vm, group):
+        return Choices(found)
+    manual = FailoverKind.MANUAL_SWAP
+    return Choices(found, frozenset([owner for owner, option in found.items() if option.effort < manual]))
 
 
 def has_lossy_option(case: Case, node_ids: tuple[str, ...]) -> bool:
     """Whether the storage of any clustered VM would lose data by coming online on one of these nodes."""
-    design, class_of = case.design, storage_classes(case).of
-    distinct = {(class_of[group.vm], _policy_key(group)): group for group in design.groups}
+    design = case.design
+    groups = (group for vm_id in vm_classes(case).members if (group := design.group_of(vm_id)) is not None)
+    class_of = storage_classes(case).of
+    distinct = {(class_of[group.vm], _policy_key(group)): group for group in groups}
     plans = (_option_by_node(case, design.vm(group.vm), group, case.outside(node_ids)) for group in distinct.values())
     return any(option.data_loss is not DataLoss.NONE for by_node in plans for option in by_node.values())
 
 
-def _redirected_options(case: Case, vm: VirtualMachine, group: ResourceGroup, node_ids: frozenset[str]) -> list[Option]:
-    """Return the nodes that could start the VM through CSV redirected access."""
-    return [
-        Option(owner, FailoverKind.LOCAL, DataLoss.NONE, None)
-        for owner in (_owners(case.prior, group) if node_ids else ())
-        if owner in node_ids and case.carrier_of(vm, owner) is not None
-    ]
-
-
-def _redirected_after_resync(
-    case: Case, group: ResourceGroup, found: tuple[Option, ...], node_ids: frozenset[str]
-) -> list[Option]:
-    """Return the nodes without paths that get redirected access once an active-active pair is synchronized."""
-    waiting = [option for option in found if option.effort is FailoverKind.LOCAL and option.changes]
-    if not waiting:
-        return []
-    others = node_ids.difference((option.node for option in found), case.down.nodes)
-    return [
-        waiting[0].on(owner)
-        for owner in _owners(case.prior, group)
-        if owner in others and any(carries(case.design, option.node, owner) for option in waiting)
-    ]
-
-
-@per_case(lambda _, vm, group, outside: (vm.luns, vm.node, group.make, outside))
-def _direct_options(case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]) -> list[Option]:
-    """Return the options in order, whether or not their nodes are up. Nodes in ``outside`` have no quorum."""
-    by_node = _option_by_node(case, vm, group, outside)
-    return sorted(
-        [by_node[owner] for owner in _owners(case.prior, group) if owner in by_node], key=_order(case, vm, group)
-    )
+def _redirected(case: Case, vm: VirtualMachine, direct: Mapping[str, Option], others: list[str]) -> dict[str, Option]:
+    """Return those of the ``others`` that get CSV redirected access, at once or after an active-active resync."""
+    found = {
+        owner: Option(owner, FailoverKind.LOCAL, DataLoss.NONE, None)
+        for owner in others
+        if case.carrier_of(vm, owner) is not None
+    }
+    late = [owner for owner in others if owner not in found and owner not in case.down.nodes]
+    waiting = [way for way in direct.values() if way.effort is FailoverKind.LOCAL and way.changes] if late else []
+    return found | {
+        owner: waiting[0].on(owner) for owner in late if any(carries(case.design, way.node, owner) for way in waiting)
+    }
 
 
 def _policy_key(group: ResourceGroup) -> Hashable:
@@ -119,27 +148,12 @@ def _nodes_by_access(case: Case, group: ResourceGroup) -> dict[tuple[tuple[str, 
     return found
 
 
-@per_case(lambda _, group: group.make)
-def _owners(case: Case, group: ResourceGroup) -> tuple[str, ...]:
-    return owners_of(case.design, group)
-
-
-def _order(case: Case, vm: VirtualMachine, group: ResourceGroup) -> Callable[[Option], tuple[int, int]]:
-    """Return the sort key: preferred owners, then other nodes by failover kind, and manual failovers last.
-
-    After a cross-site failover, Delay Failback keeps a group on the side of its storage (docs/model/storage.md).
-    """
+def _delays_failback(case: Case, vm: VirtualMachine, group: ResourceGroup) -> bool:
+    """Whether Delay Failback keeps the group on the side of its storage (docs/model/storage.md)."""
     design = case.design
     home = design.node(vm.node).site
     is_away = any(design.store(case.before.pair(lun_id).writable).site not in {None, home} for lun_id in vm.luns)
-    if is_away and design.cluster.enabler.delay_failback and has_enabler(design, group):
-        return lambda option: (option.effort, 0)
-    rank = {node_id: place for place, node_id in enumerate(group.preferred_owners)}
-    last, manual = len(rank), FailoverKind.MANUAL_SWAP
-    return lambda option: (
-        last + option.effort if option.node not in rank or option.effort >= manual else 0,
-        rank.get(option.node, last),
-    )
+    return is_away and design.cluster.enabler.delay_failback and has_enabler(design, group)
 
 
 def as_manual(option: Option) -> Option:
@@ -209,7 +223,7 @@ def confined_to(case: Case, vm: VirtualMachine, living: Iterable[str]) -> str | 
 def neighbour_of(case: Case, vm: VirtualMachine, node_id: str, members: Collection[str]) -> str | None:
     """Return the member at the same site on which the VM's group is tried first, or None."""
     design, group = case.design, case.design.group_of(vm.id)
-    owners = () if group is None else _owners(case.prior, group)
+    owners = () if group is None else _owners(design, group)
     site = design.node(node_id).site
     return next(
         (owner for owner in owners if owner in members and owner != node_id and design.node(owner).site == site),
@@ -280,9 +294,17 @@ def has_direct_access(case: Case, vm: VirtualMachine, node: Node) -> bool:
 
 def owners_of(design: Design, group: ResourceGroup) -> tuple[str, ...]:
     """Possible owners (all nodes when none is named), preferred ones first in their order."""
-    possible = group.hosts_among(group.possible_owners or tuple(node.id for node in design.nodes))
-    able = frozenset(possible)
-    return tuple(dict.fromkeys((*(node_id for node_id in group.preferred_owners if node_id in able), *possible)))
+    return tuple(dict.fromkeys(_owners(design, group)))
+
+
+def _owners(design: Design, group: ResourceGroup) -> Iterator[str]:
+    """Yield the preferred owners that are possible, then all possible owners."""
+    yield from group.hosts_among(group.preferred_owners)
+    yield from _possible_owners(design, group)
+
+
+def _possible_owners(design: Design, group: ResourceGroup) -> tuple[str, ...]:
+    return group.hosts_among(group.possible_owners or [node.id for node in design.nodes])
 
 
 def policy_of(design: Design, group: ResourceGroup) -> FailoverPolicy:

@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import replace
 from itertools import chain
 
 from designer.base.record import record
@@ -13,11 +12,10 @@ from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity
 from designer.resilience.cluster.votes import Quorum
-from designer.resilience.failover.durations import fails_over, is_passed_on
 from designer.resilience.failover.failed_resources import keeps_down
-from designer.resilience.failover.options import as_manual, choose_with_anti_affinity, confined_to, options
+from designer.resilience.failover.options import choices, choose_with_anti_affinity, preferred_owners
 from designer.resilience.failover.pending_timeout import never_online
-from designer.resilience.failover.representatives import representatives
+from designer.resilience.failover.representatives import vm_classes
 from designer.storage.failover_table import RoleAction
 
 _AT_ONCE, _AFTER_COPY, _MANUAL_START = range(3)
@@ -31,37 +29,16 @@ def surviving_nodes(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tu
     """
 
     def cost(nodes: tuple[str, ...]) -> tuple[int, int]:
-        firsts = representatives(case, case.design.vms).items()
-        best = [(options(case, first, nodes), counts.get(vm_id, 1)) for vm_id, first in firsts]
-        return sum(n for found, n in best if not found), sum(n * found[0].effort for found, n in best if found)
+        design, classes = case.design, vm_classes(case)
+        open_to = {first: choices(case, design.vm(first), nodes) for first in classes.members}
+        orders = ((open_to[classes.of[vm.id]].in_order(preferred_owners(design, vm)), vm) for vm in design.vms)
+        best = [(next(order, None), counts.get(vm.id, 1)) for order, vm in orders]
+        return sum(n for first, n in best if not first), sum(n * first.effort for first, n in best if first)
 
     if quorum.living:
         return quorum.living
     partitions = [standing.nodes for standing in quorum.standings]
     return partitions[0] if len(partitions) == 1 else min(partitions, key=cost, default=())
-
-
-def open_options(case: Case, vm: VirtualMachine, nodes: tuple[str, ...]) -> tuple[Option, ...]:
-    """Return the VM's options on these nodes, in order, except a node that its group must leave."""
-    found = options(case, vm, nodes)
-    if is_passed_on(case, vm):
-        found = tuple(option for option in found if option.node != case.before.node_of(vm.id))
-    return found
-
-
-def option_tiers(
-    case: Case, quorum: Quorum, vm: VirtualMachine, found: tuple[Option, ...]
-) -> Iterator[Iterable[Option]]:
-    """Yield the options in tiers: automatic ones first, then manual ones in case none of those has enough memory."""
-    if quorum.lives(case.before.node_of(vm.id)) and not fails_over(case, vm):
-        yield (replace(as_manual(option), over_limit=False) for option in found)
-    elif not quorum.winners:
-        yield found
-    elif (only := confined_to(case, vm, quorum.living)) is None:
-        yield from (found, ())
-    else:
-        yield [option for option in found if option.node == only]
-        yield (as_manual(option) for option in found if option.node != only)
 
 
 def choose_option(
@@ -92,16 +69,19 @@ def place_in_start_order(
     No memory is reserved for a waiting VM. Immediate automatic starts come first, then those waiting for a resync, then
     manual ones, each wave in start order. Without quorum all starts are manual.
     """
-    left = in_start_order(design, waiting)
+    left = [(vm, _AT_ONCE) for vm in in_start_order(design, waiting)]
     for wave in (_AT_ONCE, _AFTER_COPY, _MANUAL_START) if has_quorum else (_MANUAL_START,):
         now, left = left, []
-        for vm in now:
+        for vm, earliest in now:
+            if earliest > wave:  # memory only runs shorter, so no quicker option opens up
+                left.append((vm, earliest))
+                continue
             turns = turns_of(vm)
             if claims.binds(vm.id):
-                turns = [claims.open(vm.id, turn) for turn in turns]
+                turns = [claims.unclaimed(vm.id, turn) for turn in turns]
             option = choose_option(design, vm, turns, loads, mib=needed_mib(vm))
             if option is not None and _wave_of(option) > wave:
-                left.append(vm)
+                left.append((vm, _wave_of(option)))
             else:
                 yield vm, option
 
@@ -133,11 +113,11 @@ class Prospect:
     is_missed: bool = False
 
 
-def prospect(case: Case, quorum: Quorum, vm: VirtualMachine, found: tuple[Option, ...]) -> Prospect:
-    turns = tuple(map(tuple, option_tiers(case, quorum, vm, found)))
+def prospect_of(case: Case, quorum: Quorum, vm: VirtualMachine, tiers: Iterable[Iterable[Option]]) -> Prospect:
+    turns = tuple(map(tuple, tiers))
     efforts = {option.effort for turn in turns for option in turn}
     in_vain = frozenset(effort for effort in efforts if not comes_online(case, quorum, vm, effort))
-    return Prospect(None, turns, in_vain, is_missed=bool(found) and vm.id not in case.before.idle)
+    return Prospect(None, turns, in_vain, is_missed=any(turns) and vm.id not in case.before.idle)
 
 
 def placed(

@@ -1,18 +1,16 @@
 """The design's classes of VMs and LUNs, refined by the state of the cluster: one is evaluated for all like it."""
 
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable
 
 from designer.model.classes import Grouping
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.failover_kind import Option
-from designer.resilience.cluster.votes import Quorum
 
 
-def representatives(case: Case, vms: Iterable[VirtualMachine]) -> dict[str, VirtualMachine]:
-    """Return, by VM id, the first of these VMs that tries the same nodes in the same order and takes as long."""
-    class_of, first = _vm_classes(_for_grouping(case)).of, dict[str, VirtualMachine]()
-    return {vm.id: first.setdefault(class_of[vm.id], vm) for vm in vms}
+def vm_classes(case: Case) -> Grouping:
+    """Group the VMs that fail over alike, apart from the order of their preferred owners."""
+    return _vm_classes(_for_grouping(case))
 
 
 def host_classes(case: Case) -> Grouping:
@@ -29,17 +27,6 @@ def with_luns_of_class(case: Case, vm: VirtualMachine) -> VirtualMachine:
     """Return the VM with the LUNs that represent its storage class, so that the class shares their failover options."""
     luns = case.design.vm(storage_classes(case).of[vm.id]).luns
     return vm if luns == vm.luns else vm.model_copy(update={"luns": luns})
-
-
-def timing_key(case: Case, quorum: Quorum, vm: VirtualMachine) -> Hashable:
-    """Return a key that is equal for VMs that take equally long to start in the same way.
-
-    The owner lists do not count, unless the VM's node survives: then its group first tries a neighbour.
-    """
-    home, group = case.before.node_of(vm.id), case.design.group_of(vm.id)
-    if group is None or case.copied or not vm.is_vm or vm.id in case.before.idle or quorum.lives(home):
-        return vm.id
-    return vm.make, group.behaviour, storage_classes(case).of[vm.id], home
 
 
 def pair_classes(case: Case) -> Grouping:
@@ -93,7 +80,7 @@ def _host_classes(case: Case) -> Grouping:
 def _vm_classes(case: Case) -> Grouping:
     """A crashed guest, another kind of role, and any VM beside a resync or a faulty resource are like no other."""
     design, before = case.design, case.before
-    class_of, storage_of = design.classes.vms.of, _storage_classes(case).of
+    class_of, storage_of = design.classes.vm_kinds.of, _storage_classes(case).of
 
     def key(vm: VirtualMachine) -> Hashable:
         if case.copied or case.down.resources or vm.id in case.down.vms or not vm.is_vm:

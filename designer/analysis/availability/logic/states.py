@@ -11,10 +11,10 @@ from designer.model.design import Design
 from designer.model.policy import QuorumMode
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, down_by
-from designer.resilience.cluster.outcome import Outcome, VmVerdict
+from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.cluster.votes import initial_votes, uses_dynamic_votes, witness_vote_configured
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_vms
 
 
 class Level(IntEnum):
@@ -32,7 +32,7 @@ class Level(IntEnum):
     OFF = 5
 
 
-_LEVELS = {
+_LEVELS = dict.fromkeys(Outcome, Level.MANUAL) | {
     Outcome.N: Level.RUNS,
     Outcome.L: Level.LOCAL,
     Outcome.X: Level.AWAY,
@@ -40,7 +40,7 @@ _LEVELS = {
     Outcome.T_SPLIT: Level.AWAY,
     Outcome.O: Level.OUT,
 }
-
+_LEVELS_IF_OFF = _LEVELS | dict.fromkeys(AUTOMATIC, Level.OFF)
 
 STOPPED = frozenset({Level.MANUAL, Level.OUT})
 """Levels at which a VM needs a repair or manual intervention, regardless of memory."""
@@ -60,8 +60,7 @@ def instants_of(design: Design, losses: Iterable[Loss]) -> tuple[Instant, ...]:
 
 
 def level_of(vm: VmVerdict) -> Level:
-    level = _LEVELS.get(vm.outcome, Level.MANUAL)
-    return Level.OFF if level in {Level.LOCAL, Level.AWAY} and not vm.started else level
+    return (_LEVELS if vm.started else _LEVELS_IF_OFF)[vm.outcome]
 
 
 class StateEvaluator:
@@ -82,29 +81,28 @@ class StateEvaluator:
         """Evaluate concurrent losses; a race for the witness goes to the default side."""
         return evaluate(self.design, instants_of(self.design, losses), self._start)
 
-    def outcomes(self, losses: Iterable[Loss]) -> Verdict:
-        """:meth:`verdict` for callers that read only the VMs' outcomes and recovery times.
-
-        Failed replication links that affect no VM are evaluated once.
-        """
-        instants = instants_of(self.design, losses)
-        if len(instants) > 1:
-            if instants[0] not in self._after_links:
-                self._after_links[instants[0]] = evaluate(self.design, instants[:1], self._start)
-            first = self._after_links[instants[0]]
-            if first.outcome is Outcome.N:
-                return evaluate(self.design, instants[1:], first.after)
-        return evaluate(self.design, instants, self._start)
+    def outcomes(self, losses: Iterable[Loss]) -> tuple[VmVerdict, ...]:
+        """Return only the VMs' part of :meth:`verdict`. Failed replication links are evaluated once."""
+        *earlier, last = instants_of(self.design, losses)
+        if not earlier:
+            return evaluate_vms(self.design, self._start, last)
+        if earlier[0] not in self._after_links:
+            self._after_links[earlier[0]] = evaluate(self.design, earlier, self._start)
+        first = self._after_links[earlier[0]]
+        return evaluate_vms(self.design, first.after, last, () if first.outcome is Outcome.N else first.vms)
 
     def levels(self, verdict: Verdict) -> dict[str, Level]:
         """Return the level of every included VM, in design order."""
-        return {vm.vm: level_of(vm) for vm in verdict.vms if vm.vm in self._counted}
+        return self.levels_of(verdict.vms)
+
+    def levels_of(self, vms: Iterable[VmVerdict]) -> dict[str, Level]:
+        return {vm.vm: level_of(vm) for vm in vms if vm.vm in self._counted}
 
     def is_stopped(self, losses: Iterable[Loss]) -> bool:
         """Whether the top event holds: some VM needs a repair or manual intervention."""
         standing = tuple(losses)
         if standing not in self._stops:
-            self._stops[standing] = not STOPPED.isdisjoint(self.levels(self.outcomes(standing)).values())
+            self._stops[standing] = not STOPPED.isdisjoint(self.levels_of(self.outcomes(standing)).values())
         return self._stops[standing]
 
 

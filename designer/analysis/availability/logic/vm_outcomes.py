@@ -311,7 +311,7 @@ class ReplicationCase:
         """
         judge, alike = self.shared.judge, dict[tuple[Level, ...], int]()
         for cell in self._cells or ():
-            found = tuple(judge.levels(judge.outcomes(self._losses_in(cell))).values())
+            found = tuple(judge.levels_of(judge.outcomes(self._losses_in(cell))).values())
             alike[found] = self.diagram.either(cell, alike.get(found, FALSE))
         return alike
 
