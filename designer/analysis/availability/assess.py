@@ -129,6 +129,12 @@ class Study:
             return self
         return Study(self._design, self.reliability, self.assumptions, tries=self.tries, abridged=False)
 
+    def for_trials(self) -> "Study":
+        """Return a study for what-if runs: this one, unless it lacks a component for a common cause."""
+        if wire(self._design, self.reliability, self.assumptions, tries=True) == self.wiring:
+            return self
+        return Study(self._design, self.reliability, self.assumptions, tries=True)
+
     def _holds_for(self, structure: Structure, rates: list[Rates]) -> bool:
         """Whether the states that the structure ignores are negligible at these rates."""
         fewest = structure.fewest_ignored
@@ -180,7 +186,7 @@ class Study:
         figures = self.figures(changed)
         rates = self._rates(changed)
         exact, birnbaum = self._exact(rates) if with_exact else (0.0, {})
-        minutes, shares = self._yearly(rates, assumed or self.assumptions)
+        minutes, shares = self._yearly(rates, assumed or self.assumptions, quick=self.tries)
         per_hour = {part: 1.0 / (mttf + mttr) for part, (mttf, mttr) in figures.items()}
         added: dict[str, float] = {}
         for share, rate in zip(shares, rates, strict=True):
@@ -195,7 +201,7 @@ class Study:
 
     def minutes(self, changed: Figures | None = None, assumed: Assumptions | None = None) -> Minutes:
         """Compute only the annual downtime. Vectorised: equal-length arrays as inputs give arrays as results."""
-        return self._yearly(self._rates(changed), assumed or self.assumptions)[0]
+        return self._yearly(self._rates(changed), assumed or self.assumptions, quick=True)[0]
 
     # --- Exact unavailability -----------------------------------------------------------------------------------------
 
@@ -240,15 +246,13 @@ class Study:
             return self.structure
         return derive_structure(design, self.wiring, abridged=self._abridged)
 
-    def _yearly(self, rates: list[Rates], assumed: Assumptions) -> tuple[Minutes, list[float]]:
+    def _yearly(self, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> tuple[Minutes, list[float]]:
         """Return the annual downtime and each variable's contribution to it, excluding patching."""
         if not self.lived.judge.vms:
             return (ALL_YEAR if self.nothing_runs else Minutes()), [0.0] * len(rates)
         if not self._holds_for(self.lived, rates):
-            return self.unabridged._yearly(rates, assumed)  # noqa: SLF001 - of this class
-        # What-if studies use numpy even for scalar inputs.
-        is_quick = self.tries and all(isinstance(rate.down, float) for rate in rates)
-        whole, shares = self._outages(rates).minutes(rates, assumed, quick=is_quick)
+            return self.unabridged._yearly(rates, assumed, quick=quick)  # noqa: SLF001 - of this class
+        whole, shares = self._outages(rates).minutes(rates, assumed, quick=quick)
         return replace(whole, planned=self._patching.minutes(rates, assumed)), shares
 
     @property

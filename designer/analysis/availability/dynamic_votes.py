@@ -23,7 +23,7 @@ from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, down_by
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import count_votes, initial_votes, settled_votes
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.verdict import evaluate, evaluate_vms
 
 MOST_DOWN = 2
 _MOST_VARIABLES = 48
@@ -133,7 +133,7 @@ class _Transitions:
         self._losses = cache(lambda struck: study.structure.losses(struck.__contains__))
         self.moves_from = cache(lambda state: tuple(self._moves_of(state)))
         self._settled = cache(self._votes_after)
-        self._conditions: dict[tuple[int, tuple[Instant, ...]], Condition] = {}
+        self._conditions: dict[tuple[int, _Voting, tuple[Instant, ...]], Condition] = {}
         self._verdicts = cache(self._verdict_of)
 
     def _moves_of(self, state: _ClusterState) -> Iterator[tuple[_ClusterState, float]]:
@@ -170,23 +170,24 @@ class _Transitions:
         key: object = (votes, losses)
         if self._skeleton is not design:
             sample = self._evaluate(self._skeleton, votes, losses)
-            is_calm = all(vm.outcome in _UNMOVED for vm in sample.vms)
-            living = () if is_calm else map(design.node, sample.quorum.living)
+            is_calm = all(vm.outcome in _UNMOVED for vm in sample)
+            living = () if is_calm else count_votes(design, self._votes[votes], down_by(design, losses)).living
             key = (
-                tuple((vm.outcome, vm.rto_us) for vm in sample.vms),
-                tuple(sorted((node.site, node.available_mib) for node in living)),
+                tuple((vm.outcome, vm.rto_us) for vm in sample),
+                tuple(sorted((node.site, node.available_mib) for node in map(design.node, living))),
             )
         if key not in self._alike:
-            verdict = self._evaluate(design, votes, losses)
-            self._alike[key] = _Outcomes(verdict.vms, not STOPPED.isdisjoint(self.judge.levels(verdict).values()))
+            vms = self._evaluate(design, votes, losses)
+            self._alike[key] = _Outcomes(vms, not STOPPED.isdisjoint(self.judge.levels_of(vms).values()))
         return self._alike[key]
 
-    def _evaluate(self, design: Design, votes: _Voting, losses: tuple[Loss, ...]) -> Verdict:
+    def _evaluate(self, design: Design, votes: _Voting, losses: tuple[Loss, ...]) -> tuple[VmVerdict, ...]:
         *earlier, last = instants_of(design, losses)
-        key = (len(design.vms), tuple(earlier))
+        key = (len(design.vms), votes, tuple(earlier))
         if key not in self._conditions:
-            self._conditions[key] = evaluate(design, earlier).after if earlier else at_start(design)
-        return evaluate(design, (last,), replace(self._conditions[key], votes=self._votes[votes]))
+            before = evaluate(design, earlier).after if earlier else at_start(design)
+            self._conditions[key] = replace(before, votes=self._votes[votes])
+        return evaluate_vms(design, self._conditions[key], last)
 
 
 class _RecoveryPhases:

@@ -174,7 +174,7 @@ class Outages:
         return VectorPasses(self.below)
 
     def minutes(self, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> tuple[Minutes, list[float]]:
-        """Return the annual downtime and each variable's contribution. ``quick`` uses numpy, for scalar rates."""
+        """Return the annual downtime and each variable's contribution. ``quick`` uses numpy."""
         down = [rate.down for rate in rates]
         count = len(self.lived.judge.vms)
         below = self._wide_below.values(down) if quick else self.below.values(down, (0.0, 1.0))
@@ -431,8 +431,8 @@ def _is_same(value: "float | NDArray[np.float64]", other: "float | NDArray[np.fl
 
 
 def _as_type_of(below: "Below", reach: list[float]) -> "Below":
-    """Convert ``reach`` to the container type of ``below``."""
-    if isinstance(below, list):
+    """Convert ``reach`` to an array if ``below`` is an array of scalars."""
+    if isinstance(below, list) or below.ndim > 1:
         return reach
     import numpy as np  # noqa: PLC0415 - already loaded
 

@@ -23,7 +23,7 @@ from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.votes import settled_votes
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_vms
 from designer.resilience.failover.options import is_started_by_hand
 from designer.topology.down import Down
 
@@ -150,10 +150,16 @@ class Patching:
             if not losses:
                 continue
             if losses not in known:
-                known[losses] = self._stops(evaluate(self._design, instants_of(self._design, losses), condition).vms)
+                known[losses] = self._stops(self._outcomes(losses, condition))
             if known[losses].lasting or known[losses].waits:
                 found.append((at, known[losses]))
         return tuple(found)
+
+    def _outcomes(self, losses: tuple[Loss, ...], condition: Condition) -> tuple[VmVerdict, ...]:
+        *earlier, last = instants = instants_of(self._design, losses)
+        return (
+            evaluate(self._design, instants, condition).vms if earlier else evaluate_vms(self._design, condition, last)
+        )
 
     def _candidate_variables(self, node_id: str) -> Iterator[int]:
         """Yield the variables that stop some VM when they fail together with the node; no other can after a drain."""

@@ -81,11 +81,11 @@ def _gate(gate: Gate, down: Mapping[str, float]) -> tuple[float, list[tuple[str,
 class Passes:
     """Topological order of BDD nodes for bottom-up and top-down passes.
 
-    Results are lists, terminals first; :meth:`place` gives a node's index.
+    The nodes of the last variable come first. Results are lists, terminals first; :meth:`place` gives a node's index.
     """
 
     def __init__(self, diagram: Bdd, roots: Iterable[int]) -> None:
-        nodes = diagram.reached(roots)
+        nodes = sorted(diagram.reached(roots), key=diagram.variable.__getitem__, reverse=True)
         self._places = places = {node: at for at, node in enumerate((*range(TERMINALS), *nodes))}
         variable, low, high = diagram.variable, diagram.low, diagram.high
         self.rows = tuple([(variable[node], places[low[node]], places[high[node]]) for node in nodes])
@@ -133,21 +133,18 @@ class Passes:
 
 
 class VectorPasses:
-    """Vectorised :meth:`Passes.values`: all nodes of a variable in one numpy step.
+    """Vectorised :meth:`Passes.values`, with identical results: all nodes of a variable in one numpy step.
 
-    The summation order is the same, so results are identical. Scalar probabilities only.
+    Results have a row per node and, if the probabilities are arrays of samples, a column per sample.
     """
 
     def __init__(self, passes: Passes) -> None:
         import numpy as np  # noqa: PLC0415 - numpy is slow to import and only what-if runs need it
 
         rows = np.array(passes.rows, dtype=np.int64).reshape(-1, 3)
-        # Nodes of one variable are independent of each other, and children have later variables.
-        order = np.argsort(-rows[:, 0], kind="stable")
-        self._place = np.arange(TERMINALS + len(rows))
-        self._place[TERMINALS + order] = TERMINALS + np.arange(len(rows))
-        variables, lows, highs = rows[order, 0], self._place[rows[order, 1]], self._place[rows[order, 2]]
+        variables, lows, highs = rows.T.copy()
         ends = [*(np.flatnonzero(np.diff(variables)) + 1).tolist(), len(rows)] if len(rows) else []
+        self._size = TERMINALS + len(rows)
         self._blocks = tuple(
             (int(variables[begin]), begin + TERMINALS, end + TERMINALS, lows[begin:end], highs[begin:end])
             for begin, end in pairwise([0, *ends])
@@ -157,12 +154,12 @@ class VectorPasses:
         """Return the probability of every node, indexed by :meth:`Passes.place`."""
         import numpy as np  # noqa: PLC0415 - as above
 
-        found = np.zeros(len(self._place))
+        found = np.zeros((self._size, *max(map(np.shape, down), default=())))
         found[TRUE] = 1.0
         for variable, begin, end, lows, highs in self._blocks:
             struck = down[variable]
-            found[begin:end] = struck * found.take(highs) + (1.0 - struck) * found.take(lows)
-        return found.take(self._place)
+            found[begin:end] = struck * found[highs] + (1.0 - struck) * found[lows]
+        return found
 
 
 @record
