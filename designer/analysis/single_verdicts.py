@@ -1,15 +1,14 @@
-"""The verdicts of single failures, evaluated once for the rules and the assessment."""
+"""The verdicts of single failures, evaluated once for the rules, the assessment and the matrix."""
 
 from collections.abc import Callable, Iterable, Iterator
-from functools import cache
 
 from designer.analysis.design_cache import cached_per_design
 from designer.base.record import record
 from designer.model.design import Design, Element
-from designer.resilience.cluster.condition import at_start
-from designer.resilience.cluster.fault_syntax import Instant, failing
+from designer.resilience.cluster.fault_syntax import failing
+from designer.resilience.evaluation.matrix import Row, matrix
 from designer.resilience.evaluation.single_failures import failing_elements, worse_ending
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.evaluation.verdict import Verdict, first_verdicts
 
 
 @record
@@ -21,11 +20,12 @@ class SingleFailure:
     is_race: bool
 
 
-@cached_per_design
-def verdicts_of(design: Design) -> Callable[[Instant], Verdict]:
-    """Return a function that evaluates a failure of the healthy design, and remembers its verdicts."""
-    start = at_start(design)
-    return cache(lambda instant: evaluate(design, (instant,), start))
+verdicts_of = cached_per_design(first_verdicts)
+
+
+def shared_matrix(design: Design, progress: Callable[[float], None] | None = None) -> tuple[Row, ...]:
+    """Return the failure matrix, with the verdicts that the rules and the assessment have."""
+    return matrix(design, progress, verdicts_of(design))
 
 
 def single_failures(design: Design, elements: Iterable[Element] | None = None) -> Iterator[SingleFailure]:

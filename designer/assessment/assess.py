@@ -7,6 +7,7 @@ from designer.analysis.availability.approximations import Approximation, approxi
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.bom.costs import CostFigure, costs
 from designer.analysis.headroom import Headroom, worst_headroom
+from designer.analysis.single_verdicts import shared_matrix
 from designer.assessment.blackout import Blackout, worst_blackout
 from designer.assessment.demand import Demand, demand_of
 from designer.assessment.downtime import annual_minutes, downtime_of
@@ -19,7 +20,7 @@ from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.resilience.evaluation.matrix import Row, matrix
+from designer.resilience.evaluation.matrix import Row
 
 
 @record
@@ -89,7 +90,7 @@ def with_downtime(begun: Assessment, project: Project, rows: Sequence[Row] | Non
         targets=check_targets(
             design, begun.singles, blackout=begun.blackout, headroom=begun.headroom, downtime=downtime
         ),
-        risks=remaining_risks(design, matrix(design) if rows is None else rows, likelihood),
+        risks=remaining_risks(design, shared_matrix(design) if rows is None else rows, likelihood),
         downtime=downtime,
         approximations=approximations(availability),
     )

@@ -23,7 +23,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, failing, parse_target
-from designer.resilience.cluster.outcome import VmVerdict
+from designer.resilience.cluster.outcome import VmVerdict, grounds_of
 from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.single_failures import left_down, losing_writes, worse_ending
 from designer.resilience.evaluation.verdict import Verdict
@@ -109,7 +109,12 @@ def _harms(verdict: Verdict) -> bool:
 
 def _harm(design: Design, instants: tuple[Instant, ...], effect: Effect) -> _Harm:
     """Attribute the effect to a stale copy, which costs most, or else to the obstacle that most of its VMs meet."""
-    causes = Counter(cause_of(design, effect.verdict, vm) for vm in _harmed(effect))
+    alike: dict[object, list[VmVerdict]] = {}
+    for vm in _harmed(effect):
+        alike.setdefault((grounds_of(vm), design.group_of(vm.vm) is None), []).append(vm)
+    causes = Counter[Cause]()
+    for vms in alike.values():
+        causes[cause_of(design, effect.verdict, vms[0])] += len(vms)
     is_stale = effect.verdict.data_loss is DataLoss.SINCE_SUSPEND
     return _Harm(instants, effect, Cause.STALE_COPY if is_stale else causes.most_common(1)[0][0])
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+from designer.analysis.single_verdicts import shared_matrix
 from designer.assessment.assess import Assessment, assess, assess_without_downtime, with_downtime
 from designer.assessment.downtime import SHIPPED
 from designer.assessment.effects import site_then_node
@@ -20,7 +21,7 @@ from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.project_data.priorities import Priorities
 from designer.model.project_data.reliability import TypedReliability
 from designer.resilience.cluster.fault_syntax import LossKind
-from designer.resilience.evaluation.matrix import Row, events_of, matrix
+from designer.resilience.evaluation.matrix import Row, events_of
 from designer.resilience.evaluation.verdict import Verdict
 
 
@@ -124,7 +125,7 @@ def _columns(
     columns = []
     for place, design in enumerate(designs):
         part = None if progress is None else _ProgressSlice(progress, sum(sizes[:place]), sizes[place], sum(sizes)).tell
-        columns.append(Column(design, matrix(design, part), typed, prices=prices))
+        columns.append(Column(design, shared_matrix(design, part), typed, prices=prices))
     return tuple(columns)
 
 

@@ -1,7 +1,6 @@
 """Component importance measures and minimal cut sets: single points of failure and double failures."""
 
 from collections.abc import Callable
-from functools import cache
 from itertools import islice
 
 from designer.analysis.availability.logic.bdd import TRUE
@@ -10,10 +9,9 @@ from designer.analysis.availability.logic.structure import Structure
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
-from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, describe
 from designer.resilience.cluster.outcome import Outcome
-from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_next
+from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn, first_verdicts
 
 _RankedCutSet = tuple[float, tuple[int, ...]]
 """A cut set after its negated probability, so that the most probable sorts first."""
@@ -112,15 +110,8 @@ def pairs(structure: Structure, down: dict[str, float], most: int, follows: Desi
 
 def _in_turn(design: Design) -> _InTurn:
     """Return an evaluator of two failures in turn, which evaluates each first failure once."""
-    start = at_start(design)
-    alone = cache(lambda first: evaluate(design, (first,), start))
-
-    def both(first: Instant, second: Instant) -> Verdict:
-        if alone(first).branches:
-            return evaluate(design, (first, second), start)
-        return evaluate_next(design, alone(first), second)
-
-    return both
+    verdict_of = first_verdicts(design)
+    return lambda first, second: evaluate_in_turn(design, (first, second), verdict_of)
 
 
 def _by_event(structure: Structure, found: list[_RankedCutSet]) -> list[_RankedCutSet]:

@@ -284,13 +284,20 @@ def idle_vms(design: Design, living: Collection[str], pairs: Iterable[PairCondit
 def is_unprotected(case: Case, after: Condition) -> bool:
     """Whether any volume has lost its protection once the cluster has settled, even if no VM uses it."""
     design = case.design
-    first_of = design.classes.luns.of
-    distinct = {(first_of[pair.lun], pair.state): pair for pair in after.pairs}
-    volumes = ((design.lun(pair.lun), pair) for pair in distinct.values())
+    is_same = after.pairs == case.before.pairs
     return any(
-        kind_of(design, lun).is_unprotected(design, after.down, pair, replicating=case.replicates(lun))
-        for lun, pair in volumes
+        kind_of(design, design.lun(pair.lun)).is_unprotected(
+            design, after.down, pair, replicating=case.replicates(design.lun(pair.lun))
+        )
+        for pair in _distinct_pairs(case.prior if is_same else Case(design, after, after.down))
     )
+
+
+@per_case()
+def _distinct_pairs(case: Case) -> tuple[PairCondition, ...]:
+    """Return one pair for each class of LUN and state."""
+    first_of = case.design.classes.luns.of
+    return tuple({(first_of[pair.lun], pair.state): pair for pair in case.before.pairs}.values())
 
 
 def settle_pair(case: Case, lun: LunPair, pair: PairCondition, *, written: bool) -> PairCondition:

@@ -1,7 +1,9 @@
 """Outcome codes, their ranking, and the verdict for one VM."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import fields
 from enum import StrEnum
+from operator import attrgetter
 
 from designer.base.record import record
 from designer.storage.failover_table import DataLoss
@@ -72,6 +74,10 @@ class VmVerdict:
     def has_no_room(self) -> bool:
         """Whether the VM is off only for lack of memory."""
         return not self.started and self.outcome not in {Outcome.N, Outcome.O}
+
+
+grounds_of = attrgetter(*(field.name for field in fields(VmVerdict) if field.name not in {"vm", "node", "rto_us"}))
+"""Return a key that is equal for verdicts with the same outcome for the same reasons."""
 
 
 def affected(vms: Iterable[VmVerdict]) -> tuple[VmVerdict, ...]:

@@ -7,9 +7,9 @@ from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.products import mediator_of
 from designer.model.site import SiteRole
-from designer.resilience.cluster.condition import Condition, at_start
-from designer.resilience.cluster.fault_syntax import describe, parse_target
-from designer.resilience.evaluation.verdict import Verdict, evaluate
+from designer.resilience.cluster.condition import Condition
+from designer.resilience.cluster.fault_syntax import Instant, describe, parse_target
+from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_in_turn, first_verdicts
 from designer.storage.lookup import kind_of
 
 
@@ -38,14 +38,20 @@ def events_of(design: Design) -> tuple[str, ...]:
     )
 
 
-def matrix(design: Design, progress: Callable[[float], None] | None = None) -> tuple[Row, ...]:
+def matrix(
+    design: Design,
+    progress: Callable[[float], None] | None = None,
+    verdict_of: Callable[[Instant], Verdict] | None = None,
+) -> tuple[Row, ...]:
     """Evaluate the failure matrix of a design.
 
-    ``progress`` receives the fraction of events evaluated, above 0 and up to 1.
+    ``progress`` receives the fraction of events evaluated, above 0 and up to 1. ``verdict_of`` is the design's
+    :func:`first_verdicts`, if the caller has one already.
     """
-    start, events, rows = at_start(design), events_of(design), []
+    verdict_of, events, rows = verdict_of or first_verdicts(design), events_of(design), []
     for number, event in enumerate(events, start=1):
-        rows.append(row(design, event, start))
+        instants = parse_target(event, design)
+        rows.append(Row(event, describe(design, instants), evaluate_in_turn(design, instants, verdict_of)))
         if progress is not None:
             progress(number / len(events))
     return tuple(rows)

@@ -1,14 +1,13 @@
 """The explanation of an outcome: quorum, storage, memory and replication, in that order."""
 
-from dataclasses import fields, replace
-from operator import attrgetter
+from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, seconds_text
 from designer.help.role_texts import counted
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
-from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected
+from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected, grounds_of
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation import outcome_sentences as say
 from designer.resilience.evaluation.name_lists import hosts_text, named
@@ -36,9 +35,6 @@ _BY_OUTCOME_IF_NODES_REPLICATE = _BY_OUTCOME | {
 _BY_COPY = {"D7": say.STALE_COPY, "D12": say.LAGGING_COPY, "D16": say.SUSPENDED}
 """Rows of the storage decision table that require a manual start to protect the data."""
 
-_GROUNDS = attrgetter(*(field.name for field in fields(VmVerdict) if field.name not in {"vm", "node", "rto_us"}))
-"""What the wording reads from a verdict."""
-
 _OPEN_SIDES = frozenset({"D14", "D15"})
 """Rows for an active-active pair that is synchronized, and for its winning side."""
 
@@ -51,7 +47,9 @@ def reason(
     Without ``quorum`` the votes are left out. The text speaks of roles if one that it concerns is not a VM.
     """
     touched = affected(vms)
-    roles = not all(design.vm(vm.vm).is_vm for vm in touched or vms)
+    kind_of_vm = design.classes.vm_kinds.of
+    kinds = {kind_of_vm[vm.vm] for vm in touched or vms}
+    roles = not all(vm.is_vm for vm in design.vms_by_id(kinds))
     carried = _redirected_text(design, [vm for vm in vms if vm.through and vm.outcome is Outcome.N], roles=roles)
     return sentences(
         None if quorum is None else quorum_text(design, quorum),
@@ -94,7 +92,7 @@ def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: boo
     bare = {node.id for node in design.nodes if not node.cluster_enabler_installed}
     for vm in sorted(touched, key=lambda verdict: RANK[verdict.outcome], reverse=True):
         if not vm.has_no_room:
-            grounds = kind_of_vm[vm.vm], vm.node in bare, _GROUNDS(vm)
+            grounds = kind_of_vm[vm.vm], vm.node in bare, grounds_of(vm)
             if grounds not in group_of:
                 group_of[grounds] = groups.setdefault(_wording(design, vm), [])
             group_of[grounds].append(vm)

@@ -1,7 +1,8 @@
 """When the started VMs run: their own time, the copy back to R1, and the wait for other VMs."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Sequence
+from functools import cache, partial
 
 from designer.base.record import evolve
 from designer.resilience.cluster.admission import in_start_order
@@ -10,7 +11,7 @@ from designer.resilience.evaluation.recovery import Recovery
 from designer.resilience.evaluation.restarts import Start
 from designer.resilience.evaluation.vm_verdicts import copy_ready_us
 from designer.resilience.failover.durations import start_queue_us
-from designer.resilience.failover.options import after_forced_quorum
+from designer.resilience.failover.options import needs_check_when_forced
 from designer.resilience.failover.resync_wait import copied_back_us
 
 
@@ -29,19 +30,27 @@ def time_starts(recovery: Recovery, starts: Sequence[Start]) -> None:
         max(start.released_us, copy_ready_us(case, start.option)) + copy_us
         for start, copy_us in zip(starts, copies, strict=True)
     ]
-    on_node, queued = Counter[tuple[int, str]](), Counter[tuple[int, bool]]()
-    last: dict[tuple[int, FailoverKind], int] = {}
-    for start, at_us in zip(starts, begins, strict=True):
-        option = start.option if recovery.quorum.winners else after_forced_quorum(start.option)
-        queue = at_us, option.effort >= FailoverKind.MANUAL_SWAP
-        on_node[at_us, start.option.node] += 1
-        queued[queue] += 1
-        last[at_us, start.option.effort] = queued[queue]
+    on_node = Counter(zip(begins, [start.option.node for start in starts], strict=True))
+    last = _last_in_queues(recovery, starts, begins)
+    queue_us = cache(partial(start_queue_us, case.design))
     for start, at_us, copy_us in zip(starts, begins, copies, strict=True):
         option, own_us = start.option, start.verdict.rto_us or 0
-        queue_us = start_queue_us(case.design, on_node=on_node[at_us, option.node], groups=last[at_us, option.effort])
-        rto_us = own_us + copy_us + queue_us
+        rto_us = own_us + copy_us + queue_us(on_node=on_node[at_us, option.node], groups=last[at_us, option.effort])
         recovery.verdicts[start.vm.id] = evolve(start.verdict, vm=start.vm.id, node=option.node, rto_us=rto_us)
+
+
+def _last_in_queues(
+    recovery: Recovery, starts: Sequence[Start], begins: Sequence[int]
+) -> dict[tuple[int, FailoverKind], int]:
+    """Return the place of the last VM of each failover kind in the storage queue of each instant."""
+    queued, last = defaultdict[tuple[int, bool], int](int), {}
+    has_quorum, manual = bool(recovery.quorum.winners), FailoverKind.MANUAL_SWAP
+    for start, at_us in zip(starts, begins, strict=True):
+        option = start.option
+        queue = at_us, option.effort >= manual or (not has_quorum and needs_check_when_forced(option))
+        queued[queue] += 1
+        last[at_us, option.effort] = queued[queue]
+    return last
 
 
 def _copy_back_us(recovery: Recovery, starts: Sequence[Start]) -> list[int]:

@@ -3,8 +3,9 @@
 The steps are numbered as in docs/model/failures.md. A test checks that the simulation engine agrees with them.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
+from functools import cache
 
 from designer.base.record import evolve, record
 from designer.base.texts import Message, sentences
@@ -90,6 +91,20 @@ def evaluate(design: Design, instants: Sequence[Instant], condition: Condition |
 def evaluate_next(design: Design, earlier: Verdict, instant: Instant) -> Verdict:
     """Continue an evaluation that was no race with one more instant, without repeating it."""
     return _evaluate_from(design, earlier.after, (instant,), earlier.vms)
+
+
+def first_verdicts(design: Design) -> Callable[[Instant], Verdict]:
+    """Return a function that evaluates a failure of the healthy design, and remembers its verdicts."""
+    start = at_start(design)
+    return cache(lambda instant: evaluate(design, (instant,), start))
+
+
+def evaluate_in_turn(design: Design, instants: Sequence[Instant], verdict_of: Callable[[Instant], Verdict]) -> Verdict:
+    """Do what :func:`evaluate` does, and take the first failure from :func:`first_verdicts` unless it is a race."""
+    first, rest = verdict_of(instants[0]), tuple(instants[1:])
+    if not rest:
+        return first
+    return evaluate(design, instants) if first.branches else _evaluate_from(design, first.after, rest, first.vms)
 
 
 def evaluate_vms(

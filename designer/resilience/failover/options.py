@@ -164,12 +164,17 @@ def as_manual(option: Option) -> Option:
     return Option(option.node, effort, option.data_loss, option.decision, option.changes, option.beside, over_limit)
 
 
+def needs_check_when_forced(option: Option) -> bool:
+    """Whether the option is a storage failover without the other array, which forced quorum makes manual."""
+    return option.effort is FailoverKind.TAKE_OVER and option.decision is not None
+
+
 def after_forced_quorum(option: Option) -> Option:
     """Adapt an option to forced quorum: a storage failover without the other array needs a manual check.
 
     A forced minority cannot tell whether the other side has failed or is still writing (split brain).
     """
-    if option.effort is not FailoverKind.TAKE_OVER or option.decision is None:
+    if option.decision is None or not needs_check_when_forced(option):
         return option
     why = msg(
         "Quorum was forced and the other array is unreachable: an administrator must confirm that no host is still "
