@@ -192,7 +192,7 @@ def left_out_text(availability: Availability) -> Message | None:
 def costly_parts(availability: Availability) -> list[PartResult]:
     """Return the components that cause downtime, largest first; ties keep their order."""
     costly = [result for result in availability.solution.parts if result.minutes_per_year > 0.0]
-    return sorted(costly, key=lambda result: -result.minutes_per_year)
+    return sorted(costly, key=lambda result: -float(f"{result.minutes_per_year:.9g}"))  # equal ones in design order
 
 
 def patching_warning(minutes: Minutes) -> Message | None:

@@ -9,10 +9,10 @@ from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.evaluation import restarts, verdict
+from designer.resilience.evaluation import verdict
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant, can_lose_data, evaluate
-from designer.resilience.failover.representatives import representatives
+from designer.resilience.failover.representatives import vm_classes
 from designer.storage.failover_table import DataLoss
 from tests.support.pool_designs import stretch
 
@@ -32,7 +32,6 @@ def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, mo
     shared = [*matrix(design), *(row(design, event) for event in later)]
 
     monkeypatch.setattr(verdict, "case_of_loss", Case)
-    monkeypatch.setattr(restarts, "timing_key", lambda _case, _quorum, vm: vm.id)
     monkeypatch.setattr(Grouping, "by_key", lambda keys: Grouping({member: member for member, _ in keys}))
 
     assert shared == [row(design, event) for event in (*events_of(design), *later)]
@@ -59,20 +58,24 @@ def _case(design, event, before=None):
     return apply_instant(design, before or at_start(design), instant)[0]
 
 
-def test_equal_vms_on_one_node_have_one_representative():
-    design = build(Blueprint(1, 1, WitnessPlace.THIRD, vms=40))
+def test_vms_that_differ_only_in_their_preferred_owners_share_a_class_and_go_their_own_ways():
+    design = build(Blueprint(3, 1, WitnessPlace.THIRD, vms=2))
+    orders = {"vm-01": ("p1", "p2", "p3"), "vm-02": ("p1", "p3", "p2")}
+    design = design.evolve(
+        vms=tuple(vm.evolve(node="p1") for vm in design.vms),
+        groups=tuple(group.evolve(preferred_owners=orders[group.vm]) for group in design.groups),
+    )
 
-    found = representatives(_case(design, "node:p1"), design.vms)
-
-    assert {vm.id for vm in found.values()} == {"vm-01"}
+    assert vm_classes(_case(design, "node:p1")).members == {"vm-01": ("vm-01", "vm-02")}
+    assert [vm.node for vm in row(design, "node:p1").verdict.vms] == ["p2", "p3"]
 
 
 def test_a_vm_whose_pair_is_in_another_state_represents_itself():
     design = build(Blueprint(1, 1, WitnessPlace.THIRD, vms=3))
 
-    found = representatives(_case(design, "pair:lun-02"), design.vms)
+    found = vm_classes(_case(design, "pair:lun-02"))
 
-    assert [vm.id for vm in found.values()] == ["vm-01", "vm-02", "vm-01"]
+    assert list(found.of.values()) == ["vm-01", "vm-02", "vm-01"]
 
 
 @pytest.mark.parametrize("name", ["active-active", "storage-replica", "s2d-campus"])
