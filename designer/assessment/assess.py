@@ -1,7 +1,8 @@
 """All conclusions about one design, computed once (docs/model/assessment.md)."""
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property, partial
 
 from designer.analysis.availability.approximations import Approximation, approximations
 from designer.analysis.availability.outages import Minutes
@@ -17,13 +18,12 @@ from designer.assessment.likelihood import Likelihood
 from designer.assessment.risks import Risk, remaining_risks
 from designer.assessment.settings import ChangedSetting, changed_settings
 from designer.assessment.targets import TargetCheck, check_targets
-from designer.base.record import record
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.resilience.evaluation.matrix import Row
 
 
-@record
+@dataclass(frozen=True)
 class Assessment:
     """``downtime`` is the mean per VM and year. It and ``headroom`` are None where no VM runs.
 
@@ -34,7 +34,6 @@ class Assessment:
     singles: SingleEffects
     site_then_node: Effect | None
     targets: tuple[TargetCheck, ...]
-    risks: tuple[Risk, ...]
     downtime: Minutes | None
     blackout: Blackout
     headroom: Headroom | None
@@ -43,6 +42,12 @@ class Assessment:
     hardware: Hardware
     cost: CostFigure | None
     approximations: tuple[Approximation, ...] = ()
+    find_risks: Callable[[], tuple[Risk, ...]] = field(default=tuple, compare=False, repr=False)
+
+    @cached_property
+    def risks(self) -> tuple[Risk, ...]:
+        """The risks that remain. They are found on first use, because only one variant's are shown."""
+        return self.find_risks()
 
     @property
     def missed_targets(self) -> tuple[TargetCheck, ...]:
@@ -66,7 +71,6 @@ def assess_without_downtime(design: Design, project: Project) -> Assessment:
         singles=singles,
         site_then_node=site_then_node(design),
         targets=check_targets(design, singles, blackout=blackout, headroom=headroom, downtime=None),
-        risks=(),
         downtime=None,
         blackout=blackout,
         headroom=headroom,
@@ -90,7 +94,7 @@ def with_downtime(begun: Assessment, project: Project, rows: Sequence[Row] | Non
         targets=check_targets(
             design, begun.singles, blackout=begun.blackout, headroom=begun.headroom, downtime=downtime
         ),
-        risks=remaining_risks(design, shared_matrix(design) if rows is None else rows, likelihood),
+        find_risks=partial(remaining_risks, design, shared_matrix(design) if rows is None else rows, likelihood),
         downtime=downtime,
         approximations=approximations(availability),
     )

@@ -36,6 +36,8 @@ def overview(
         counting=lambda share: progress((1 + share) / 2),
         early=lambda cards: early(rows_before_downtime(cards)),
     )
+    for column in comparison.columns:
+        _ = column.assessment.risks  # other priorities can rank any variant first, and the window must not wait then
     designs = [column.design for column in comparison.columns]
     return Overview(
         comparison,
