@@ -15,7 +15,7 @@ from designer.resilience.cluster.access import VolumeAccess, has_halted_lun, vm_
 from designer.resilience.cluster.condition import Case, per_case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
-from designer.resilience.failover.representatives import storage_classes, vm_classes
+from designer.resilience.failover.representatives import storage_classes
 from designer.resilience.failover.storage_plan import storage_plan
 from designer.storage.failover_table import DataLoss, RoleAction
 from designer.storage.lookup import kind_of
@@ -101,10 +101,8 @@ def _choices_among(case: Case, vm: VirtualMachine, group: ResourceGroup, node_id
 
 def has_lossy_option(case: Case, node_ids: tuple[str, ...]) -> bool:
     """Whether the storage of any clustered VM would lose data by coming online on one of these nodes."""
-    design = case.design
-    groups = (group for vm_id in vm_classes(case).members if (group := design.group_of(vm_id)) is not None)
-    class_of = storage_classes(case).of
-    distinct = {(class_of[group.vm], _policy_key(group)): group for group in groups}
+    design, class_of = case.design, storage_classes(case).of
+    distinct = {(class_of[group.vm], _policy_key(group)): group for group in design.groups}
     plans = (_option_by_node(case, design.vm(group.vm), group, case.outside(node_ids)) for group in distinct.values())
     return any(option.data_loss is not DataLoss.NONE for by_node in plans for option in by_node.values())
 
