@@ -129,12 +129,6 @@ class Study:
             return self
         return Study(self._design, self.reliability, self.assumptions, tries=self.tries, abridged=False)
 
-    def for_trials(self) -> "Study":
-        """Return a study for what-if runs: this one, unless it lacks a component for a common cause."""
-        if wire(self._design, self.reliability, self.assumptions, tries=True) == self.wiring:
-            return self
-        return Study(self._design, self.reliability, self.assumptions, tries=True)
-
     def _holds_for(self, structure: Structure, rates: list[Rates]) -> bool:
         """Whether the states that the structure ignores are negligible at these rates."""
         fewest = structure.fewest_ignored

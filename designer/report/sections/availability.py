@@ -28,7 +28,7 @@ from designer.analysis.availability.texts import (
     share_text,
 )
 from designer.analysis.availability.uncertainty import Range, uncertainty
-from designer.assessment.downtime import downtime_of
+from designer.assessment.downtime import downtime_of, trial_study
 from designer.assessment.outcome_words import OUTCOME_WORDS
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import percent_text
@@ -199,7 +199,7 @@ def _tornado(evidence: Evidence, found: Availability) -> tuple[Block, ...]:
     """A tornado chart of how annual downtime varies over the range of each input."""
     if len(evidence.chosen.design.nodes) > _MOST_NODES:
         return ()
-    swings = tornado(found.study.for_trials(), found.solution)
+    swings = tornado(trial_study(evidence.chosen.design, evidence.project.reliability), found.solution)
     if not swings:
         return ()
     lettering = Lettering(evidence.ruler, evidence.translator)
