@@ -4,9 +4,12 @@ python packaging/texts.py           update resources/locale/cs/geocluster.po fro
 python packaging/texts.py --check   change nothing; exit 1 when a text is missing, unused or unfinished
 """
 
+import ast
 import io
 import sys
+from collections.abc import Container, Iterator
 from pathlib import Path
+from typing import IO
 
 from babel.messages.catalog import Catalog
 from babel.messages.extract import extract_from_dir
@@ -15,6 +18,8 @@ from babel.messages.pofile import read_po, write_po
 
 ROOT = Path(__file__).resolve().parent.parent
 CATALOGUE = ROOT / "resources" / "locale" / "cs" / "geocluster.po"
+Call = tuple[int, str, tuple[object, ...], list[str]]
+"""Line, function, literal arguments and comments."""
 KEYWORDS = {"msg": (1,), "msg_n": (1, 2), "msg_in": ((1, "c"), 2)}
 PLURALS = "nplurals=3; plural=((n==1) ? 0 : (n>=2 && n<=4) ? 1 : 2);"
 HEADER = f"""# Czech texts of Geocluster Designer. English sentences are the keys; see CONTRIBUTING.md.
@@ -33,9 +38,7 @@ msgstr ""
 def extracted() -> Catalog:
     """Every text of the program, in the order of files and lines, without line numbers: those would churn."""
     catalogue = _empty()
-    found = extract_from_dir(
-        str(ROOT / "designer"), method_map=[("**.py", "python")], keywords=KEYWORDS, options_map={}, comment_tags=()
-    )
+    found = extract_from_dir(ROOT / "designer", method_map=[("**.py", _calls)], keywords=KEYWORDS)
     for filename, _, text, _, context in sorted(found, key=lambda entry: entry[:2]):
         catalogue.add(text, locations=[(f"designer/{filename}", None)], context=context)
     return catalogue
@@ -78,6 +81,18 @@ def unused() -> list[str]:
     """The ids of translations that no text of the program asks for."""
     used = extracted()
     return [str(entry.id) for entry in current() if entry.id and used.get(entry.id, entry.context) is None]
+
+
+def _calls(file: IO[bytes], keywords: Container[str], *_: object, **__: object) -> Iterator[Call]:
+    """An extraction method for Babel. Its own tokenizes in Python, which takes five times as long as ``ast``."""
+    source = file.read()
+    if b"msg" not in source:
+        return
+    calls = (node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Call))
+    for call in sorted(calls, key=lambda call: (call.lineno, call.col_offset)):
+        if isinstance(call.func, ast.Name) and call.func.id in keywords:
+            literals = tuple(argument.value if isinstance(argument, ast.Constant) else None for argument in call.args)
+            yield call.lineno, call.func.id, literals, []
 
 
 def _complete(string: object) -> bool:
