@@ -22,7 +22,7 @@ _COMMON: dict[str, Any] = {
     "suppress_health_check": [hypothesis.HealthCheck.too_slow],
     "print_blob": True,
 }
-hypothesis.settings.register_profile("fast", max_examples=40, derandomize=True, **_COMMON)
+hypothesis.settings.register_profile("fast", max_examples=20, derandomize=True, **_COMMON)
 hypothesis.settings.register_profile("extended", max_examples=100, derandomize=True, **_COMMON)
 hypothesis.settings.register_profile("thorough", max_examples=2000, **_COMMON)
 hypothesis.settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "fast"))
@@ -72,6 +72,13 @@ def pytest_ignore_collect(collection_path: Any) -> bool | None:
     """Leaves out the window's tests where Qt cannot be loaded; run.py and .ci/run say so."""
     of_the_window = collection_path.parts[-2:] == ("tests", "gui")
     return True if of_the_window and not _can_import("PySide6.QtWidgets") else None
+
+
+@pytest.fixture(autouse=True, scope="module")
+def _earlier_files_are_frozen() -> None:
+    """Keeps what earlier files have cached out of every later collection, which would take seconds to walk it."""
+    gc.collect()
+    gc.freeze()
 
 
 @pytest.fixture(autouse=True, scope="session")

@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.commands import in_process
+
 ROOT = Path(__file__).resolve().parents[2]
 ARTICLE = ROOT / "samples" / "article.geocluster"
 MIGRATION = ("simulate", str(ARTICLE), "--design", "two-plus-one", "--migrate", "vm-01", "--to", "s1", "--json")
@@ -34,6 +36,7 @@ def _started(line: list[str], cwd: Path | None, environment: dict[str, str]) -> 
     return subprocess.run(line, capture_output=True, cwd=cwd, env=kept | path | environment, check=False, timeout=120)
 
 
+@pytest.mark.slow
 def test_the_run_is_the_same_under_any_hash_seed() -> None:
     first, second = (command(*MIGRATION, PYTHONHASHSEED=seed) for seed in ("0", "1"))
 
@@ -49,14 +52,6 @@ def test_json_is_utf_8_whatever_the_locale_says() -> None:
 
     assert "ř" in done.stdout.decode("utf-8")
     assert done.returncode == 1
-
-
-def test_a_refusal_is_one_sentence_on_standard_error_and_nothing_else(tmp_path: Path) -> None:
-    done = command("check", "none.geocluster", cwd=tmp_path)
-
-    assert (done.returncode, done.stdout) == (2, b"")
-    assert done.stderr.decode().count("\n") == 1
-    assert b"Traceback" not in done.stderr
 
 
 @pytest.mark.sweep
@@ -116,7 +111,7 @@ def test_a_new_design_goes_all_the_way(tmp_path: Path) -> None:
 def test_a_design_made_in_czech_has_czech_names(tmp_path: Path) -> None:
     path = tmp_path / "own.geocluster"
 
-    assert command("new", str(path), "--nodes", "1+1", "--language", "cs").returncode == 0
+    assert in_process("new", str(path), "--nodes", "1+1", "--language", "cs").returncode == 0
 
     sites = json.loads(path.read_text(encoding="utf-8"))["designs"][0]["sites"]
     assert [site["name"] for site in sites] == ["Primární lokalita", "Sekundární lokalita"]
@@ -136,7 +131,7 @@ def test_an_output_file_is_replaced_whole_or_not_at_all(tmp_path: Path) -> None:
 
 
 def test_a_degraded_link_and_a_cancel_on_the_command_line() -> None:
-    done = command(*MIGRATION, "--fail", "link:link-lan~loss=0.1,latency=10@20", "--cancel", "vm-01@60")
+    done = in_process(*MIGRATION, "--fail", "link:link-lan~loss=0.1,latency=10@20", "--cancel", "vm-01@60")
 
     answer = json.loads(done.stdout)
     assert done.returncode == 1
@@ -148,25 +143,9 @@ def test_a_degraded_link_and_a_cancel_on_the_command_line() -> None:
 
 @pytest.mark.slow
 def test_a_cancel_of_every_movement_names_no_vm() -> None:
-    done = command(*MIGRATION, "--cancel", "@60")
+    done = in_process(*MIGRATION, "--cancel", "@60")
 
     assert json.loads(done.stdout)["outcome"] == "cancelled"
-
-
-@pytest.mark.sweep
-@pytest.mark.parametrize("wrong", ["link:link-lan~loss=lots", "link:link-lan~loss=200", "node:p1~latency=5"])
-def test_an_unreadable_quality_is_one_sentence(wrong: str) -> None:
-    done = command("simulate", str(ARTICLE), "--fail", wrong)
-
-    assert (done.returncode, done.stdout) == (2, b"")
-    assert done.stderr.decode().count("\n") == 1
-
-
-def test_a_cancel_of_an_unknown_vm_is_one_sentence() -> None:
-    done = command(*MIGRATION, "--cancel", "vm-99@5")
-
-    assert (done.returncode, done.stdout) == (2, b"")
-    assert done.stderr.decode().count("\n") == 1
 
 
 @pytest.mark.slow

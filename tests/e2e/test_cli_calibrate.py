@@ -10,6 +10,8 @@ from typing import Any
 
 import pytest
 
+from tests.support.commands import in_process
+
 ROOT = Path(__file__).resolve().parents[2]
 MEASURED = ROOT / "resources" / "catalogue" / "calibration.csv"
 
@@ -96,7 +98,7 @@ def test_the_answer_is_the_same_under_any_hash_seed() -> None:
 
 
 def test_a_readable_table_ends_with_the_figures_of_all() -> None:
-    done = calibrate(MEASURED, "--language", "en")
+    done = in_process("calibrate", MEASURED, "--language", "en")
 
     assert done.returncode == 0
     assert "55 of 56 measurements predicted" in done.stdout.decode()

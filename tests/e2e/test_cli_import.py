@@ -1,4 +1,4 @@
-"""``geocluster import`` as a process: the project it writes can be used at once, and what it refuses leaves nothing."""
+"""``geocluster import``: the project it writes can be used at once, and what it refuses leaves nothing."""
 
 import json
 from pathlib import Path
@@ -8,6 +8,7 @@ import pytest
 
 from designer.persistence.files import load
 from tests.e2e.test_cli import command
+from tests.support.commands import in_process
 from tests.support.workbooks import rvtools, workbook
 
 
@@ -49,8 +50,8 @@ def test_an_import_in_one_language_gives_a_document_in_the_other(
         "en": ("Array P", "Imported from RVTools", "Hosts are assigned to sites by datacenter"),
         "cs": ("Pole P", "Importováno z", "Hostitelé jsou přiřazeni k lokalitám podle datacentra"),
     }
-    command("import", export.name, "-o", "plan.geocluster", "--language", written, cwd=tmp_path)
-    command("report", "plan.geocluster", "-o", "plan.pdf", "--profile", "lld", "--language", printed, cwd=tmp_path)
+    in_process("import", export.name, "-o", "plan.geocluster", "--language", written, cwd=tmp_path)
+    in_process("report", "plan.geocluster", "-o", "plan.pdf", "--profile", "lld", "--language", printed, cwd=tmp_path)
 
     with pypdfium2.PdfDocument(tmp_path / "plan.pdf") as document:
         pages = " ".join(" ".join(page.get_textpage().get_text_range().split()) for page in document)
@@ -76,7 +77,7 @@ def test_what_cannot_be_imported_gets_one_sentence_and_writes_nothing(
 ) -> None:
     (tmp_path / "export.xlsx").write_bytes(data)
 
-    done = command("import", "export.xlsx", "-o", "plan.geocluster", *words, cwd=tmp_path)
+    done = in_process("import", "export.xlsx", "-o", "plan.geocluster", *words, cwd=tmp_path)
 
     assert (done.returncode, done.stdout) == (2, b"")
     assert done.stderr.decode().count("\n") == 1
@@ -86,7 +87,7 @@ def test_what_cannot_be_imported_gets_one_sentence_and_writes_nothing(
 
 
 def test_the_collector_for_hyper_v_comes_with_the_program(tmp_path: Path) -> None:
-    done = command("import", "--collector", "collect.ps1", cwd=tmp_path)
+    done = in_process("import", "--collector", "collect.ps1", cwd=tmp_path)
 
     assert done.returncode == 0, done.stderr
     assert b"Get-VMHost" in (tmp_path / "collect.ps1").read_bytes()
@@ -95,9 +96,9 @@ def test_the_collector_for_hyper_v_comes_with_the_program(tmp_path: Path) -> Non
 @pytest.mark.slow
 def test_an_existing_project_is_replaced_and_kept_as_its_backup(tmp_path: Path, export: Path) -> None:
     before = tmp_path / "plan.geocluster"
-    assert command("new", str(before), "--nodes", "1+1").returncode == 0
+    assert in_process("new", str(before), "--nodes", "1+1").returncode == 0
 
-    assert command("import", str(export), "-o", str(before)).returncode == 0
+    assert in_process("import", str(export), "-o", str(before)).returncode == 0
 
     assert load(before).designs[0].label == "2+2"
     assert load(tmp_path / "plan.geocluster.bak").designs[0].label == "1+1"
@@ -106,10 +107,10 @@ def test_an_existing_project_is_replaced_and_kept_as_its_backup(tmp_path: Path, 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["drawio", "graphml"])
 def test_a_drawing_for_others_comes_back_as_the_design_it_was(tmp_path: Path, kind: str) -> None:
-    assert command("new", "plan.geocluster", "--nodes", "2+1", cwd=tmp_path).returncode == 0
-    assert command("draw", "plan.geocluster", "-o", f"plan.{kind}", cwd=tmp_path).returncode == 0
+    assert in_process("new", "plan.geocluster", "--nodes", "2+1", cwd=tmp_path).returncode == 0
+    assert in_process("draw", "plan.geocluster", "-o", f"plan.{kind}", cwd=tmp_path).returncode == 0
 
-    done = command("import", f"plan.{kind}", "-o", "back.geocluster", cwd=tmp_path)
+    done = in_process("import", f"plan.{kind}", "-o", "back.geocluster", cwd=tmp_path)
 
     assert (done.returncode, done.stderr) == (0, b"")
     assert load(tmp_path / "back.geocluster").designs[0].nodes == load(tmp_path / "plan.geocluster").designs[0].nodes
@@ -120,7 +121,7 @@ def test_flags_correct_the_mapping_and_the_answer_names_what_was_not_read(tmp_pa
     (tmp_path / "list.xlsx").write_bytes(workbook(sheets))
     flags = ("--column", "Gerät=name", "--unit", "memory=GB", "--sheet", "A", "--json")
 
-    answer = json.loads(command("import", "list.xlsx", "-o", "plan.geocluster", *flags, cwd=tmp_path).stdout)
+    answer = json.loads(in_process("import", "list.xlsx", "-o", "plan.geocluster", *flags, cwd=tmp_path).stdout)
 
     assert (answer["unused_columns"], answer["unused_sheets"]) == (["Note"], ["B"])
     (vm,) = load(tmp_path / "plan.geocluster").designs[0].vms

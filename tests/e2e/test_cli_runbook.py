@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.commands import in_process
+
 ROOT = Path(__file__).resolve().parents[2]
 ARTICLE = ROOT / "samples" / "article.geocluster"
 
@@ -34,7 +36,7 @@ def test_the_file_is_the_same_under_any_hash_seed(tmp_path: Path, ending: str) -
 
 
 def test_a_script_says_its_encoding_to_windows_powershell(tmp_path: Path) -> None:
-    runbook(str(ARTICLE), "-o", "a.ps1", "--language", "cs", cwd=tmp_path)
+    in_process("runbook", str(ARTICLE), "-o", "a.ps1", "--language", "cs", cwd=tmp_path)
 
     data = (tmp_path / "a.ps1").read_bytes()
     assert data.startswith(b"\xef\xbb\xbf#Requires -Version 2.0\r\n")

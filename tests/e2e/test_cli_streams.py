@@ -1,11 +1,14 @@
 """Standard streams that are closed, full or left, and outputs that would destroy what is read, as real processes."""
 
 import os
+import shlex
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+
+from tests.support.commands import in_process
 
 ROOT = Path(__file__).resolve().parents[2]
 ARTICLE = (ROOT / "samples" / "article.geocluster").read_bytes()
@@ -116,7 +119,7 @@ def test_the_project_that_is_read_is_not_written_over(folder: Path, make: str, w
     subprocess.run(["sh", "-c", make], cwd=folder, check=True)
     before = names(folder)
 
-    done = shell(folder, words, "")
+    done = in_process(*shlex.split(words), cwd=folder)
 
     assert (done.returncode, done.stdout) == (2, b"")
     assert done.stderr.decode().count("\n") == 1
@@ -128,7 +131,7 @@ def test_the_project_that_is_read_is_not_written_over(folder: Path, make: str, w
 def test_the_backup_of_the_project_that_is_read_is_not_written_over(folder: Path) -> None:
     (folder / "plan.geocluster.bak").write_bytes(b"before")
 
-    done = shell(folder, "simulate plan.geocluster --fail node:p1 --trace plan.geocluster.bak", "")
+    done = in_process(*shlex.split("simulate plan.geocluster --fail node:p1 --trace plan.geocluster.bak"), cwd=folder)
 
     assert done.returncode == 2
     assert (folder / "plan.geocluster.bak").read_bytes() == b"before"
@@ -150,7 +153,7 @@ def test_the_backup_of_the_project_that_is_read_is_not_written_over(folder: Path
     ],
 )
 def test_what_is_wrong_is_named_as_it_was_typed(folder: Path, words: str, named: str) -> None:
-    done = shell(folder, words, "")
+    done = in_process(*shlex.split(words), cwd=folder)
 
     assert (done.returncode, done.stdout) == (2, b"")
     assert done.stderr.decode().count("\n") == 1

@@ -1,22 +1,25 @@
 """Every scenario of every sample, step by step: a change of behaviour shows as a difference to read."""
 
+from functools import cache
+
 import pytest
 
-from designer.assets.loader import sample_bytes, sample_names
+from designer.assets.loader import sample_names
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import run
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 from designer.model.workload import FurtherKind, FurtherResource, ResourceSettings
-from designer.persistence.codec import decode
 from tests.support.scripts import design, fails, moves, repairs, script
+from tests.support.shipped import sample_project
 
 
+@cache
 def shipped() -> dict[str, tuple[Design, Scenario]]:
     """Each sample's scenarios with the design they are made for."""
     found = {}
     for name in sample_names():
-        project = decode(sample_bytes(name), name)
+        project = sample_project(name)
         for scenario in project.scenarios:
             design = project.main_design() if scenario.design is None else project.design(scenario.design)
             assert design is not None

@@ -12,16 +12,19 @@ from pytestqt.qtbot import QtBot
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document import document_page
-from designer.app.modes.document.document_job import DocumentOrder, Generated, generate
+from designer.app.modes.document.document_job import generate
 from designer.app.runtime.background import TaskRunner
 from designer.app.runtime.garbage_collection import Collector
 from designer.app.services.context import AppContext, build_context
 from designer.app.services.preferences import Preferences, Theme
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
+from designer.comparison.summary import if_this_fails
 from designer.model.project import Project
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
 from tests.support.immediate import ImmediateExecutor
+from tests.support.once import once
 
 
 @pytest.fixture(scope="package")
@@ -66,22 +69,15 @@ def _empty_clipboard(qapp) -> Iterator[None]:
     QGuiApplication.clipboard().clear()
 
 
+_generate = once(generate)
+_if_this_fails = once(if_this_fails.if_this_fails)
+
+
 @pytest.fixture(autouse=True)
-def _documents_are_typeset_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Previews of equal projects share one PDF: typesetting takes seconds, and most tests use the same project."""
-    monkeypatch.setattr(document_page, "generate", _generate_once)
-
-
-_documents: list[tuple[Project, DocumentOrder, Generated]] = []
-
-
-def _generate_once(project: Project, order: DocumentOrder) -> Generated:
-    for known_project, known_order, data in _documents:
-        if (known_project, known_order) == (project, order):
-            return data
-    data = generate(project, order)
-    _documents.append((project, order, data))
-    return data
+def _equal_projects_share_results(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Most tests use the same project: its PDF is typeset once, and the guide's failures are evaluated once."""
+    monkeypatch.setattr(document_page, "generate", _generate)
+    monkeypatch.setattr(if_this_fails, "if_this_fails", _if_this_fails)
 
 
 @pytest.fixture
@@ -106,7 +102,7 @@ def context(qapp, preferences: Preferences, tasks: TaskRunner) -> AppContext:
 
 @pytest.fixture
 def project() -> Project:
-    return Project(title="Two and one", designs=(build(Blueprint(2, 1)),))
+    return Project(title="Two and one", designs=(built(Blueprint(2, 1)),))
 
 
 @pytest.fixture

@@ -16,21 +16,20 @@ from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import Mode
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
-from designer.assets.loader import sample_bytes
 from designer.drawing.graphics.geometry import Point
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import RenameElement
 from designer.model.project import Project
-from designer.persistence.codec import decode
 from designer.persistence.files import backup_paths, load, save
 from designer.persistence.journal import read_journal
 from designer.planning.blueprint import Blueprint, build
+from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.mostly_slow
 
 
 def article() -> Project:
-    return decode(sample_bytes("article"), "article")
+    return sample_project("article")
 
 
 LEFT, PLAIN = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
@@ -166,17 +165,16 @@ def test_every_action_of_the_table_does_something(open_window: Show, project: Pr
 @pytest.mark.quick
 @pytest.mark.parametrize("mode", list(Mode))
 def test_each_mode_shows_its_page_and_leaves_the_document_alone(
-    open_window: Show, workspace: Workspace, mode: Mode
+    open_window: Show, workspace: Workspace, project: Project, mode: Mode
 ) -> None:
-    opened = article()
-    window = open_window(opened)
+    window = open_window(project)
 
     window.actions_set.trigger(f"mode.{mode.value}")
 
     assert workspace.controller.mode is mode
     assert window.actions_set.action(f"mode.{mode.value}").isChecked()
     assert window.docks["right"].isVisible() is (mode is Mode.DESIGN)
-    assert workspace.controller.project is opened
+    assert workspace.controller.project is project
 
 
 @pytest.mark.quick

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from designer.assets.loader import sample_bytes, sample_names
+from designer.assets.loader import sample_names
 from designer.drawing.diagram.placement import places_of
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
@@ -17,9 +17,9 @@ from designer.inventory.parsing.contents import Contents
 from designer.inventory.parsing.errors import InventoryUnreadable
 from designer.model.design import Design
 from designer.model.layout import Layout
-from designer.persistence.codec import decode
 from designer.report.diagram.files import DIAGRAM_KINDS, diagram
 from tests.support.builders import full_project, projects
+from tests.support.shipped import sample_project
 
 KINDS = pytest.mark.parametrize("kind", DIAGRAM_KINDS)
 NONSENSE = st.recursive(
@@ -33,7 +33,7 @@ _BEYOND_XML = re.compile("[^\t\n\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 @KINDS
 @pytest.mark.parametrize("name", sample_names())
 def test_the_designs_of_the_samples_come_back(name: str, kind: str) -> None:
-    for design in decode(sample_bytes(name), name).designs:
+    for design in sample_project(name).designs:
         _comes_back(design, kind)
 
 

@@ -2,11 +2,10 @@
 
 import json
 import re
-from io import BytesIO
 from random import Random
 
+import pypdfium2
 import pytest
-from pypdf import PdfReader
 
 from designer.assets.translations import translator
 from designer.base.units import US_PER_S
@@ -130,11 +129,12 @@ def test_the_rto_of_a_site_is_the_same_in_every_output(era, volumes, geocluster)
     criteria = {criterion["id"]: criterion["values"] for criterion in geocluster(design, "compare")["criteria"]}
     simulated = geocluster(design, "simulate", "--fail", "site:site-p")
     runbook = geocluster(design, "runbook", output="runbook.md").decode()
-    pages = PdfReader(BytesIO(geocluster(design, "report", output="report.pdf"))).pages
+    with pypdfium2.PdfDocument(geocluster(design, "report", output="report.pdf")) as document:
+        pages = [page.get_textpage().get_text_range() for page in document]
 
     assert criteria["rto-site-s"][design.id] == rto_s
     assert (simulated["outcome"], simulated["blackout_s"]) == ("recovered", rto_s)
     shown = re.escape(" ".join(translator("en").render(outage_text(round(rto_s * US_PER_S))).split()))
     assert re.search(rf"site failure \(worst case\) \| {shown}", " ".join(runbook.split()))
-    printed = " ".join(" ".join(page.extract_text() for page in pages).split())
+    printed = " ".join(" ".join(pages).split())
     assert re.search(rf"Primary site (?:\S+ ){{1,5}}{shown}", printed)

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from contextlib import suppress
 from enum import Enum
+from itertools import islice
 from random import Random
 
 import pytest
@@ -84,7 +85,12 @@ def check(design: Design, change: object) -> None:
             assert warnings & ABOUT_OUTAGES, (change, element.id)
 
 
-@pytest.mark.sweep
+def test_no_false_all_clear_after_a_sample_of_changes():
+    for change, design in islice(changed_designs(design_on(OFFERED[0], nodes=1)), None, None, 6):
+        check(design, change)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [1, 2])
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_no_false_all_clear_after_one_change(product, nodes):

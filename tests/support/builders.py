@@ -118,11 +118,12 @@ from designer.model.workload import FurtherKind, FurtherResource
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from designer.planning.storage_choice import StorageChoice
+from tests.support.blueprints import built
 
 
 def two_plus_one(**numbers: object) -> Design:
     """The design ``two-plus-one`` with two VMs and a share at a third site, unless told otherwise."""
-    return build(Blueprint(2, 1, **({"witness": WitnessPlace.THIRD, "vms": 2} | numbers)))
+    return built(Blueprint(2, 1, **({"witness": WitnessPlace.THIRD, "vms": 2} | numbers)))
 
 
 def project_of(*designs: Design) -> Project:
@@ -133,7 +134,7 @@ def project_of(*designs: Design) -> Project:
 def _current_designs() -> tuple[Design, ...]:
     """Small designs with a mediator and a mirrored witness disk, with Storage Replica, and with a pool."""
     metro, replica, campus = (
-        build(Blueprint(1, 1, witness, vms=1, era=Era.W2025, storage=StorageChoice(product, volumes=1))).evolve(
+        built(Blueprint(1, 1, witness, vms=1, era=Era.W2025, storage=StorageChoice(product, volumes=1))).evolve(
             id=name.lower(), label=name
         )
         for name, product, witness in (
@@ -204,7 +205,7 @@ def full_project() -> Project:
                 date="2012-02-01",
                 designs=(
                     two_plus_one(witness=WitnessPlace.DISK, vms=1).evolve(id="other", label="B"),
-                    build(Blueprint(1, 1, vms=1)).evolve(id="gone", label="Gone"),
+                    built(Blueprint(1, 1, vms=1)).evolve(id="gone", label="Gone"),
                 ),
             ),
         ),
@@ -447,7 +448,7 @@ LAYOUT_COMMANDS = frozenset(
 """Commands that may change where things stand, and nothing of what they mean."""
 
 
-_IMPORTED = (build(Blueprint(2, 1)), build(Blueprint(1, 2, vms=2)))
+_IMPORTED = (built(Blueprint(2, 1)), built(Blueprint(1, 2, vms=2)))
 _shapes = st.builds(Shape, st.integers(0, 3), st.integers(1, 2), st.sampled_from(WitnessPlace))
 
 

@@ -1,17 +1,20 @@
 """Designs for tests: a sound one to start from, and one-line changes of it."""
 
 from collections.abc import Callable
+from functools import cache
 
 from designer.model.design import Design
 from designer.model.layout import Layout
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 
 Change = Callable[[Design], Design]
 
 
+@cache
 def sound() -> Design:
     """2+2 with a share at a third site, without a layout: no rule calls anything in it an error."""
-    return build(Blueprint(2, 2, WitnessPlace.THIRD, vms=2)).evolve(layout=Layout())
+    return built(Blueprint(2, 2, WitnessPlace.THIRD, vms=2)).evolve(layout=Layout())
 
 
 def changed(design: Design, collection: str, element_id: str, **changes: object) -> Design:

@@ -4,14 +4,15 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import Rdma
 from designer.model.switch import NetworkLayout, Port, Teaming
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import with_network
+from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all
 from tests.support.pool_designs import campus
 
 
 def cabled(layout: NetworkLayout | None = NetworkLayout.CONVERGED, era: Era = Era.W2022) -> Design:
-    return build(Blueprint(2, 2, WitnessPlace.THIRD, vms=2, era=era, network=layout))
+    return built(Blueprint(2, 2, WitnessPlace.THIRD, vms=2, era=era, network=layout))
 
 
 def with_port(design: Design, at: int, node: str = "p2", **changes: object) -> Design:

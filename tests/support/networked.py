@@ -1,6 +1,5 @@
 """Designs with a network layout."""
 
-from designer.assets.loader import sample_bytes
 from designer.editing.commands.connections import Disconnect
 from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.network import SetNetworkLayout
@@ -11,29 +10,30 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
-from designer.persistence.codec import decode
 from designer.planning.advice import advised, usual_choice
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import layout_for
 from designer.planning.storage_change import StorageChoice
+from tests.support.blueprints import built
+from tests.support.shipped import sample_project
 
 
 def networked(product: StorageProduct = ACTIVECLUSTER, layout: NetworkLayout | None = None) -> Design:
     """Return 2+2 as ``new --storage --network`` makes it; by default with the suitable layout."""
     era, storage = product.usual_era, usual_choice(product, 2, 2)
     network = layout or layout_for(product, era)
-    return build(advised(Blueprint(2, 2, WitnessPlace.THIRD, era=era, storage=storage, network=network)))
+    return built(advised(Blueprint(2, 2, WitnessPlace.THIRD, era=era, storage=storage, network=network)))
 
 
 def with_two_vms(product: str, layout: str, era: Era = Era.W2025) -> Design:
     """Return 2+2 with a workload small enough to build against the mocks."""
     storage = StorageChoice(product_named(product), volumes=2)
-    return build(Blueprint(2, 2, WitnessPlace.THIRD, era=era, vms=2, storage=storage, network=NetworkLayout(layout)))
+    return built(Blueprint(2, 2, WitnessPlace.THIRD, era=era, vms=2, storage=storage, network=NetworkLayout(layout)))
 
 
 def sample_on_one_lan(name: str) -> Project:
     """Return a sample without its switches and its second route."""
-    project = decode(sample_bytes(name), name)
+    project = sample_project(name)
     for design in project.designs:
         project = SetNetworkLayout(design.id, None).apply(project)
         project = Disconnect(design.id, ("link-lan-b",)).apply(project)

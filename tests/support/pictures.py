@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from designer.assets.loader import sample_bytes, sample_names
+from designer.assets.loader import sample_names
 from designer.base.texts import ENGLISH
 from designer.drawing.diagram.compose import compose
 from designer.drawing.graphics.geometry import Point, Rect, crosses
@@ -11,8 +11,8 @@ from designer.drawing.graphics.marks import Text, flattened, text_bounds, texts_
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.graphics.scene import Scene, SceneItem
 from designer.model.design import Design
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.shipped import sample_project
 
 RULER = BundledRuler()
 SHAPES = ((1, 1), (2, 2), (2, 1), (3, 2), (8, 8), (4, 1), (1, 5))
@@ -31,9 +31,7 @@ def blueprint_designs() -> dict[str, Design]:
 
 def sample_designs() -> dict[str, Design]:
     """Every design of every shipped sample, by name."""
-    return {
-        f"{name}-{design.id}": design for name in sample_names() for design in decode(sample_bytes(name), name).designs
-    }
+    return {f"{name}-{design.id}": design for name in sample_names() for design in sample_project(name).designs}
 
 
 def drawn(design: Design, **options: object) -> Scene:

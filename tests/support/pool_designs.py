@@ -7,9 +7,10 @@ from designer.model.node import Edition
 from designer.model.pool import PoolPlatform
 from designer.model.products import product_named
 from designer.model.witness import Witness, WitnessKind
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_change import StorageChoice
 from designer.planning.storage_choice import usual_choice
+from tests.support.blueprints import built
 
 AZURE = PoolPlatform.AZURE_LOCAL
 
@@ -17,7 +18,7 @@ AZURE = PoolPlatform.AZURE_LOCAL
 def campus(nodes=2, copies=2, *, secondary=None, witness=WitnessPlace.THIRD, gib=1000, link=None, **pool):
     """Four drives of 1,000 GiB in each node, two volumes of ``gib``, and two VMs in the primary rack."""
     storage = StorageChoice(product_named("s2d-campus"), volumes=2)
-    design = build(Blueprint(nodes, secondary or nodes, era=Era.W2025, witness=witness, vms=2, storage=storage))
+    design = built(Blueprint(nodes, secondary or nodes, era=Era.W2025, witness=witness, vms=2, storage=storage))
     lan = design.network_links[0].evolve(**{"rate_mbit": 100_000, "rtt_us": 1000, **(link or {})})
     return design.evolve(
         nodes=tuple(node.evolve(drives=4, drive_gib=1000) for node in design.nodes),
@@ -30,7 +31,7 @@ def campus(nodes=2, copies=2, *, secondary=None, witness=WitnessPlace.THIRD, gib
 def stretch(nodes=2, *, witness=WitnessPlace.THIRD, vms=2, spread=False, **pool):
     """A pool at each site, with the usual number of copies, and two replicated volumes."""
     storage = replace(usual_choice(product_named("s2d-stretch"), nodes, nodes), volumes=2)
-    design = build(Blueprint(nodes, nodes, era=Era.W2025, witness=witness, vms=vms, storage=storage, spread=spread))
+    design = built(Blueprint(nodes, nodes, era=Era.W2025, witness=witness, vms=vms, storage=storage, spread=spread))
     return design.evolve(pools=tuple(one.evolve(**pool) for one in design.pools))
 
 

@@ -8,13 +8,14 @@ from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
 from designer.planning.advice import witnesses_for
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import MediatorPlace, StorageChoice
+from tests.support.blueprints import built
 
 
 def design_on(product, *, nodes=2, witness=WitnessPlace.THIRD, **options):
     """A Windows Server 2025 design with ``nodes`` at each site; ``options`` are those of the storage."""
-    return build(Blueprint(nodes, nodes, era=Era.W2025, witness=witness, storage=StorageChoice(product, **options)))
+    return built(Blueprint(nodes, nodes, era=Era.W2025, witness=witness, storage=StorageChoice(product, **options)))
 
 
 @st.composite
@@ -30,7 +31,7 @@ def offered_designs(draw: st.DrawFn) -> Design:
     )
     witness = draw(st.sampled_from(witnesses_for(Era.W2025, storage.product)))
     vms, spread = draw(st.integers(1, 4)), draw(st.booleans())
-    return build(Blueprint(nodes, nodes, witness, era=Era.W2025, vms=vms, storage=storage, spread=spread))
+    return built(Blueprint(nodes, nodes, witness, era=Era.W2025, vms=vms, storage=storage, spread=spread))
 
 
 def with_two_kinds(design: Design, technology: ReplicationTechnology) -> Design:

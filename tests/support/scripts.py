@@ -4,12 +4,13 @@ from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.run import run
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 
 
 def design(primary: int = 2, secondary: int = 1, **numbers: object) -> Design:
     """A blueprint's design with two VMs unless told otherwise."""
-    return build(Blueprint(primary, secondary, **{"vms": 2, **numbers}))
+    return built(Blueprint(primary, secondary, **{"vms": 2, **numbers}))
 
 
 def with_share(primary: int = 2, secondary: int = 2, **numbers: object) -> Design:

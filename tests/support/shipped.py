@@ -1,21 +1,44 @@
-"""The samples' designs for tests that are too slow to take every large one."""
+"""The shipped samples and their results, computed once for all tests."""
 
 from functools import cache
 
 from designer.assets.loader import sample_bytes, sample_names
+from designer.base.texts import ENGLISH
+from designer.comparison.compare import Comparison, compare
+from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
+from designer.model.project import Project
 from designer.persistence.codec import decode
+from designer.report.evidence import Evidence, gather
 
 _MANY_VMS = 100
 
 
 @cache
+def sample_project(name: str) -> Project:
+    return decode(sample_bytes(name), name)
+
+
+@cache
+def compared(name: str) -> Comparison:
+    return compare(sample_project(name))
+
+
+@cache
+def gathered(name: str) -> Evidence:
+    return gather(sample_project(name), ENGLISH, BundledRuler())
+
+
 def sample_designs() -> dict[str, Design]:
-    """Return the designs by sample name and id; of the variants with many VMs, only the recommended one."""
-    projects = {name: decode(sample_bytes(name), name) for name in sample_names()}
-    return {
+    """Return the designs by sample name and id; of the variants with many VMs, only the recommended one.
+
+    The smallest come first, because the quick run takes the first case of a sweep.
+    """
+    projects = {name: sample_project(name) for name in sample_names()}
+    designs = {
         f"{name}-{design.id}": design
         for name, project in projects.items()
         for design in project.designs
         if len(design.vms) < _MANY_VMS or design.id == project.recommended
     }
+    return dict(sorted(designs.items(), key=lambda item: len(item[1].vms)))

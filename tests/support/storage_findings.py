@@ -7,14 +7,15 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import LinkProtocol, SanLink
 from designer.model.products import product_named
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_change import MediatorPlace, StorageChoice
+from tests.support.blueprints import built
 from tests.support.designs import changed_all, with_settings
 
 
 def on(product: str, nodes: tuple[int, int] = (2, 2), witness: WitnessPlace = WitnessPlace.CLOUD, **options) -> Design:
     choice = StorageChoice(product_named(product), **({"volumes": 1} | options))
-    return build(Blueprint(*nodes, witness, vms=2, era=Era.W2025, storage=choice))
+    return built(Blueprint(*nodes, witness, vms=2, era=Era.W2025, storage=choice))
 
 
 def preferring(site: str, nodes: tuple[int, int] = (2, 2)) -> Design:

@@ -31,7 +31,8 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.planning.auto_layout import COLUMN_GAP, NODE_WIDTH, SITE_HEAD, SITE_PADDING, arrange
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 
 LEFT = Qt.MouseButton.LeftButton
 ALT, SHIFT, CTRL = (
@@ -99,7 +100,7 @@ class Hand:
 
 @pytest.fixture
 def controller(qapp) -> RecordingController:
-    third = build(Blueprint(2, 1, WitnessPlace.THIRD))
+    third = built(Blueprint(2, 1, WitnessPlace.THIRD))
     return RecordingController(Project(designs=(third,)))
 
 
@@ -808,7 +809,7 @@ def san_of(design: Design) -> str:
 @pytest.fixture
 def crowded(qtbot: QtBot, context: AppContext) -> DesignCanvas:
     """A canvas with so many nodes that a drag is shown by shifting."""
-    design = build(Blueprint(40, 40))
+    design = built(Blueprint(40, 40))
     canvas = DesignCanvas(RecordingController(Project(designs=(design,))), context, ActionSet(context))
     qtbot.addWidget(canvas)
     canvas.resize(1200, 900)
@@ -864,7 +865,7 @@ def test_far_away_a_very_large_picture_is_painted_from_arrays(
     qtbot: QtBot, context: AppContext, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(picture_view, "_OVERVIEW_FROM", 10)
-    canvas = DesignCanvas(RecordingController(Project(designs=(build(Blueprint(2, 1)),))), context, ActionSet(context))
+    canvas = DesignCanvas(RecordingController(Project(designs=(built(Blueprint(2, 1)),))), context, ActionSet(context))
     qtbot.addWidget(canvas)
     canvas.resize(600, 400)
     view = canvas.view

@@ -10,15 +10,14 @@ from designer.analysis.run import analyse
 from designer.app.dialogs.enabler_wizard.wizard import EnablerWizard
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
-from designer.assets.loader import sample_bytes
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.project import Project
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.unconfigured import unconfigured
 from tests.support.builders import project_of
 from tests.support.scripts import changes, moves, ran, running_on
+from tests.support.shipped import sample_project
 
 Show = Callable[[Project], MainWindow]
 LEFT = Qt.MouseButton.LeftButton
@@ -112,7 +111,7 @@ def test_a_cross_site_migration_completes_only_after_the_wizard(open_window: Sho
 def test_the_articles_arrays_stop_discovery_until_the_product_is_switched(
     open_window: Show, workspace: Workspace
 ) -> None:
-    project, controller = decode(sample_bytes("article"), "article"), workspace.controller
+    project, controller = sample_project("article"), workspace.controller
     wizard = opened(open_window(project))
     QTest.keyClick(wizard.page.variant, Qt.Key.Key_End)
     advance(wizard, DISCOVER)
@@ -138,7 +137,7 @@ def test_the_articles_arrays_stop_discovery_until_the_product_is_switched(
 
 
 def test_choices_return_with_their_variant(open_window: Show) -> None:
-    project = decode(sample_bytes("article"), "article")
+    project = sample_project("article")
     wizard = opened(open_window(project))
     page = wizard.page
     QTest.keyClick(page.variant, Qt.Key.Key_End)

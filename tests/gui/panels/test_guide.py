@@ -126,6 +126,7 @@ def draw_storage_first_with_next_steps(mouse: Mouse) -> None:
     mouse.place("node", mouse.in_site(PRIMARY, 0.9, 0.3))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "draw", [draw_from_the_palette, draw_one_site_and_its_vm_first, draw_storage_first_with_next_steps]
 )

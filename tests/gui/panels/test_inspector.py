@@ -22,14 +22,15 @@ from designer.model.node import Edition
 from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.workload import MemoryKind
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 
 DESIGN = "two-plus-one"
 
 
 @pytest.fixture
 def controller(qapp) -> DocumentController:
-    design = build(Blueprint(2, 1, WitnessPlace.THIRD))
+    design = built(Blueprint(2, 1, WitnessPlace.THIRD))
     whole = design.evolve(
         notes=(Note(id="note-1", text="To be asked"),), consistency_groups=(ConsistencyGroup(id="cg-1", name="CG 1"),)
     )
@@ -38,6 +39,7 @@ def controller(qapp) -> DocumentController:
 
 @pytest.fixture
 def inspector(qtbot: QtBot, controller: DocumentController, context: AppContext) -> Inspector:
+    controller.select(("array-p",))  # the cluster's own form takes many times as long to build
     inspector = Inspector(controller, context)
     qtbot.addWidget(inspector)
     inspector.resize(340, 900)
@@ -111,24 +113,22 @@ def test_no_label_or_choice_is_cut_in_the_narrow_panel(controller, preferences, 
 def test_with_nothing_selected_the_settings_of_the_cluster_show(
     inspector: Inspector, controller: DocumentController
 ) -> None:
+    controller.select(())
+
     wanted = [spec.path for section in cluster_sections(controller.design) for spec in section.fields]
 
     assert sorted(row.spec.path for row in inspector.rows) == sorted(wanted)
     assert line(inspector, "timings.vm_boot_ms").text() == "1\u00a0min"
 
 
-@pytest.mark.parametrize(
-    ("typed", "expected"),
-    [("64 GiB", 65_536), ("98304 MiB", 98_304), ("0,5 TiB", 524_288), ("128", 131_072), ("1 024 MiB", 1024)],
-)
-def test_memory_is_typed_with_or_without_a_unit(
-    inspector: Inspector, controller: DocumentController, typed: str, expected: int
-) -> None:
+def test_memory_is_typed_with_or_without_a_unit(inspector: Inspector, controller: DocumentController) -> None:
+    mib = {"64 GiB": 65_536, "98304 MiB": 98_304, "0,5 TiB": 524_288, "128": 131_072, "1 024 MiB": 1024}
     controller.select(("s1",))
 
-    type_into(line(inspector, "memory_mib"), typed)
+    for typed, expected in mib.items():
+        type_into(line(inspector, "memory_mib"), typed)
 
-    assert controller.project.design(DESIGN).node("s1").memory_mib == expected
+        assert controller.project.design(DESIGN).node("s1").memory_mib == expected, typed
 
 
 def test_what_makes_no_sense_is_refused_under_the_field_and_changes_nothing(
@@ -269,7 +269,8 @@ def test_the_origin_says_typed_default_or_computed(inspector: Inspector, control
     assert inspector.row("memory_mib").origin == "entered"
 
 
-def test_no_data_loss_is_shown_in_seconds(inspector: Inspector) -> None:
+def test_no_data_loss_is_shown_in_seconds(inspector: Inspector, controller: DocumentController) -> None:
+    controller.select(())
     type_into(line(inspector, "targets.data_loss_s"), "0")
 
     assert line(inspector, "targets.data_loss_s").text() == "0\u00a0s"
@@ -400,8 +401,11 @@ def test_limits_are_told_in_the_unit_of_the_field(inspector: Inspector, controll
     assert "4\u00a0EiB" in inspector.row("memory_mib").refusal.text()
 
 
-def test_a_section_opened_late_takes_the_keyboard_after_its_own_head(inspector: Inspector) -> None:
+def test_a_section_opened_late_takes_the_keyboard_after_its_own_head(
+    inspector: Inspector, controller: DocumentController
+) -> None:
     """Rows are made when their section is first open; Tab must go on inside it, not behind the last section."""
+    controller.select(())
     heads = [widget for widget in inspector.form.findChildren(QToolButton) if widget.property("kind") == "section"]
     shut = next(head for head in heads if not head.isChecked())
 
@@ -605,5 +609,6 @@ def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot)
     assert inspector.row("memory_mib") is not None
 
 
-def test_a_time_that_nobody_has_typed_is_called_assumed(inspector: Inspector) -> None:
+def test_a_time_that_nobody_has_typed_is_called_assumed(inspector: Inspector, controller: DocumentController) -> None:
+    controller.select(())
     assert inspector.row("timings.vm_boot_ms").origin == "assumed"

@@ -17,7 +17,7 @@ from designer.report.document import report
 from tests.support.designs import changed, changed_all
 from tests.support.scripts import with_share
 
-REPLICA = changed_all(with_share(era=Era.W2022), "luns", technology=ReplicationTechnology.STORAGE_REPLICA)
+REPLICA = changed_all(with_share(1, 1, era=Era.W2022), "luns", technology=ReplicationTechnology.STORAGE_REPLICA)
 REPLICA_WORDS = "as fast as SAN replication"
 
 

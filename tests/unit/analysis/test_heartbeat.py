@@ -2,8 +2,6 @@
 
 import pytest
 
-from designer.analysis.finding import Finding
-from designer.analysis.run import analyse
 from designer.analysis.version_change import in_era
 from designer.model.defaults.heartbeat import is_published_default
 from designer.model.design import Design
@@ -13,6 +11,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.runbook.cmdlets import set_heartbeat
 from designer.runbook.dialect import dialect_of
 from tests.support.designs import changed, with_settings
+from tests.support.findings import found
 
 DEFAULTS = {
     Era.W2008R2: (5, 5),
@@ -32,10 +31,6 @@ def cluster(era: Era, **heartbeat: int) -> Design:
 
 def thresholds(design: Design) -> tuple[int, int]:
     return design.cluster.heartbeat.same_subnet_threshold, design.cluster.heartbeat.cross_subnet_threshold
-
-
-def found(design: Design, rule: str) -> list[Finding]:
-    return [finding for finding in analyse(design) if finding.rule == rule]
 
 
 @pytest.mark.parametrize("era", Era)

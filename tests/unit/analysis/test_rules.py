@@ -25,8 +25,10 @@ from designer.model.node import CpuVendor, Edition, Nic
 from designer.model.policy import EnablerProduct, MigrationTransport, QuorumMode, Validation
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import MemoryKind, ResourceSettings, ServiceRole, StartPriority, VmMemory, WorkloadKind
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all, sound, with_settings
+from tests.support.findings import found
 from tests.support.network_designs import NETWORK_CASES
 from tests.support.pool_designs import POOL_CASES
 from tests.support.roles import with_role
@@ -117,11 +119,11 @@ def reaching_both(guard: EnablerProduct) -> Design:
 
 
 def many_mirrors(model: str) -> Design:
-    return changed_all(build(Blueprint(2, 2, THIRD, vms=129, vm_memory_mib=512)), "arrays", model=model)
+    return changed_all(built(Blueprint(2, 2, THIRD, vms=129, vm_memory_mib=512)), "arrays", model=model)
 
 
 def nodes(primary: int, secondary: int, **changes: object) -> Design:
-    return build(Blueprint(primary, secondary, THIRD, vms=2, **changes))
+    return built(Blueprint(primary, secondary, THIRD, vms=2, **changes))
 
 
 def systems(*eras: Era) -> Design:
@@ -130,7 +132,7 @@ def systems(*eras: Era) -> Design:
 
 
 def witness(place: WitnessPlace, primary: int = 2, secondary: int = 2, **changes: object) -> Design:
-    return build(Blueprint(primary, secondary, place, vms=2, **changes))
+    return built(Blueprint(primary, secondary, place, vms=2, **changes))
 
 
 def disk(**changes: object) -> Design:
@@ -152,7 +154,7 @@ def dynamic(design: Design, **changes: object) -> Design:
 
 def small(secondary_gib: int, vm_mib: int = 8192) -> Design:
     """2+1 whose last node has little memory; 4 VMs of ``vm_mib``."""
-    return build(
+    return built(
         Blueprint(2, 1, vms=4, vm_memory_mib=vm_mib, node_memory_mib=96 * GIB, secondary_memory_mib=secondary_gib * GIB)
     )
 
@@ -177,7 +179,7 @@ def migration_roles(*roles: NetworkRole) -> Design:
 
 def drained(mbit: int) -> Design:
     """Twelve VMs of 64 GiB on one node: 12 × 65,536 MiB × 8 bit at 1 Gbit/s is beyond an hour, at 10 not."""
-    return build(Blueprint(1, 1, THIRD, vms=12, vm_memory_mib=64 * GIB, migration_mbit=mbit))
+    return built(Blueprint(1, 1, THIRD, vms=12, vm_memory_mib=64 * GIB, migration_mbit=mbit))
 
 
 def promised(design: Design, **targets: object) -> Design:
@@ -198,7 +200,7 @@ def replica(
     *, era: Era = Era.W2019, logs: int = 0, edition: Edition = Edition.DATACENTER, size_gib: int = 100
 ) -> Design:
     """One LUN replicated by Storage Replica, and log volumes at as many arrays."""
-    design = build(Blueprint(2, 2, THIRD, vms=1, era=era))
+    design = built(Blueprint(2, 2, THIRD, vms=1, era=era))
     copied = design.luns[0].evolve(
         technology=ReplicationTechnology.STORAGE_REPLICA,
         r1=LunCopy(array="array-p", size_gib=size_gib),
@@ -340,8 +342,8 @@ CASES: dict[str, Case] = {
     ),
     # 2 × 384 VMs is what the two survivors of a lost site may run.
     "CL04": (
-        lambda: build(Blueprint(2, 2, THIRD, vms=769, vm_memory_mib=512)),
-        lambda: build(Blueprint(2, 2, THIRD, vms=768, vm_memory_mib=512)),
+        lambda: built(Blueprint(2, 2, THIRD, vms=769, vm_memory_mib=512)),
+        lambda: built(Blueprint(2, 2, THIRD, vms=768, vm_memory_mib=512)),
     ),
     "CL05": (lambda: nodes(2, 1), lambda: nodes(1, 1)),
     "CL06": (lambda: nodes(1, 1), lambda: nodes(2, 1)),
@@ -509,7 +511,7 @@ def test_rule_speaks_of_the_design_that_breaks_it_only(rule_id):
     broken, neighbour = CASES[rule_id]
 
     assert rule_id in {finding.rule for finding in analyse(broken())}
-    assert rule_id not in {finding.rule for finding in analyse(neighbour())}
+    assert found(neighbour(), rule_id) == []
 
 
 def test_every_rule_has_a_design_that_breaks_it_and_one_that_just_does_not():
@@ -543,10 +545,6 @@ def test_sound_design_has_no_error():
     assert [finding.rule for finding in analyse(sound()) if finding.severity == "error"] == []
 
 
-def found(design: Design, rule_id: str) -> list:
-    return [finding for finding in analyse(design) if finding.rule == rule_id]
-
-
 @pytest.mark.parametrize(
     ("rule_id", "design", "severity"),
     [
@@ -571,8 +569,8 @@ def found(design: Design, rule_id: str) -> list:
         # 238.5 MiB/s on average are 2 × 2,000.7 Mbit/s.
         ("ST16", lambda: written(238.4), "warning"),
         ("ST16", lambda: written(238.5), "error"),
-        ("QU11", lambda: changed_all(build(Blueprint(2, 1)), "nodes", votes=0), "error"),
-        ("QU11", lambda: build(Blueprint(2, 2)), "warning"),
+        ("QU11", lambda: changed_all(built(Blueprint(2, 1)), "nodes", votes=0), "error"),
+        ("QU11", lambda: built(Blueprint(2, 2)), "warning"),
     ],
 )
 def test_rules_of_two_grades_become_errors_at_the_second_limit(rule_id, design, severity):
@@ -641,7 +639,7 @@ def test_rules_of_two_grades_become_errors_at_the_second_limit(rule_id, design, 
         ("ST23", lambda: lun(reaching_both(EnablerProduct.MIRRORVIEW_CE), state=PairState.SPLIT)),
         ("ST24", lambda: changed(sound(), "sites", "site-s", fabrics=1)),
         ("ST24", lambda: changed(sound(), "san_links", "san-s1", paths=1)),
-        ("CL04", lambda: build(Blueprint(8, 8, THIRD, vms=1001, vm_memory_mib=512))),
+        ("CL04", lambda: built(Blueprint(8, 8, THIRD, vms=1001, vm_memory_mib=512))),
         ("CL08", lambda: group(disk_depends_on_enabler=False)),
         ("CL08", lambda: product(EnablerProduct.NONE)),
         (
@@ -885,7 +883,7 @@ def test_pressure_is_demand_over_what_is_assigned():
         (2048, 8192, 6000, 5000),
         (1024, 4096, 1500, 2000),
     )
-    design = build(Blueprint(2, 1, vms=5, node_memory_mib=96 * GIB, secondary_memory_mib=12 * GIB))
+    design = built(Blueprint(2, 1, vms=5, node_memory_mib=96 * GIB, secondary_memory_mib=12 * GIB))
     vms = tuple(
         one.evolve(
             memory=VmMemory(

@@ -6,17 +6,17 @@ from functools import cache
 import pytest
 
 from designer.analysis.sources import SOURCES, cited
-from designer.assets.loader import sample_bytes, sample_names
+from designer.assets.loader import sample_names
 from designer.assets.translations import translator
 from designer.engine.run import run
-from designer.persistence.codec import decode
+from tests.support.shipped import sample_project
 
 
 @cache
 def sources_of_all_shipped_runs() -> frozenset[str]:
     found = set()
     for name in sample_names():
-        project = decode(sample_bytes(name), name)
+        project = sample_project(name)
         for scenario in project.scenarios:
             design = project.main_design() if scenario.design is None else project.design(scenario.design)
             assert design is not None

@@ -9,6 +9,7 @@ from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import WitnessPlace
 from designer.storage.capacity.pool_capacity import pool_capacity
+from tests.support.findings import found
 from tests.support.pool_designs import AZURE, campus, preferring, with_nodes
 
 
@@ -43,7 +44,7 @@ def test_the_smaller_rack_limits_the_capacity():
     ],
 )
 def test_findings(make, rule, severity):
-    assert [finding.severity for finding in analyse(make()) if finding.rule == rule] == [severity]
+    assert [finding.severity for finding in found(make(), rule)] == [severity]
 
 
 @pytest.mark.parametrize(("nodes", "copies"), [(1, 2), (1, 4), (2, 4)])

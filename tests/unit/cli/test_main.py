@@ -415,6 +415,10 @@ BAD: tuple[tuple[tuple[str, ...], str], ...] = (
     (("simulate", "FILE", "--fail", "node:p1@-1"), "seconds"),
     (("simulate", "FILE", "--fail", "node:p1@1e9"), "seconds"),
     (("simulate", "FILE", "--fail", ""), "node:ID"),
+    (("simulate", "FILE", "--fail", "link:link-lan~loss=lots"), "loss"),
+    (("simulate", "FILE", "--fail", "link:link-lan~loss=200"), "loss"),
+    (("simulate", "FILE", "--fail", "node:p1~latency=5"), "link"),
+    (("simulate", "FILE", "--migrate", "vm-01", "--to", "s1", "--cancel", "vm-99@5"), "vm-99"),
     (("simulate", "FILE", "--scenario", "nobody"), "patch-p1"),
     (("simulate", "FILE", "--scenario", "other"), "--design one"),
     (("simulate", "FILE", "--scenario", "patch-p1", "--fail", "node:p1"), "cannot be combined"),
@@ -456,7 +460,7 @@ BAD: tuple[tuple[tuple[str, ...], str], ...] = (
 )
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(("words", "hint"), BAD, ids=[" ".join(words) for words, _ in BAD])
 def test_what_cannot_be_done_gets_one_sentence(
     ask: Ask, small: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, words: tuple[str, ...], hint: str

@@ -6,7 +6,7 @@ from designer.assessment.effects import FailureKind
 from designer.base.texts import ENGLISH
 from designer.comparison.summary.key_rows import Topic, key_rows
 from designer.report.sections.comparison import criterion_cell
-from tests.support.sample_comparisons import compared
+from tests.support.shipped import compared
 
 
 @pytest.mark.parametrize("kind", [FailureKind.NODE, FailureKind.SITE])

@@ -108,7 +108,7 @@ def uneven(seed):
     return design
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_reordering_nodes_and_vms_changes_no_criterion(seed):
     design = uneven(seed)

@@ -16,16 +16,13 @@ from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, sound, with_settings
+from tests.support.findings import found
 from tests.support.pool_designs import campus, stretch
 from tests.unit.analysis.test_rules import CASES, hosts
 
 
 def project(design: Design) -> Project:
     return Project(designs=(design,))
-
-
-def found(design: Design, rule: str) -> list:
-    return [finding for finding in analyse(design) if finding.rule == rule]
 
 
 def fixed(design: Design, rule: str) -> Design:

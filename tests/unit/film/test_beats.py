@@ -4,7 +4,6 @@ from itertools import pairwise
 
 import pytest
 
-from designer.assets.samples import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import ELLIPSIS, BundledRuler
@@ -15,9 +14,9 @@ from designer.film.beat import BeatKind
 from designer.film.film import Film
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-from designer.persistence.codec import decode
+from tests.support.shipped import sample_project
 
-PROJECT = decode(sample_bytes("article"), "article")
+PROJECT = sample_project("article")
 DESIGNS = {design.id: design for design in PROJECT.designs}
 DESIGN = DESIGNS["two-plus-one"]
 

@@ -21,9 +21,9 @@ def _kinds(kind=Project, seen=None):
     return seen.values()
 
 
-@pytest.mark.parametrize("name", sorted({name for kind in _kinds() for name in kind.model_fields}))
-def test_every_field_has_a_name_for_people(name):
-    assert isinstance(field_label(name), Message)
+def test_every_field_has_a_name_for_people():
+    for name in sorted({name for kind in _kinds() for name in kind.model_fields}):
+        assert isinstance(field_label(name), Message), name
 
 
 @pytest.mark.parametrize(

@@ -3,15 +3,14 @@
 import pypdfium2
 import pytest
 
-from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
-from designer.persistence.codec import decode
 from designer.persistence.files import load
 from designer.report.appendices import with_appendices
 from designer.report.content import Column, Facts, Section, Table, numbered
 from designer.report.document import report
 from designer.report.profile import Profile
+from tests.support.shipped import sample_project
 
 NAMES = [f"VM-{number}" for number in range(100)]
 
@@ -64,7 +63,7 @@ def pages_of_lld(project) -> int:
 
 @pytest.mark.slow
 def test_the_lld_of_the_active_active_sample_has_55_pages_at_most() -> None:
-    assert pages_of_lld(decode(sample_bytes("active-active"), "active-active")) <= 55
+    assert pages_of_lld(sample_project("active-active")) <= 55
 
 
 @pytest.mark.slow

@@ -7,7 +7,6 @@ import pytest
 
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
-from designer.assets.loader import sample_bytes
 from designer.base.errors import ReportFailed, UnknownElement
 from designer.base.texts import ENGLISH
 from designer.base.units import US_PER_S, duration_text
@@ -20,7 +19,6 @@ from designer.model.note import Waiver
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails, DocumentStatus, RegisterEntry, RegisterKind
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble, fingerprint
 from designer.report.chapter import Chapter
@@ -46,13 +44,14 @@ from designer.report.sections.migration import MOVEMENT_PHASES, migration_sectio
 from designer.report.sections.summary import summary_section
 from designer.resilience.evaluation.matrix import events_of, matrix
 from tests.support.designs import changed_all, with_settings
+from tests.support.shipped import gathered, sample_project
 
 RULER = BundledRuler()
 
 
 @pytest.fixture(scope="module")
 def evidence() -> Evidence:
-    return gather(decode(sample_bytes("article"), "article"), ENGLISH, RULER)
+    return gathered("article")
 
 
 @pytest.fixture(scope="module")
@@ -341,7 +340,7 @@ def test_a_word_lies_across_the_pages_until_the_document_is_final(status: Docume
 
 def test_a_final_document_admits_the_errors_that_nobody_accepted() -> None:
     """ST01 is an error of the article's design; a draft may have it, what is to be signed must say so."""
-    article = decode(sample_bytes("article"), "article")
+    article = sample_project("article")
     final = article.evolve(document=article.document.evolve(status=DocumentStatus.FINAL))
 
     document = assemble(gather(final, ENGLISH, RULER, design_id="two-plus-one"), Profile.HLD, "")

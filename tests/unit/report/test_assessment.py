@@ -2,13 +2,11 @@
 
 import pytest
 
-from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.policy import Targets
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Block, Bullets, Cell, Table, texts_in, walk
 from designer.report.evidence import Evidence, gather
@@ -17,6 +15,7 @@ from designer.report.sections.planned_tests import planned_tests
 from designer.report.sections.registers import registers_section
 from designer.report.sections.summary import summary_section
 from tests.support.networked import sample_on_one_lan
+from tests.support.shipped import sample_project
 
 
 def plain(text: object) -> str:
@@ -30,10 +29,6 @@ def text_of(block: Block) -> str:
 def rows_of(block: Block, caption: str) -> list[list[str]]:
     (table,) = (found for found in walk((block,)) if isinstance(found, Table) and caption in plain(found.caption))
     return [list(map(plain, row)) for row in table.rows]
-
-
-def sample(name: str) -> Project:
-    return decode(sample_bytes(name), name)
 
 
 def gathered(project: Project) -> Evidence:
@@ -83,7 +78,7 @@ def test_the_summary_names_a_missed_memory_headroom():
 
 
 def test_a_campus_cluster_states_that_it_does_not_survive_the_campus():
-    assert "strikes the whole campus" in text_of(summary_section(gathered(sample("s2d-campus")), ()))
+    assert "strikes the whole campus" in text_of(summary_section(gathered(sample_project("s2d-campus")), ()))
 
 
 @pytest.mark.parametrize(("target_s", "limit"), [(600, "within 10 min"), (None, "within 1.8 min")])

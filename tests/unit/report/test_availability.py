@@ -4,23 +4,22 @@ import pytest
 
 from designer.analysis.availability.assess import assess
 from designer.analysis.availability.texts import minutes_text
-from designer.assets.loader import sample_bytes
 from designer.assets.reliability import reliability
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.reliability import SetPartFigures
 from designer.model.project import Project
 from designer.model.project_data.reliability import PartKind, TypedFigures
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Cell, Figure, Section, Table
 from designer.report.evidence import Evidence, gather
 from designer.report.sections.availability import availability_section
+from tests.support.shipped import gathered
 
 
 @pytest.fixture(scope="module")
 def evidence() -> Evidence:
-    return gather(decode(sample_bytes("quorum"), "quorum"), ENGLISH, BundledRuler())
+    return gathered("quorum")
 
 
 @pytest.fixture(scope="module")

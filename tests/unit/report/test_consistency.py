@@ -15,7 +15,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_change import StorageChoice
 from designer.report.content import Figure, Paragraph, Table
-from designer.report.evidence import Evidence, gather
+from designer.report.evidence import Evidence, gather, study
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.capacity import capacity_section
 from designer.report.sections.inventory.storage import storage_section
@@ -23,6 +23,7 @@ from designer.report.sections.quorum import quorum_section
 from designer.report.sections.requirements import requirements_table
 from designer.runbook.outline import outline
 from tests.support.designs import changed, with_settings
+from tests.support.once import once
 from tests.support.sample_projects import article
 
 
@@ -31,6 +32,7 @@ def active_active() -> Design:
     return build(Blueprint(2, 2, era=Era.W2025, witness=WitnessPlace.THIRD, vms=4, storage=storage))
 
 
+@once
 def evidence_of(design: Design) -> Evidence:
     return gather(Project(title="Review", designs=(design,)), ENGLISH, BundledRuler())
 
@@ -51,7 +53,7 @@ def of_type(kind: type, blocks: Iterable[object]) -> list:
     ],
 )
 def test_only_a_default_is_graded_as_documented_or_measured(part, changes, title, grade):
-    studied = evidence_of(with_settings(active_active(), part, **changes)).chosen
+    studied = study(with_settings(active_active(), part, **changes), (), ENGLISH, BundledRuler())
     (table,) = of_type(Table, assumptions_section(studied).blocks)
 
     assert [row[2] for row in of_type(tuple, table.rows) if str(row[0]).startswith(title)] == [grade]

@@ -6,11 +6,9 @@ import re
 import pypdfium2
 import pytest
 
-from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter, chapters_of
@@ -21,13 +19,14 @@ from designer.report.profile import Profile
 from designer.report.sections.runbook import runbook_section
 from designer.report.typesetting.pdf import pdf
 from designer.runbook.assemble import assemble as assemble_runbook
+from tests.support.shipped import sample_project
 
 RULER = BundledRuler()
 
 
 @pytest.fixture(scope="module")
 def evidence() -> Evidence:
-    return gather(decode(sample_bytes("article"), "article"), ENGLISH, RULER, design_id="two-plus-one")
+    return gather(sample_project("article"), ENGLISH, RULER, design_id="two-plus-one")
 
 
 def titles(document: Document) -> list[str]:

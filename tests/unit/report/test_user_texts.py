@@ -2,14 +2,13 @@
 
 import pytest
 
-from designer.assets.loader import sample_bytes
 from designer.assets.samples import SAMPLES
 from designer.assets.translations import translator
 from designer.comparison.compare import compare
 from designer.model.project import Project
-from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
 from designer.report.user_texts import own_texts
+from tests.support.shipped import sample_project
 
 
 def test_a_variant_s_label_is_asked_for_only_where_it_has_words():
@@ -21,13 +20,13 @@ def test_a_variant_s_label_is_asked_for_only_where_it_has_words():
 
 @pytest.mark.parametrize("name", [sample.name for sample in SAMPLES])
 def test_the_samples_say_everything_in_czech(name):
-    project = decode(sample_bytes(name), name)
+    project = sample_project(name)
 
     assert set(own_texts(project)) <= set(project.document.own_words("cs"))
 
 
 def test_reasons_speak_of_variants_in_the_document_s_language():
-    project = decode(sample_bytes("quorum"), "quorum")
+    project = sample_project("quorum")
     czech = translator("cs").knowing(project.document.own_words("cs"))
 
     reasons = " ".join(czech.render(reason) for reason in compare(project).recommendation.reasons)

@@ -3,21 +3,30 @@
 import re
 from collections import Counter
 from functools import cache
-from pathlib import Path
 
 import pytest
 
 from designer.analysis.caveats import caveats
 from designer.base.texts import ENGLISH, msg, sentences
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.persistence.codec import decode
+from designer.model.products import product_named
+from designer.model.project import Project
 from designer.report.assemble import assemble
 from designer.report.content import Bullets, Column, Paragraph, Section, Storyboard, Table, texts_in, texts_of, walk
 from designer.report.evidence import Evidence, gather
 from designer.report.profile import Profile
 from designer.report.repetition import without_repetition
+from tests.support.product_designs import design_on
+from tests.support.shipped import gathered
 
-SAMPLES = ("article", "active-active", "storage-replica", "s2d-campus")
+SMALL_ACTIVE_ACTIVE = "small active-active"
+SAMPLES = (
+    "article",
+    SMALL_ACTIVE_ACTIVE,
+    "storage-replica",
+    "s2d-campus",
+    pytest.param("active-active", marks=pytest.mark.slow),
+)
 SHOP_TALK = re.compile(
     r"waive|in the project|too many cases|unverified|design check|regenerated|(been|is) entered|prices entered"
     r"|\blink (Replication|LAN|Path)|over Replication\b(?! link)|\(2016 and later\)",
@@ -29,8 +38,9 @@ MOST_REPEATS = 7
 
 @cache
 def evidence(sample: str) -> Evidence:
-    path = Path(__file__).parents[3] / "samples" / f"{sample}.geocluster"
-    return gather(decode(path.read_bytes(), path.name), ENGLISH, BundledRuler())
+    if sample == SMALL_ACTIVE_ACTIVE:
+        return gather(Project(designs=(design_on(product_named("activecluster")),)), ENGLISH, BundledRuler())
+    return gathered(sample)
 
 
 @cache
@@ -66,7 +76,7 @@ def test_every_caveat_stands_once(sample: str):
     ("sample", "foreign"),
     [
         ("article", "Witness arbitration|A race for the witness is assumed"),
-        ("active-active", "Dependency tree"),
+        (SMALL_ACTIVE_ACTIVE, "Dependency tree"),
         ("s2d-campus", "HBA|LUN map"),
     ],
 )
@@ -74,7 +84,7 @@ def test_text_for_other_designs_is_left_out(sample: str, foreign: str):
     assert re.findall(foreign, text(sample)) == []
 
 
-@pytest.mark.parametrize(("sample", "expected"), [("article", True), ("active-active", False)])
+@pytest.mark.parametrize(("sample", "expected"), [("article", True), (SMALL_ACTIVE_ACTIVE, False)])
 def test_only_a_migration_that_moves_storage_gets_a_storyboard(sample: str, expected):
     assert any(isinstance(block, Storyboard) for block in walk(document(sample).blocks)) is expected
 

@@ -1,17 +1,13 @@
 """The document says only what holds for its design, and marks what is assumed."""
 
-from functools import cache
-
 import pytest
 
 from designer.analysis.figures.replication_link import estimated_rate_text
-from designer.assets.loader import sample_bytes
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.defaults.names import at_site_text, mediator_text
-from designer.persistence.codec import decode
 from designer.report.content import Block, Cell, Figure, Table, texts_in, walk
-from designer.report.evidence import Evidence, gather
+from designer.report.evidence import gather
 from designer.report.sections.assumptions import assumptions_section
 from designer.report.sections.availability import availability_section
 from designer.report.sections.capacity import capacity_section
@@ -19,11 +15,7 @@ from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.requirements import requirements_table
 from designer.report.sections.summary import summary_section
 from tests.support.networked import sample_on_one_lan
-
-
-@cache
-def sample(name: str) -> Evidence:
-    return gather(decode(sample_bytes(name), name), ENGLISH, BundledRuler())
+from tests.support.shipped import gathered
 
 
 def plain(text: object) -> str:
@@ -39,11 +31,11 @@ def test_the_split_brain_of_storage_replica_is_admitted_and_marked_as_assumed():
 
     assert "a brief split brain is possible" in text_of(architecture_section(replica.chosen))
     assert "are lost. This is assumed" in text_of(summary_section(replica, ()))
-    assert "split brain" not in text_of(architecture_section(sample("s2d-campus").chosen))
+    assert "split brain" not in text_of(architecture_section(gathered("s2d-campus").chosen))
 
 
 def test_the_summary_names_no_rule_and_words_missed_targets_as_sentences():
-    text = text_of(summary_section(sample("article"), ()))
+    text = text_of(summary_section(gathered("article"), ()))
 
     assert "until the design errors are corrected" in text
     assert "ST01" not in text
@@ -52,7 +44,7 @@ def test_the_summary_names_no_rule_and_words_missed_targets_as_sentences():
 
 @pytest.mark.slow
 def test_an_assumed_limit_is_to_be_confirmed_and_neither_met_nor_missed():
-    pure = sample("active-active")
+    pure = gathered("active-active")
     (row,) = (row for row in requirements_table(pure).rows if "limit of Pure" in plain(row[0]))
 
     assert plain(row[-1]) == "to be confirmed"
@@ -60,7 +52,7 @@ def test_an_assumed_limit_is_to_be_confirmed_and_neither_met_nor_missed():
 
 
 def test_a_campus_has_no_figures_of_sites():
-    campus = sample("s2d-campus")
+    campus = gathered("s2d-campus")
     tables = [block for block in walk((availability_section(campus, with_figures=False),)) if isinstance(block, Table)]
     racks = [row for row in tables[-1].rows if "outage of Rack" in plain(row[0])]
 
@@ -71,7 +63,7 @@ def test_a_campus_has_no_figures_of_sites():
 
 @pytest.mark.slow
 def test_static_memory_has_no_buffer():
-    assert "Dynamic Memory" not in text_of(capacity_section(sample("active-active").chosen))
+    assert "Dynamic Memory" not in text_of(capacity_section(gathered("active-active").chosen))
 
 
 @pytest.mark.parametrize(("mbit", "text"), [(3926, "4 Gbit/s"), (2014, "2.1 Gbit/s"), (41.2, "42 Mbit/s")])
@@ -86,4 +78,4 @@ def test_default_names_read_as_words_inside_a_sentence():
 
 @pytest.mark.slow
 def test_the_summary_leaves_the_diagram_to_the_architecture_chapter():
-    assert not any(isinstance(block, Figure) for block in summary_section(sample("active-active"), ()).blocks)
+    assert not any(isinstance(block, Figure) for block in summary_section(gathered("active-active"), ()).blocks)

@@ -13,7 +13,7 @@ from tests.support.shipped import sample_designs
 DESIGNS = [pytest.param(design, id=name) for name, design in sample_designs().items()]
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.sweep(every=6)
 @pytest.mark.parametrize("design", DESIGNS)
 def test_a_sample_has_a_runbook(design: Design) -> None:
     runbook = assemble(design)

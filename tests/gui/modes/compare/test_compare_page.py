@@ -21,15 +21,16 @@ from designer.editing.commands.comparison import SetWeight
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
 from designer.model.project_data.register import Option
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
 from designer.resilience.evaluation.matrix import events_of, matrix
+from tests.support.blueprints import built
 
 pytestmark = pytest.mark.mostly_slow
 
 
 @pytest.fixture
 def controller(qapp) -> DocumentController:
-    designs = (build(Blueprint(1, 1)), build(Blueprint(2, 2)), build(Blueprint(2, 1)))
+    designs = (built(Blueprint(1, 1)), built(Blueprint(2, 2)), built(Blueprint(2, 1)))
     return DocumentController(Project(designs=designs, recommended="one-plus-one"))
 
 
@@ -140,7 +141,7 @@ def test_a_row_of_the_overview_leads_to_its_details(qtbot, page, controller):
 
 @pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)
 def test_the_card_and_the_cost_tab_open_the_price_table(qtbot, open_window, workspace):
-    window = open_window(Project(designs=(build(Blueprint(2, 1)),)))
+    window = open_window(Project(designs=(built(Blueprint(2, 1)),)))
     workspace.controller.set_mode(Mode.COMPARE)
 
     for button in (window.compare.card.prices, window.compare.cost.enter):
@@ -150,7 +151,7 @@ def test_the_card_and_the_cost_tab_open_the_price_table(qtbot, open_window, work
 
 
 def test_of_five_variants_the_recommended_one_is_among_the_four_shown(page, controller):
-    designs = tuple(build(Blueprint(*nodes, vms=1)) for nodes in ((1, 1), (2, 1), (2, 2), (3, 1), (3, 2)))
+    designs = tuple(built(Blueprint(*nodes, vms=1)) for nodes in ((1, 1), (2, 1), (2, 2), (3, 1), (3, 2)))
     controller.adopt(Project(designs=designs, recommended=designs[4].id), None)
 
     assert page.chosen == tuple(designs[place].id for place in (0, 1, 2, 4))
@@ -161,7 +162,7 @@ def test_while_nothing_is_computed_yet_the_page_says_what_it_is_waiting_for(page
     tasks, held = page._context.tasks, []
     submit = tasks.submit
     monkeypatch.setattr(tasks, "submit", lambda *job, **options: held.append((job, options)))
-    controller.adopt(Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 2)))), None)
+    controller.adopt(Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 2)))), None)
     page.tabs.setCurrentWidget(page.failures)
     assert page.waiting.isVisible()
     assert not page.failures.isVisible()
@@ -378,7 +379,7 @@ def test_pictures_share_one_scale_also_when_one_is_zoomed(qtbot, page):
 
 
 def test_one_variant_alone_has_its_overview(qtbot, controller, context):
-    controller.adopt(Project(designs=(build(Blueprint(2, 1)),)), None)
+    controller.adopt(Project(designs=(built(Blueprint(2, 1)),)), None)
     controller.set_mode(Mode.COMPARE)
     page = ComparePage(controller, context)
     qtbot.addWidget(page)
@@ -481,7 +482,7 @@ def test_the_ways_to_play_stay_readable_beside_a_long_title(qtbot, context):
 
 def test_beside_a_single_variant_the_page_offers_ways_to_another(qtbot, open_window, workspace):
     """A copy stands beside it at once; from numbers or from a sweep of its shapes there is another way to one."""
-    window = open_window(Project(designs=(build(Blueprint(2, 1)),)))
+    window = open_window(Project(designs=(built(Blueprint(2, 1)),)))
     workspace.controller.set_mode(Mode.COMPARE)
     offered = {widget.text(): widget for widget in window.compare.findChildren(QPushButton) if widget.isVisible()}
     assert {"New variant…", "Duplicate variant"} <= offered.keys()

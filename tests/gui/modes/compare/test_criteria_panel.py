@@ -8,9 +8,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.tabs.criteria_panel import CriteriaPanel
 from designer.app.services.context import build_context
 from designer.app.widgets.wrapped_text import fits, wrap_text
-from designer.assets.loader import sample_bytes
-from designer.comparison.compare import compare
-from designer.persistence.codec import decode
+from tests.support.shipped import compared, sample_project
 
 WIDTH_AT_1280 = 490
 
@@ -20,7 +18,7 @@ WIDTH_AT_1280 = 490
 @pytest.mark.parametrize(("language", "words"), [("en", ("needed", "GiB")), ("cs", ("nutných", "GiB"))])
 def test_figures_keep_their_units_in_narrow_columns(qtbot, preferences, tasks, count, language, words) -> None:
     preferences.language = language
-    project = decode(sample_bytes("quorum"), "quorum")
+    project = sample_project("quorum")
     project = project.evolve(designs=project.designs[:count], scenarios=(), recommended=None, kept_baselines=())
     panel = CriteriaPanel(DocumentController(project), build_context(preferences, tasks))
     qtbot.addWidget(panel)
@@ -28,7 +26,7 @@ def test_figures_keep_their_units_in_narrow_columns(qtbot, preferences, tasks, c
     with qtbot.waitExposed(panel):
         panel.show()
 
-    panel.show_comparison(compare(project))
+    panel.show_comparison(compared("quorum"))
 
     table = panel.table
     rows = {row.key: place for place, row in enumerate(table.facts.rows)}
@@ -44,14 +42,14 @@ def test_figures_keep_their_units_in_narrow_columns(qtbot, preferences, tasks, c
 def test_outcomes_keep_their_usual_words_where_only_the_figures_are_narrow(qtbot, preferences, tasks, language) -> None:
     """The failures beside them have room for the usual words: one outcome must not have two names."""
     preferences.language = language
-    project = decode(sample_bytes("article"), "article")
+    project = sample_project("article")
     panel = CriteriaPanel(DocumentController(project), build_context(preferences, tasks))
     qtbot.addWidget(panel)
     panel.resize(WIDTH_AT_1280, 480)
     with qtbot.waitExposed(panel):
         panel.show()
 
-    panel.show_comparison(compare(project))
+    panel.show_comparison(compared("article"))
 
     assert panel.table.painter.has_brief_figures
     assert not panel.table.painter.is_brief

@@ -9,14 +9,15 @@ from designer.editing.commands.properties import SetClusterSetting, SetVote
 from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.undo.macro import MacroCommand
 from designer.model.project import Project
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
 
 NOT_YET = "The recommendation follows when all rows are known."
 
 
 @pytest.fixture
 def controller(qapp) -> DocumentController:
-    return DocumentController(Project(designs=(build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 1, vms=2)))))
+    return DocumentController(Project(designs=(built(Blueprint(1, 1, vms=2)), built(Blueprint(2, 1, vms=2)))))
 
 
 @pytest.fixture
@@ -43,7 +44,7 @@ def test_the_recommendation_of_the_previous_project_is_gone_at_once(page, contro
     assert "2+1" in card_text(page)
     never_finish(context, monkeypatch)
 
-    controller.adopt(Project(designs=(build(Blueprint(2, 2)), build(Blueprint(3, 3)))), None)
+    controller.adopt(Project(designs=(built(Blueprint(2, 2)), built(Blueprint(3, 3)))), None)
 
     assert "+1" not in card_text(page)
     assert page.card.texts() == (NOT_YET,)

@@ -6,9 +6,7 @@ from PySide6.QtCore import Qt
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
 from designer.app.services.context import build_context
 from designer.app.widgets.fact_table import CELL_ROLE
-from designer.assets.loader import sample_bytes
-from designer.comparison.compare import compare
-from designer.persistence.codec import decode
+from tests.support.shipped import compared
 
 pytestmark = pytest.mark.mostly_slow
 
@@ -23,7 +21,7 @@ def panel(request, qtbot, preferences, tasks) -> FailurePanel:
     panel.resize(WIDTH_AT_1280, 480)
     with qtbot.waitExposed(panel):
         panel.show()
-    panel.show_comparison(compare(decode(sample_bytes("quorum"), "quorum")))
+    panel.show_comparison(compared("quorum"))
     yield panel
     panel.hide()
 

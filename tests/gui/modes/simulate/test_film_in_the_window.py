@@ -23,7 +23,8 @@ from designer.engine.kernel.state import VmCondition
 from designer.film.beat import BeatKind
 from designer.model.project import Project
 from designer.model.scenario import Movement, MovementKind, Scenario
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
 from tests.support.immediate import ImmediateExecutor
 
 pytestmark = pytest.mark.qt_log_ignore("does not support")
@@ -34,7 +35,7 @@ LEFT = Qt.MouseButton.LeftButton
 
 @pytest.fixture
 def project() -> Project:
-    return Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1))), scenarios=(OF_ANOTHER_VARIANT, MIGRATION))
+    return Project(designs=(built(Blueprint(2, 1)), built(Blueprint(1, 1))), scenarios=(OF_ANOTHER_VARIANT, MIGRATION))
 
 
 @pytest.fixture
@@ -101,7 +102,7 @@ def test_another_variant_opens_on_its_own_scenario_unless_the_user_chose_one(pag
 
 
 def test_without_a_saved_scenario_a_migration_is_ready(page, controller):
-    controller.adopt(Project(designs=(build(Blueprint(2, 1)),)), None)
+    controller.adopt(Project(designs=(built(Blueprint(2, 1)),)), None)
     controller.set_mode(Mode.SIMULATE)
 
     assert page.request.scenario.movement == Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")

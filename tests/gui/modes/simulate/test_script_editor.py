@@ -11,6 +11,7 @@ from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.event_catalogue import EventCategory, describe_action, injectable_events
 from designer.app.modes.simulate.scenarios.event_chooser import TARGET
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
+from designer.app.modes.simulate.scenarios.script_editor import ScriptEditor
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.run import run
@@ -32,8 +33,14 @@ def composer(page) -> Iterator[ScenarioDialog]:
 
 
 @pytest.fixture
-def script(composer):
-    return composer.script
+def script(qtbot, context, project) -> ScriptEditor:
+    editor = ScriptEditor(context)
+    qtbot.addWidget(editor)
+    editor.set_design(project.designs[0])
+    editor.set_actions(())
+    with qtbot.waitExposed(editor):
+        editor.show()
+    return editor
 
 
 def press(button: QPushButton) -> None:
@@ -184,7 +191,8 @@ def test_the_time_of_a_line_is_changed_in_place_and_delete_removes_it(script):
     assert script.empty.isVisible()
 
 
-def test_enter_on_an_event_adds_it(script):
+def test_enter_on_an_event_adds_it(composer):
+    script = composer.script
     script.chooser.choose("node:p2")
 
     QTest.keyClick(script.chooser.events, Qt.Key.Key_Return)
@@ -192,7 +200,8 @@ def test_enter_on_an_event_adds_it(script):
     assert [action.target for action in script.script()] == ["node:p2"]
 
 
-def test_a_script_is_saved_with_its_hour(page, composer, controller, script):
+def test_a_script_is_saved_with_its_hour(page, composer, controller):
+    script = composer.script
     take(script, "site:site-p")
     take(script, "site:site-p", ActionKind.REPAIR)
     composer.begins.setTime(composer.begins.time().addSecs(3 * 3600))
@@ -222,7 +231,8 @@ def page(qtbot, controller, context) -> SimulatePage:
     made.hide()
 
 
-def test_a_cancelled_movement_leaves_the_vm_where_it_was(page, composer, script):
+def test_a_cancelled_movement_leaves_the_vm_where_it_was(page, composer):
+    script = composer.script
     script.at.setValue(3)
     take(script, "movement", ActionKind.CANCEL)
     composer.during.setCurrentIndex(1)

@@ -10,11 +10,8 @@ from designer.model.link import NetworkRole, Rdma
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout, Port, Teaming
 from tests.support.designs import changed, changed_all
+from tests.support.findings import found
 from tests.support.network_designs import NETWORK_CASES, cabled, network, racks, routes, separate, teamed, with_port
-
-
-def found(design, rule):
-    return [finding for finding in analyse(design) if finding.rule == rule]
 
 
 def fix(design, rule):

@@ -19,14 +19,11 @@ from designer.model.storage.product import Switching
 from designer.planning.blueprint import WitnessPlace
 from designer.storage.capacity.usage import volume_usage
 from tests.support.designs import changed_all
+from tests.support.findings import found
 from tests.support.storage_findings import on, preferring
 
 TODAY = [one.id for one in OFFERED if one.switching is not Switching.ENABLER and not one.licences]
 SRDF_WORDS = re.compile(r"SRDF|\bR[12]\b|swap|Cluster Enabler|fracture|Failed Over")
-
-
-def found(design, rule):
-    return [finding for finding in analyse(design) if finding.rule == rule]
 
 
 @pytest.mark.parametrize("product", [one.id for one in OFFERED])

@@ -9,7 +9,7 @@ from designer.comparison.summary.key_rows import Topic, key_caveats, key_rows
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import matrix, row
 from tests.support.networked import sample_on_one_lan
-from tests.support.sample_comparisons import compared
+from tests.support.shipped import compared
 
 
 def answers(sample: str, topic: Topic) -> list[str]:

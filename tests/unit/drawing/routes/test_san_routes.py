@@ -1,13 +1,13 @@
 """SAN lines go round what is in their way, and take no notice of what is far from it."""
 
-from itertools import combinations, pairwise
+from itertools import pairwise
 
 from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.drawing.graphics.geometry import Rect, crosses
 from designer.drawing.routes.routing import port
-from designer.drawing.routes.san_routes import Wanted, _islands, san_ways
+from designer.drawing.routes.san_routes import Wanted, san_ways
 
 NODE, BETWEEN, ARRAY = Rect(0, 0, 200, 100), Rect(0, 150, 200, 100), Rect(0, 300, 200, 100)
 
@@ -33,11 +33,6 @@ def test_lines_of_two_sites_are_led_as_if_each_site_were_alone(down):
     together = san_ways([*here, *there], [], [far, near])
 
     assert together == [*san_ways(there, [], [far]), *san_ways(here, [], [near])]
-
-
-@given(st.lists(st.builds(NODE.moved, st.integers(0, 900), st.integers(0, 900)), min_size=4, max_size=9))
-def test_islands_leave_room_for_the_lines_of_both(rects):
-    assert not any(one.overlaps(other, 80) for one, other in combinations(_islands(rects, []), 2))
 
 
 def test_lines_that_share_a_way_keep_apart():

@@ -42,13 +42,14 @@ from designer.report.content import (
 from designer.report.document import report
 from designer.report.profile import Profile
 from designer.report.typesetting.pdf import pdf
+from tests.support.shipped import sample_project
 
 CZECH = "Příliš žluťoučký kůň úpěl ďábelské ódy: šest řádků o replikaci v síti."
 
 
 @pytest.fixture(scope="module")
 def article() -> bytes:
-    return report(decode(sample_bytes("article"), "article"), translator=ENGLISH, reproducible=True)
+    return report(sample_project("article"), translator=ENGLISH, reproducible=True)
 
 
 @pytest.fixture(scope="module")
@@ -69,7 +70,8 @@ def text_of(data: bytes) -> str:
 
 @functools.cache
 def page_texts(reader: PdfReader) -> list[str]:
-    return [re.sub(r"[\s\u00a0]+", " ", page.extract_text()) for page in reader.pages]
+    with pypdfium2.PdfDocument(reader.stream.getvalue()) as document:
+        return [re.sub(r"[\s\u00a0]+", " ", page.get_textpage().get_text_range()) for page in document]
 
 
 def bookmarks(outline: list[object], level: int = 0) -> Iterator[tuple[int, Destination]]:

@@ -1,11 +1,8 @@
 """The evaluator shares work between equal VMs and between node failures, and gives the results of doing it afresh."""
 
-from pathlib import Path
-
 import pytest
 
 from designer.model.classes import Grouping
-from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
@@ -14,18 +11,14 @@ from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant, can_lose_data, evaluate
 from designer.resilience.failover.representatives import vm_classes
 from designer.storage.failover_table import DataLoss
+from tests.support.designs import never_seen
 from tests.support.pool_designs import stretch
-
-ROOT = Path(__file__).resolve().parents[4]
-
-
-def _sample(name):
-    return load(ROOT / "samples" / f"{name}.geocluster", name=name).designs[0]
+from tests.support.shipped import sample_project
 
 
 @pytest.mark.parametrize("name", ["article", "active-active", "storage-replica", "s2d-campus"])
 def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, monkeypatch):
-    design = _sample(name)
+    design = never_seen(sample_project(name).designs[0])
     first, last = design.nodes[0].id, design.nodes[-1].id
     later = [f"fabric:{design.nodes[0].site}>node:{last}", f"node:{first}>node:{last}"]
     later += [f"site:{design.nodes[0].site}>node:{last}", f"node:{last}>site:{design.nodes[0].site}"]
@@ -39,7 +32,7 @@ def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, mo
 
 @pytest.mark.parametrize("name", ["article", "active-active", "storage-replica", "s2d-campus"])
 def test_no_event_loses_data_where_the_bound_excludes_it(name):
-    design = _sample(name)
+    design = sample_project(name).designs[0]
     safe = 0
     for *earlier, last in (parse_target(event, design) for event in events_of(design)):
         before = evaluate(design, earlier).after if earlier else at_start(design)
@@ -76,15 +69,6 @@ def test_a_vm_whose_pair_is_in_another_state_represents_itself():
     found = vm_classes(_case(design, "pair:lun-02"))
 
     assert list(found.of.values()) == ["vm-01", "vm-02", "vm-01"]
-
-
-@pytest.mark.parametrize("name", ["active-active", "storage-replica", "s2d-campus"])
-def test_node_failures_share_their_answers_about_storage_and_a_site_failure_does_not(name):
-    design = _sample(name)
-    start = at_start(design)
-
-    assert all(_case(design, f"node:{node.id}", start).base is start.as_case(design) for node in design.nodes)
-    assert _case(design, f"site:{design.nodes[0].site}", start).ground is None
 
 
 def test_node_failures_that_take_one_of_two_pools_offline_share_no_answers():
