@@ -1,5 +1,8 @@
 """The quorum chapter: vote assignment and the surviving partition after each failure."""
 
+from collections import defaultdict
+from collections.abc import Sequence
+
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
@@ -21,12 +24,14 @@ from designer.resilience.cluster.votes import (
 from designer.resilience.evaluation.matrix import Row as FailureRow
 from designer.resilience.evaluation.name_lists import nodes_text
 
+_MOST_FAILURES_APART = 60
+
 
 def quorum_section(studied: AnalysedDesign) -> Section:
     design = studied.design
     blocks: list[Block] = [Paragraph(_intro(design)), *arbitration_paragraphs(design), _votes(design)]
     relevant = [row for row in studied.failures if _affects_quorum(design, row.verdict.quorum)]
-    rows = tuple(_row(design, row) for row in merge_failure_rows(design, relevant))
+    rows = _rows(design, list(merge_failure_rows(design, relevant)))
     if rows:
         blocks.append(
             Table(
@@ -103,10 +108,25 @@ def _affects_quorum(design: Design, quorum: Quorum) -> bool:
     return not whole or not quorum.winners
 
 
-def _row(design: Design, row: FailureRow) -> Row:
+def _rows(design: Design, failures: Sequence[FailureRow]) -> tuple[Row, ...]:
+    """One row per failure; in a long table, failures with equal votes, survivors and outcome share one."""
+    if len(failures) <= _MOST_FAILURES_APART:
+        return tuple((Cell(row.title, capital=True), *_cells(design, row)) for row in failures)
+    alike: defaultdict[tuple[Cell | Text, ...], list[Message]] = defaultdict(list)
+    for row in failures:
+        alike[_cells(design, row)].append(row.title)
+    return tuple((Cell(_title(*titles), capital=True), *cells) for cells, titles in alike.items())
+
+
+def _title(first: Message, *others: Message) -> Message:
+    if not others:
+        return first
+    return msg_n("{first} (and {n} similar case)", "{first} (and {n} similar cases)", len(others), first=first)
+
+
+def _cells(design: Design, row: FailureRow) -> tuple[Cell | Text, ...]:
     quorum = row.verdict.quorum
     return (
-        Cell(row.title, capital=True),
         str(quorum.gathered),
         str(quorum.need),
         _survivors(design, quorum),
