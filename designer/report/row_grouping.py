@@ -59,21 +59,21 @@ def merge_failure_rows(design: Design, rows: Sequence[Row]) -> Iterator[Row]:
     """
     kinds: defaultdict[tuple[str, ...], list[Row]] = defaultdict(list)
     for row in rows:
-        kinds[_failed_sites(design, row)].append(row)
+        kinds[failed_sites(design, row)].append(row)
     merged = {
         kind: alike
         for kind, alike in kinds.items()
         if kind and len(alike) >= _LEAST_ALIKE and len(set(map(_effect, alike))) == 1
     }
     for row in rows:
-        kind = _failed_sites(design, row)
+        kind = failed_sites(design, row)
         if kind not in merged:
             yield row
         elif row is merged[kind][0]:
             yield _merged_row(design, kind, max(merged[kind], key=_outage_us))
 
 
-def _failed_sites(design: Design, row: Row) -> tuple[str, ...]:
+def failed_sites(design: Design, row: Row) -> tuple[str, ...]:
     """Return the sites of the failed nodes; empty unless the event is a simultaneous failure of nodes."""
     parts = row.event.split("+")
     if not all(part.startswith("node:") and ">" not in part for part in parts):

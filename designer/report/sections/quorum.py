@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.row_grouping import merge_failure_rows, merge_identical_rows
+from designer.report.row_grouping import failed_sites, merge_failure_rows, merge_identical_rows
 from designer.report.sections.failures import outcome_cell
 from designer.report.sections.inventory.products import arbitration_paragraphs
 from designer.report.terms import QUORUM_MODE
@@ -109,13 +109,13 @@ def _affects_quorum(design: Design, quorum: Quorum) -> bool:
 
 
 def _rows(design: Design, failures: Sequence[FailureRow]) -> tuple[Row, ...]:
-    """One row per failure; in a long table, failures with equal votes, survivors and outcome share one."""
-    if len(failures) <= _MOST_FAILURES_APART:
-        return tuple((Cell(row.title, capital=True), *_cells(design, row)) for row in failures)
-    alike: defaultdict[tuple[Cell | Text, ...], list[Message]] = defaultdict(list)
+    """One row per failure; in a long table, node failures with equal votes, survivors and outcome share one."""
+    is_long = len(failures) > _MOST_FAILURES_APART
+    alike: defaultdict[tuple[object, tuple[Cell | Text, ...]], list[Message]] = defaultdict(list)
     for row in failures:
-        alike[_cells(design, row)].append(row.title)
-    return tuple((Cell(_title(*titles), capital=True), *cells) for cells, titles in alike.items())
+        kind = (is_long and failed_sites(design, row)) or row.event
+        alike[kind, _cells(design, row)].append(row.title)
+    return tuple((Cell(_title(*titles), capital=True), *cells) for (_, cells), titles in alike.items())
 
 
 def _title(first: Message, *others: Message) -> Message:

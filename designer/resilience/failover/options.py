@@ -302,7 +302,8 @@ def owners_of(design: Design, group: ResourceGroup) -> tuple[str, ...]:
 
 def _owners(design: Design, group: ResourceGroup) -> Iterator[str]:
     """Yield the preferred owners that are possible, then all possible owners."""
-    yield from group.hosts_among(group.preferred_owners)
+    able = group.hosts
+    yield from (owner for owner in group.preferred_owners if able is None or owner in able)
     yield from _possible_owners(design, group)
 
 

@@ -103,3 +103,17 @@ def test_a_write_budget_that_nobody_entered_is_marked_as_assumed(target, words):
     design = with_settings(active_active(), "targets", write_ms=target)
 
     assert words in str(write_budget(design, design.replication_links[0]).reason)
+
+
+def test_a_long_quorum_table_merges_equal_rows_and_counts_every_pair_of_nodes():
+    studied = evidence_of(build(Blueprint(8, 8, era=Era.W2025, witness=WitnessPlace.THIRD, vms=1))).chosen
+
+    rows = of_type(Table, quorum_section(studied).blocks)[-1].rows
+    titles = [str(row[0].text) for row in rows]
+
+    # The VM is on P1, so 1 × 8 pairs stop it and 7 × 8 do not.
+    assert titles[3:6] == [
+        "node P1 and node S1 together (and 7 similar cases)",
+        "node P2 and node S1 together (and 55 similar cases)",
+        "all nodes of Primary site",
+    ]
