@@ -101,7 +101,9 @@ def _dispatch(words: list[str], console: Console) -> int:
     if any(word in {"-h", "--help"} for word in rest):
         console.line(options.format_help().rstrip())
         return DONE
-    gc.enable()
+    if not gc.isenabled():
+        gc.freeze()  # what the imports made stays, so no collection needs to search it
+        gc.enable()
     arguments = options.understood(rest)
     with console.working(_ACTIVITIES[name]) if name in _ACTIVITIES else nullcontext():
         return command.run(arguments, console)

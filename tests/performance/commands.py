@@ -18,23 +18,24 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 REFERENCE = ("-c", "sum(i * i for i in range(10**7))")
 PROGRAM = ("-m", "designer")
-MOST_MIB, MOST_GROWTH = 1024, 12
+MOST_MIB, MOST_GROWTH = (250, 600), 12
 GIVE_UP_AT = 3
 """A command is stopped at this multiple of its aim."""
 REPEAT_BELOW_S = 5
 AIMS = {
-    "check": (2, 5),
-    "failures": (2.5, 12),
-    "compare": (4, 20),
-    "simulate": (3, 15),
-    "availability": (6, 20),
-    "report": (8, 40),
+    "check": (2, 3),
+    "failures": (2.5, 8),
+    "compare": (4, 10),
+    "simulate": (3, 8),
+    "availability": (4, 8),
+    "report": (7, 18),
 }
-"""In reference loops: up to 100 VMs, and at 1,000 VMs."""
+"""In reference loops: for the sample, and for large clusters."""
 OPTIONS = {"simulate": ("--fail", "site:site-p"), "report": ("-o", "document.pdf")}
-UNIFORM = {"small": ("3+3", 100), "sparse": ("16+16", 100), "large": ("16+16", 1000)}
+UNIFORM = {"sparse": ("16+16", 100), "large": ("16+16", 1000)}
 """Nodes and number of equal VMs."""
-DESIGNS = (*UNIFORM, "imported")
+IMPORTED = {"imported": (), "sized": ("--nodes", "10+10,14+14")}
+DESIGNS = ("sample", *UNIFORM, *IMPORTED)
 
 
 @dataclass(frozen=True)
@@ -88,6 +89,9 @@ def write_inventory(path: Path) -> None:
 
 def generate(design: str, folder: Path) -> str:
     """Create the project and return its file name."""
+    if design == "sample":
+        measure((*PROGRAM, "samples", "--copy", "active-active", "."), folder)
+        return "active-active.geocluster"
     name = f"{design}.geocluster"
     if design in UNIFORM:
         nodes, vms = UNIFORM[design]
@@ -95,7 +99,7 @@ def generate(design: str, folder: Path) -> str:
         measure((*PROGRAM, "new", name, *options), folder)
     else:
         write_inventory(folder / "inventory.csv")
-        measure((*PROGRAM, "import", "inventory.csv", "-o", name), folder)
+        measure((*PROGRAM, "import", "inventory.csv", "-o", name, *IMPORTED[design]), folder)
     return name
 
 
@@ -129,11 +133,11 @@ def main() -> int:
         for design in dict.fromkeys(chosen.designs or DESIGNS):
             name = generate(design, folder)
             for command in chosen.only:
-                aim = AIMS[command][design != "small"]
+                aim, most_mib = AIMS[command][design != "sample"], MOST_MIB[design != "sample"]
                 arguments = (*PROGRAM, command, name, *OPTIONS.get(command, ()))
                 cost = costs[design, command] = best_cost(arguments, folder, GIVE_UP_AT * aim * unit)
                 used = f"{cost.seconds / unit:5.1f} loops, {cost.mib:4.0f} MiB" if cost else "stopped"
-                is_met = cost is not None and cost.seconds <= aim * unit and cost.mib < MOST_MIB
+                is_met = cost is not None and cost.seconds <= aim * unit and cost.mib <= most_mib
                 met.append(show(design, command, f"{used}  (aim {aim:g} loops)", is_met=is_met))
     for command in chosen.only:
         if (few := costs.get(("sparse", command))) and (many := costs.get(("large", command))):
