@@ -2,6 +2,7 @@
 
 import gc
 from collections.abc import Callable, Iterator
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -12,7 +13,7 @@ from pytestqt.qtbot import QtBot
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document import document_page
-from designer.app.modes.document.document_job import generate
+from designer.app.modes.document.document_job import DocumentOrder, Generated, generate
 from designer.app.runtime.background import TaskRunner
 from designer.app.runtime.garbage_collection import Collector
 from designer.app.services.context import AppContext, build_context
@@ -24,7 +25,6 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.immediate import ImmediateExecutor
-from tests.support.once import once
 
 
 @pytest.fixture(scope="package")
@@ -69,15 +69,24 @@ def _empty_clipboard(qapp) -> Iterator[None]:
     QGuiApplication.clipboard().clear()
 
 
-_generate = once(generate)
-_if_this_fails = once(if_this_fails.if_this_fails)
+_documents: list[tuple[Project, DocumentOrder, Generated]] = []  # an as-built order cannot be hashed
+_if_this_fails = cache(if_this_fails.if_this_fails)
 
 
 @pytest.fixture(autouse=True)
 def _equal_projects_share_results(monkeypatch: pytest.MonkeyPatch) -> None:
     """Most tests use the same project: its PDF is typeset once, and the guide's failures are evaluated once."""
-    monkeypatch.setattr(document_page, "generate", _generate)
+    monkeypatch.setattr(document_page, "generate", _generate_once)
     monkeypatch.setattr(if_this_fails, "if_this_fails", _if_this_fails)
+
+
+def _generate_once(project: Project, order: DocumentOrder) -> Generated:
+    for known_project, known_order, data in _documents:
+        if (known_project, known_order) == (project, order):
+            return data
+    data = generate(project, order)
+    _documents.append((project, order, data))
+    return data
 
 
 @pytest.fixture

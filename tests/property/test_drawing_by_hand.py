@@ -29,14 +29,17 @@ from designer.resilience.evaluation.matrix import matrix
 
 DESIGN = "design-1"
 SITES = {"site-p": SiteRole.PRIMARY, "site-s": SiteRole.SECONDARY}
-QUICK = {("activecluster", 0), ("s2d-campus", 0), ("srdf-ce", 0)}
-CASES = [
-    pytest.param(
-        product, seed, id=f"{product.id}-{seed}", marks=() if (product.id, seed) in QUICK else pytest.mark.slow
-    )
-    for product in OFFERED
-    for seed in range(4)
-]
+
+
+def cases(*quick: str) -> list:
+    """Four seeds for every product; the first seed of the named products is quick."""
+    return [
+        pytest.param(
+            product, seed, id=f"{product.id}-{seed}", marks=() if product.id in quick and not seed else pytest.mark.slow
+        )
+        for product in OFFERED
+        for seed in range(4)
+    ]
 
 
 def drops(product: StorageProduct, primary: int, secondary: int, vm_hosts: list[str]) -> list[AddElement]:
@@ -88,7 +91,7 @@ def recovery_times_s(design: Design) -> dict[str, float]:
     return {row.event: (row.verdict.rto_us or 0) / 1e6 for row in matrix(design)}
 
 
-@pytest.mark.parametrize(("product", "seed"), CASES)
+@pytest.mark.parametrize(("product", "seed"), cases("activecluster", "s2d-campus", "srdf-ce"))
 def test_any_order_fails_like_the_wizards_design(product: StorageProduct, seed: int) -> None:
     chance, era = random.Random(f"{product.id}{seed}"), product.usual_era
     shape = chance.choice([shape for shape in ((1, 1), (2, 2), (2, 1)) if plan_for(product).allows(*shape)])
@@ -105,7 +108,7 @@ def test_any_order_fails_like_the_wizards_design(product: StorageProduct, seed: 
     assert recovery_times_s(project.design(DESIGN)) == pytest.approx(recovery_times_s(wizards), abs=3)
 
 
-@pytest.mark.parametrize(("product", "seed"), CASES)
+@pytest.mark.parametrize(("product", "seed"), cases("srdf-ce"))
 def test_no_half_drawn_design_is_a_dead_end(product: StorageProduct, seed: int) -> None:
     chance = random.Random(f"{product.id}{seed}")
     era = chance.choice([era for era in Era if runs_on(product, era)])
@@ -118,7 +121,7 @@ def test_no_half_drawn_design_is_a_dead_end(product: StorageProduct, seed: int) 
         assert [error.rule for error in errors(finished(project))] == []
 
 
-@pytest.mark.parametrize(("product", "seed"), CASES)
+@pytest.mark.parametrize(("product", "seed"), cases("s2d-campus"))
 def test_the_platform_can_change_at_any_time(product: StorageProduct, seed: int) -> None:
     chance = random.Random(f"{product.id}{seed}")
     era = chance.choice(list(Era))

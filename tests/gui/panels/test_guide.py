@@ -160,6 +160,7 @@ def test_the_outlines_of_missing_parts_are_only_in_the_overview(mouse: Mouse) ->
     assert shown == {View.NETWORK: False, View.STORAGE: False, View.OVERVIEW: True}
 
 
+@pytest.mark.slow
 def test_failures_are_unrated_until_a_vm_runs_and_then_follow_the_drawing(mouse: Mouse) -> None:
     site = mouse.window.each.guide.failures.cards[1]
     assert (site.outcome.text(), site.isEnabled()) == ("No VMs yet", False)

@@ -85,6 +85,7 @@ def test_the_usual_settings_come_first_and_the_rest_on_request(inspector, contro
     assert shown == ["name", "site", "os", "memory_mib", "available", "sockets", "cores_per_socket"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "cs"])
 def test_no_label_or_choice_is_cut_in_the_narrow_panel(controller, preferences, tasks, qtbot, language) -> None:
     preferences.language = language
@@ -553,6 +554,7 @@ def test_a_box_that_was_mixed_is_painted_as_checked_for_those_that_agree(inspect
     qtbot.waitUntil(lambda: on_screen() != mixed)
 
 
+@pytest.mark.slow
 def test_forms_do_not_pile_up(inspector, controller, qtbot) -> None:
     for one in controller.design.by_id:
         controller.select((one, "site-p"))
@@ -571,6 +573,7 @@ def test_the_way_to_the_group_is_that_of_the_vm_shown(inspector: Inspector, cont
     assert controller.selection == ("group-02",)
 
 
+@pytest.mark.slow
 def test_nothing_flashes_on_the_screen_while_the_selection_changes(
     inspector: Inspector, controller: DocumentController, shown_windows: list[str]
 ) -> None:

@@ -99,6 +99,7 @@ def test_a_peer_link_is_removed_and_made_at_both_ends(inspector, controller):
     assert controller.design.switch("switch-p-b").peer == "switch-p-a"
 
 
+@pytest.mark.slow
 def test_nodes_are_recabled_together_only_within_a_site(inspector, controller):
     controller.select(("p1", "p2"))
     _choose(inspector.row("ports.1.switch").editor, "Switch P-A")
@@ -223,6 +224,7 @@ def test_the_guide_offers_a_layout_to_a_design_without_switches(open_window, qtb
     assert window._controller.design.switches == ()
 
 
+@pytest.mark.slow
 def test_the_settings_stay_open_when_an_unfinished_design_gets_a_layout(open_window, qtbot):
     window = open_window(_project(network=None))
     guide, inspector = window.findChild(GuidePanel), window.findChild(Inspector)

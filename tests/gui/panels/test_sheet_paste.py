@@ -200,6 +200,7 @@ def test_a_table_pasted_on_the_canvas_is_offered_a_place(open_window, project: P
     assert window.panels.each.tables.isVisible()
 
 
+@pytest.mark.slow
 def test_a_paste_selects_exactly_the_vms_that_it_made_or_filled(open_window, workspace, qtbot) -> None:
     design = build(Blueprint(2, 1, vms=3))
     window = open_window(Project(designs=(design,)))

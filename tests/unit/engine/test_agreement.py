@@ -29,7 +29,7 @@ def same_end(design: Design, *events: str) -> None:
         assert differences(design, event) == [], event
 
 
-@pytest.mark.sweep(every=13)
+@pytest.mark.sweep(every=19)
 @pytest.mark.parametrize("witness", WITNESSES)
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2), (2, 1)])
 @pytest.mark.parametrize("policy", FailoverPolicy)
@@ -37,7 +37,7 @@ def test_static_votes(shape, witness, policy):
     same_end(build(Blueprint(*shape, witness=witness, policy=policy)))
 
 
-@pytest.mark.sweep(every=13)
+@pytest.mark.sweep(every=19)
 @pytest.mark.parametrize("witness", WITNESSES)
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2), (2, 1)])
 @pytest.mark.parametrize("era", [Era.W2012, Era.W2012R2, Era.W2016])
@@ -116,7 +116,7 @@ def test_two_nodes_lost_together_are_noticed_when_the_first_is():
     same_end(design)
 
 
-@pytest.mark.sweep(every=13)
+@pytest.mark.sweep(every=19)
 @pytest.mark.parametrize(("state", "mode", "domino"), STARTS)
 @pytest.mark.parametrize(("shape", "witness"), [((1, 1), WitnessPlace.SECONDARY), ((2, 1), WitnessPlace.NONE)])
 def test_every_pair_state_at_the_start(state, mode, domino, shape, witness):
@@ -163,7 +163,7 @@ def test_copies_over_an_ip_line_that_is_slower_than_their_own(state, rate_mbit):
     same_end(started(of, state=state, stale_s=1_000, writable=home))
 
 
-@pytest.mark.sweep(every=13)
+@pytest.mark.sweep(every=19)
 @pytest.mark.parametrize("state", STATES)
 @pytest.mark.parametrize("era", [Era.W2012, Era.W2012R2, Era.W2016])
 def test_every_pair_state_with_dynamic_votes(state, era):

@@ -1,6 +1,7 @@
 """The chapters of a document agree with each other and claim no source for the architect's own values."""
 
 from collections.abc import Iterable
+from functools import cache
 
 import pytest
 
@@ -23,7 +24,6 @@ from designer.report.sections.quorum import quorum_section
 from designer.report.sections.requirements import requirements_table
 from designer.runbook.outline import outline
 from tests.support.designs import changed, with_settings
-from tests.support.once import once
 from tests.support.sample_projects import article
 
 
@@ -32,7 +32,7 @@ def active_active() -> Design:
     return build(Blueprint(2, 2, era=Era.W2025, witness=WitnessPlace.THIRD, vms=4, storage=storage))
 
 
-@once
+@cache
 def evidence_of(design: Design) -> Evidence:
     return gather(Project(title="Review", designs=(design,)), ENGLISH, BundledRuler())
 

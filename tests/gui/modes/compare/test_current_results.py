@@ -81,6 +81,7 @@ def test_a_comparison_that_an_edit_has_overtaken_is_dropped(page, controller, co
     assert page.is_stale
 
 
+@pytest.mark.slow
 def test_the_sensitivity_of_other_variants_is_not_shown_while_the_new_one_is_computed(page, context, monkeypatch):
     page.tabs.setCurrentWidget(page.year)
     tornado = page.year.tornado
@@ -93,6 +94,7 @@ def test_the_sensitivity_of_other_variants_is_not_shown_while_the_new_one_is_com
     assert not tornado.chart.isVisible()
 
 
+@pytest.mark.slow
 def test_pictures_and_columns_keep_the_order_of_the_project_after_two_duplications(page, controller):
     for _ in range(2):
         controller.run(DuplicateDesign("one-plus-one"))
@@ -105,6 +107,7 @@ def test_pictures_and_columns_keep_the_order_of_the_project_after_two_duplicatio
     assert [page.differences.first.itemText(index) for index in range(4)] == labels
 
 
+@pytest.mark.slow
 def test_consequences_of_a_difference_follow_an_edit_of_both_variants(page, controller):
     page.tabs.setCurrentWidget(page.differences)
 

@@ -83,6 +83,7 @@ def test_hardware_and_cost_come_at_once_then_the_failures_and_the_downtime_last(
     assert saying(page, "computing…") == []
 
 
+@pytest.mark.slow
 def test_no_row_moves(page, held):
     first = places(page)
     finish = held.work()

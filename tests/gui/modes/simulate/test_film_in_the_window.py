@@ -110,6 +110,7 @@ def test_without_a_saved_scenario_a_migration_is_ready(page, controller):
     assert not page.playback.is_playing
 
 
+@pytest.mark.slow
 def test_the_picture_has_60_percent_of_a_small_window_until_details_are_opened(qtbot, window):
     window.resize(1366, 768)
     view = window.simulate.view
@@ -239,6 +240,7 @@ def test_a_beat_of_many_steps_opens_in_the_event_list(qtbot, page):
     assert table.facts.rowCount() == len(page.facts.timeline.steps)
 
 
+@pytest.mark.slow
 def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
     page.play_event("site:site-p")
     button, waited = page.view.film_screen.caption.next_action, len(page.facts.timeline.steps)

@@ -85,6 +85,7 @@ def test_stepping_moves_moment_table_and_card_together(page, controller):
     assert controller.moment_us == step.time_us
 
 
+@pytest.mark.slow
 def test_the_list_of_steps_follows_without_cutting_a_row_at_its_head(page):
     page.run_scenario(MIGRATION)
     table = page.view.tabs.events.table
@@ -101,6 +102,7 @@ def test_the_list_of_steps_follows_without_cutting_a_row_at_its_head(page):
     assert len(seen) > rows // 2
 
 
+@pytest.mark.slow
 def test_stepping_back_shows_the_very_same_picture_again(page):
     page.run_scenario(MIGRATION)
     for _ in range(10):
@@ -211,6 +213,7 @@ def test_every_row_of_the_list_can_be_simulated(page):
         assert page.message.isHidden() or page.message.title.text() == "Nothing to fail back"
 
 
+@pytest.mark.slow
 def test_a_failure_from_elsewhere_plays_and_its_node_can_be_changed(page):
     page.play_event("node:p2")
     assert page.playback.is_playing
@@ -222,6 +225,7 @@ def test_a_failure_from_elsewhere_plays_and_its_node_can_be_changed(page):
     assert page.request.scenario == failure("node:s1")
 
 
+@pytest.mark.slow
 def test_a_refused_scenario_is_tried_again_after_the_design_is_repaired(page, controller):
     controller.set_mode(Mode.DESIGN)
     controller.run(RemoveElements(controller.design_id, ("p2",)))
@@ -345,6 +349,7 @@ def test_an_outage_that_ends_is_told_with_its_length(page):
     assert "over" not in page._context.text(blackout.value)
 
 
+@pytest.mark.slow
 def test_the_source_of_a_step_is_named_by_its_title(page):
     page.run_scenario(MIGRATION)
     said = set()
@@ -357,6 +362,7 @@ def test_the_source_of_a_step_is_named_by_its_title(page):
     assert not any("domain" in text or "–" in text for text in said)
 
 
+@pytest.mark.slow
 def test_pairs_on_their_way_are_counted_not_told_as_failed(page):
     page.run_scenario(MIGRATION)
     seen = {}
