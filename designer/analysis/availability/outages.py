@@ -206,7 +206,7 @@ class Verdicts:
         self._place = {vm.id: at for at, vm in enumerate(structure.judge.design.vms)}
 
     def of(self, struck: Iterable[int]) -> Verdict:
-        """Return the whole verdict."""
+        """Return the whole verdict, as released; the model needs only :meth:`of_vms`."""
         return self._structure.judge.verdict(self._losses(struck))
 
     def of_vms(self, struck: Iterable[int], vm_ids: Iterable[str]) -> Iterator[VmVerdict]:

@@ -44,13 +44,15 @@ def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, .
     waits = {
         vm.id: max((pauses.get(lun_id, 0) for lun_id in vm.luns), default=0)
         for vm in design.vms_by_id(classes.members)
-        if vm.id not in case.down.vms and running_node(case, vm)
+        if running_node(case, vm)
     }
     times = map(waits.get, classes.of.values())
     return tuple([_paused(case, vm, time_us) if time_us else vm for vm, time_us in zip(vms, times, strict=True)])
 
 
 def _paused(case: Case, verdict: VmVerdict, time_us: int) -> VmVerdict:
+    if verdict.vm in case.down.vms and verdict.outcome is not Outcome.N:  # a crashed guest has no I/O to pause
+        return verdict
     verdict = evolve(verdict, io_pause_us=time_us)
     if verdict.outcome is not Outcome.N or not exceeds_disk_timeout(case.design, time_us):
         return verdict

@@ -88,14 +88,14 @@ def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: boo
     if not touched:
         return msg("No role is affected.") if roles else msg("No VM is affected.")
     groups: dict[tuple[Message, str, Message | None], list[VmVerdict]] = {}
-    kind_of_vm, group_of = design.classes.vm_kinds.of, dict[object, list[VmVerdict]]()
+    kind_of_vm, by_grounds = design.classes.vm_kinds.of, dict[object, list[VmVerdict]]()
     bare = {node.id for node in design.nodes if not node.cluster_enabler_installed}
     for vm in sorted(touched, key=lambda verdict: RANK[verdict.outcome], reverse=True):
         if not vm.has_no_room:
             grounds = kind_of_vm[vm.vm], vm.node in bare, grounds_of(vm)
-            if grounds not in group_of:
-                group_of[grounds] = groups.setdefault(_wording(design, vm), [])
-            group_of[grounds].append(vm)
+            if grounds not in by_grounds:
+                by_grounds[grounds] = groups.setdefault(_wording(design, vm), [])
+            by_grounds[grounds].append(vm)
     is_forced = any(key[0] in {say.FORCE_THERE, say.FORCE_AND_REVERSE, say.FORCE_AND_CHECK} for key in groups)
     texts = []
     for (sentence, resource, warning), alike in groups.items():

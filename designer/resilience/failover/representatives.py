@@ -38,8 +38,8 @@ def as_own(option: Option, representative: VirtualMachine, vm: VirtualMachine) -
     """Turn an option of the VM's representative into one that names the VM's own LUNs."""
     if representative.luns == vm.luns or not option.changes:
         return option
-    own = dict(zip(representative.luns, vm.luns, strict=True)).__getitem__
-    changes, beside = tuple(map(own, option.changes)), tuple(map(own, option.beside))
+    own = dict(zip(representative.luns, vm.luns, strict=True))  # the rest of a consistency group is common to both
+    changes, beside = (tuple([own.get(lun, lun) for lun in luns]) for luns in (option.changes, option.beside))
     return Option(option.node, option.effort, option.data_loss, option.decision, changes, beside, option.over_limit)
 
 

@@ -256,14 +256,18 @@ class ReplicationCase:
         If one can, an owner without a storage failover of its own starts locally. Replication is not reversed while a
         member reaches the source.
         """
-        diagram, stays_behind = self.diagram, leaves_volumes_behind(self.design, vm.luns)
+        diagram, local, stays_behind = self.diagram, FailoverKind.LOCAL, leaves_volumes_behind(self.design, vm.luns)
+        helped: _Efforts
         by_carrier = Grouping.by_key((owner, self._carried(vm, group, owner)) for owner in sorted(self._owners(group)))
         for first, owners in by_carrier.members.items():
             own = {effort: {owner: found.get(owner, FALSE) for owner in owners} for effort, found in efforts.items()}
-            helped: _Efforts = {effort: {} if stays_behind else dict(found) for effort, found in own.items()}
-            for owner in owners:
-                itself = diagram.some(found.get(owner, FALSE) for found in helped.values())
-                helped[FailoverKind.LOCAL][owner] = diagram.choose(itself, own[FailoverKind.LOCAL][owner], TRUE)
+            if stays_behind:
+                helped = {effort: {} for effort in own} | {local: dict.fromkeys(owners, TRUE)}
+            else:
+                itself = {owner: diagram.some(found[owner] for found in own.values()) for owner in owners}
+                helped = own | {
+                    local: {owner: diagram.choose(itself[owner], own[local][owner], TRUE) for owner in owners}
+                }
             carried = self._carried(vm, group, first)
             yield from ((diagram.negation(carried), own), (carried, helped))
 

@@ -2,16 +2,18 @@
 
 import pytest
 
+from designer.model.array import ConsistencyGroup
 from designer.model.classes import Grouping
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
+from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation import verdict
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant, can_lose_data, evaluate
 from designer.resilience.failover.representatives import vm_classes
 from designer.storage.failover_table import DataLoss
-from tests.support.designs import never_seen
+from tests.support.designs import changed, never_seen
 from tests.support.pool_designs import stretch
 from tests.support.shipped import sample_project
 
@@ -80,3 +82,17 @@ def test_node_failures_that_take_one_of_two_pools_offline_share_no_answers():
 
     assert pool in _case(design, "node:p1", before).arrays_reached("p3")
     assert pool not in _case(design, "node:p1+node:p2", before).arrays_reached("p3")
+
+
+def test_equal_vms_fail_over_with_the_rest_of_their_shared_consistency_group():
+    design = build(Blueprint(3, 3, WitnessPlace.THIRD, vms=4))
+    design = design.evolve(consistency_groups=(ConsistencyGroup(id="set", name="Set"),))
+    for lun_id in ("lun-02", "lun-03"):
+        design = changed(design, "luns", lun_id, consistency_group="set")
+    for number in ("01", "04"):
+        design = changed(design, "vms", f"vm-{number}", luns=(f"lun-{number}", "lun-02"))
+
+    found = row(design, "site:site-p").verdict
+
+    assert {vm.outcome for vm in found.vms} == {Outcome.T}
+    assert {pair.writable for pair in found.after.pairs} == {"array-s"}
