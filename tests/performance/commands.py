@@ -14,6 +14,7 @@ import sys
 import tempfile
 from dataclasses import dataclass
 from pathlib import Path
+from statistics import median_low
 
 ROOT = Path(__file__).resolve().parents[2]
 REFERENCE = ("-c", "sum(i * i for i in range(10**7))")
@@ -21,7 +22,7 @@ PROGRAM = ("-m", "designer")
 MOST_MIB, MOST_GROWTH = (250, 600), 12
 GIVE_UP_AT = 3
 """A command is stopped at this multiple of its aim."""
-REPEAT_BELOW_S = 5
+RUNS = 3
 AIMS = {
     "check": (2, 3),
     "failures": (2.5, 8),
@@ -103,12 +104,26 @@ def generate(design: str, folder: Path) -> str:
     return name
 
 
-def best_cost(arguments: tuple[str, ...], folder: Path, limit_s: float) -> Cost | None:
-    """Measure a short command twice and keep the quicker run."""
-    first = measure(arguments, folder, limit_s)
-    if first is None or first.seconds >= REPEAT_BELOW_S:
-        return first
-    return min(first, measure(arguments, folder, limit_s) or first, key=lambda cost: cost.seconds)
+def reference_s(folder: Path) -> float:
+    cost = measure(REFERENCE, folder)
+    assert cost is not None
+    return cost.seconds
+
+
+def in_loops(arguments: tuple[str, ...], folder: Path, aim: float) -> tuple[float, float] | None:
+    """Return the time in reference loops and the peak MiB; None if the command is stopped.
+
+    A shared machine changes its speed within seconds, so each run is divided by the loops just before and after it.
+    The median of the runs counts, unless the first takes less than half of the aim.
+    """
+    before, runs = reference_s(folder), []
+    while len(runs) < RUNS and (not runs or runs[0][0] >= aim / 2):
+        cost, after = measure(arguments, folder, GIVE_UP_AT * aim * before), reference_s(folder)
+        if cost is None:
+            return None
+        runs.append((2 * cost.seconds / (before + after), cost.mib))
+        before = after
+    return median_low(runs)
 
 
 def show(design: str, command: str, figures: str, *, is_met: bool) -> bool:
@@ -124,24 +139,22 @@ def main() -> int:
     chosen = parser.parse_args()
     if unknown := set(chosen.designs) - set(DESIGNS):
         parser.error(f"unknown design: {', '.join(sorted(unknown))}")
-    costs: dict[tuple[str, str], Cost | None] = {}
+    costs: dict[tuple[str, str], tuple[float, float] | None] = {}
     met = []
     with tempfile.TemporaryDirectory() as temporary:
         folder = Path(temporary)
-        unit = min(cost.seconds for _ in range(3) if (cost := measure(REFERENCE, folder)))
-        print(f"reference loop: {unit:.2f} s")
         for design in dict.fromkeys(chosen.designs or DESIGNS):
             name = generate(design, folder)
             for command in chosen.only:
                 aim, most_mib = AIMS[command][design != "sample"], MOST_MIB[design != "sample"]
                 arguments = (*PROGRAM, command, name, *OPTIONS.get(command, ()))
-                cost = costs[design, command] = best_cost(arguments, folder, GIVE_UP_AT * aim * unit)
-                used = f"{cost.seconds / unit:5.1f} loops, {cost.mib:4.0f} MiB" if cost else "stopped"
-                is_met = cost is not None and cost.seconds <= aim * unit and cost.mib <= most_mib
+                cost = costs[design, command] = in_loops(arguments, folder, aim)
+                used = f"{cost[0]:5.1f} loops, {cost[1]:4.0f} MiB" if cost else "stopped"
+                is_met = cost is not None and cost[0] <= aim and cost[1] <= most_mib
                 met.append(show(design, command, f"{used}  (aim {aim:g} loops)", is_met=is_met))
     for command in chosen.only:
         if (few := costs.get(("sparse", command))) and (many := costs.get(("large", command))):
-            time, memory = many.seconds / few.seconds, many.mib / few.mib
+            time, memory = many[0] / few[0], many[1] / few[1]
             figures = f"{time:5.1f} times the time, {memory:.1f} times the memory  (aim {MOST_GROWTH})"
             met.append(show("10x VMs", command, figures, is_met=max(time, memory) <= MOST_GROWTH))
     return int(not all(met))
