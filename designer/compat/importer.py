@@ -10,7 +10,7 @@ from importlib.machinery import ModuleSpec
 from types import ModuleType
 from typing import Any
 
-from designer.compat.old_names import MOVED_MODULES, MOVED_NAMES
+from designer.compat.old_names import MOVED_MODULES, MOVED_NAMES, RETIRED_MEMBERS
 
 _PREFIX = "designer."
 
@@ -28,12 +28,12 @@ class _OldNameFinder:
         relative = name.removeprefix(_PREFIX)
         if relative in MOVED_MODULES:
             return ModuleSpec(name, _AliasLoader(_PREFIX + MOVED_MODULES[relative]))  # type: ignore[arg-type]  # duck-typed
-        if relative not in MOVED_NAMES:
+        if relative not in MOVED_NAMES and relative not in RETIRED_MEMBERS:
             return None
         specs = (finder.find_spec(name, path, target) for finder in sys.meta_path if finder is not self)
         spec = next(filter(None, specs), None)
         if spec is not None:
-            spec.loader = _OldNamesLoader(spec.loader, MOVED_NAMES[relative])  # type: ignore[assignment]  # duck-typed
+            spec.loader = _OldNamesLoader(spec.loader, relative)  # type: ignore[assignment]  # duck-typed
         return spec
 
 
@@ -52,10 +52,13 @@ class _AliasLoader:
 
 
 class _OldNamesLoader:
-    """Loads a module as usual and gives it a ``__getattr__`` (PEP 562) for the names that it has lost."""
+    """Loads a module as usual and gives it a ``__getattr__`` (PEP 562) for the names that it has lost.
 
-    def __init__(self, loader: Any, moved: dict[str, str]) -> None:  # noqa: ANN401 - a loader of any finder
-        self._loader, self._moved = loader, moved
+    Its classes get back their retired members.
+    """
+
+    def __init__(self, loader: Any, name: str) -> None:  # noqa: ANN401 - a loader of any finder
+        self._loader, self._moved, self._members = loader, MOVED_NAMES.get(name, {}), RETIRED_MEMBERS.get(name, ())
 
     def __getattr__(self, name: str) -> object:
         return getattr(self._loader, name)
@@ -72,6 +75,20 @@ class _OldNamesLoader:
 
         self._loader.exec_module(module)
         vars(module)["__getattr__"] = look_up
+        for owner, _, member in (name.partition(".") for name in self._members):
+            setattr(getattr(module, owner), member, _RetiredMember(member))
+
+
+class _RetiredMember:
+    """A descriptor for a method or property that is now in ``retired_members``, which it imports on first use."""
+
+    def __init__(self, name: str) -> None:
+        self._name = name
+
+    def __get__(self, instance: object, owner: type) -> object:
+        if instance is not None:
+            warnings.warn(f"{owner.__name__}.{self._name} is deprecated", DeprecationWarning, stacklevel=2)
+        return getattr(import_module(f"{_PREFIX}compat.retired_members"), self._name).__get__(instance, owner)
 
 
 def _import_with_old_arguments(name: str) -> ModuleType:

@@ -611,6 +611,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "noticed": "engine.kernel.stages:failure_detection",
     },
     "engine.kernel.state_key": {
+        "COUNTED": "compat.retired:COUNTED",
         "Situations": "engine.kernel.state_key:StateKeys",
         "TOLD_ONLY": "engine.kernel.state_key:REPORT_ONLY_FIELDS",
         "grown_old_us": "engine.kernel.state_key:expiry_us",
@@ -871,7 +872,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "usual_names": "report.user_texts:default_name_translations",
     },
     "resilience.cluster.condition": {
-        "Ground": "compat.retired:no_ground",
+        "Ground": "compat.retired:Ground",
         "R2_WRITABLE": "storage.pair:R2_WRITABLE",
         "REPLICATING_STATES": "storage.pair:REPLICATING_STATES",
         "Tenants": "resilience.evaluation.staying:NodeVms",
@@ -993,3 +994,16 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     },
 }
 """By current module: the released names that it no longer has, each with its ``module:name`` now."""
+
+RETIRED_MEMBERS: dict[str, tuple[str, ...]] = {
+    "analysis.availability.logic.connectivity": (
+        "Connectivity.gathers",
+        "Connectivity.witness_disk",
+        "Connectivity.witness_for",
+    ),
+    "analysis.availability.logic.losses": ("ElementStates.reaches", "ElementStates.replicates"),
+    "analysis.availability.outages": ("Outages.stand_ins",),
+    "drawing.symbols.display_state": ("Condition.written_at",),
+    "resilience.cluster.condition": ("Case.missed_us", "Condition.ground_in"),
+}
+"""Methods and properties that classes have lost, by module. Each is in :mod:`designer.compat.retired_members`."""

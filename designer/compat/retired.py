@@ -13,6 +13,7 @@ from designer.compat.outcome_tables import MEANINGS, tone_of
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.memory_copy import migration_way
+from designer.engine.kernel.state import PairWrites
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.link import Network
@@ -41,6 +42,7 @@ __all__ = [
 ]
 
 Part = TypeVar("Part")
+COUNTED = frozenset(field.name for field in dataclasses.fields(PairWrites))
 _MAX_KEPT = 2048
 
 
@@ -120,8 +122,20 @@ def shift_between(before: Scene, after: Scene) -> tuple[float, float]:
     return median(new.x - old.x for old, new in common), median(new.y - old.y for old, new in common)
 
 
-def no_ground() -> None:
-    """Return the ``ground`` of a case that shares no answers."""
+class Ground:
+    """The ``ground`` of a case that shares no answers. Its caches stay empty unless a caller fills them."""
+
+    bonds = tenants = settled = unprotected = None
+    is_carried = False
+    reached: dict[str, object]
+    replicates: dict[str, bool]
+    options: dict[object, object]
+
+    def __init__(self) -> None:
+        self.reached, self.replicates, self.options = {}, {}, {}
+
+    def __bool__(self) -> bool:
+        return False
 
 
 def may_fail_over(case: Case, vm: VirtualMachine, node_id: str, living: Iterable[str]) -> bool:

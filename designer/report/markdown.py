@@ -14,7 +14,6 @@ from designer.model.project_data.authoring import StoredImage
 from designer.report.content import (
     Align,
     Block,
-    Callout,
     Code,
     Illustration,
     ListEntry,
@@ -24,7 +23,6 @@ from designer.report.content import (
     Section,
     Span,
     Spans,
-    Tone,
     plain_text,
 )
 from designer.report.images import Bitmap, bitmap_of
@@ -41,13 +39,15 @@ _PLAIN = Span("")
 def blocks_of(markdown: str, images: Sequence[StoredImage] = ()) -> tuple[Block, ...]:
     """Return the text before the first heading, then a section for each heading; lower headings nest in it."""
     try:
-        return _sections(_tree(markdown).children, images)
+        tree = _tree(markdown)
+        _describe_missing_images(tree, images)
+        return _sections(tree.children, images)
     except RecursionError:  # emphasis nested hundreds deep
         return (Prose((Span(markdown),)),)
 
 
 def missing_images(markdown: str, images: Sequence[StoredImage]) -> tuple[str, ...]:
-    """Return the names and addresses of the images that are printed as placeholders."""
+    """Return the names and addresses of the images whose description is printed instead."""
     try:
         names = dict.fromkeys(str(node.attrs["src"]) for node in _image_nodes(_tree(markdown)))
     except RecursionError:
@@ -64,6 +64,13 @@ def _image_nodes(parent: Node) -> Iterator[Node]:
     return (node for node in parent.walk() if node.type == "image")
 
 
+def _describe_missing_images(tree: Node, images: Sequence[StoredImage]) -> None:
+    """Turn each image that the project lacks into its description, in its place in the text."""
+    for node in tuple(_image_nodes(tree)):
+        if node.token is not None and _bitmap(str(node.attrs["src"]), images) is None:
+            node.token.type = "description"
+
+
 def _bitmap(name: str, images: Sequence[StoredImage]) -> Bitmap | None:
     return next((bitmap_of(image) for image in images if image.name == name), None)
 
@@ -73,14 +80,11 @@ def _shortened(text: str, most: int = _LONGEST_NAME) -> str:
 
 
 def _illustrations(parent: Node, images: Sequence[StoredImage]) -> Iterator[Block]:
-    """Yield a figure or a placeholder for each image. Its title, or else its caption, is the alternative text."""
+    """Yield a figure for each image. Its title, or else its caption, is the alternative text."""
     for node in _image_nodes(parent):
         name, caption = str(node.attrs["src"]), _shortened(plain_text(_spans(node)).strip(), _LONGEST_CAPTION)
         if bitmap := _bitmap(name, images):
             yield Illustration(bitmap, caption, str(node.attrs.get("title", "")) or caption or msg("Image"))
-        else:
-            problem = msg("The image “{name}” is not in the project or is damaged.", name=_shortened(name))
-            yield Callout(title=caption or msg("Image"), text=problem, tone=Tone.CAUTION)
 
 
 def _sections(nodes: Sequence[Node], images: Sequence[StoredImage]) -> tuple[Block, ...]:

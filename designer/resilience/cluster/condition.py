@@ -146,7 +146,7 @@ class Case:
     @per_case()
     def arrays_at_paths(self, node_id: str) -> tuple[str, ...]:
         """Return the ids of working arrays on the node's working host paths, even if the node is down."""
-        if self.ground is not None:
+        if self.ground:
             return self.ground.arrays_at_paths(node_id)
         return arrays_at_paths(self.design, self.down, self.design.node(node_id))
 

@@ -15,7 +15,7 @@ from designer.model.project import Project
 from designer.model.project_data.authoring import StoredImage
 from designer.persistence.codec import decode, encode
 from designer.persistence.journal import Journal, read_journal
-from designer.report.content import Callout, Cover, Document, Illustration, PageMarks, Section, walk
+from designer.report.content import Cover, Document, Illustration, PageMarks, Section, plain_text, walk
 from designer.report.images import read_image, stored_image
 from designer.report.markdown import blocks_of
 from designer.report.office.word.writer import word
@@ -93,13 +93,12 @@ def test_the_journal_holds_an_image_once_and_recovers_every_edit(tmp_path):
 
 
 @pytest.mark.parametrize("name", ["https://example.invalid/rack.png", "rack.png", "damaged.png"])
-def test_a_missing_image_gives_a_placeholder_and_a_warning(name):
+def test_a_missing_image_prints_its_description_and_is_an_open_point(name):
     project = _project(f"![Rack]({name})", StoredImage.of("damaged.png", _file()[:50]))
 
-    (placeholder,) = blocks_of(f"![Rack]({name})", project.document.images)
+    (paragraph,) = blocks_of(f"See ![the *rack* layout]({name}) first.", project.document.images)
 
-    assert isinstance(placeholder, Callout)
-    assert name in ENGLISH.render(placeholder.text)
+    assert plain_text(paragraph.spans) == "See the rack layout first."
     assert any(name in ENGLISH.render(point) for point in open_points(project, Profile.HLD).placeholders)
 
 

@@ -54,10 +54,6 @@ class Connectivity:
 
         return split(0, [])
 
-    def gathers(self, company: int, need: int, votes: Votes) -> int:
-        """The released name of :meth:`has_votes`."""
-        return self.has_votes(company, need, votes)
-
 
 def _witness_side(lost: ElementStates) -> dict[str, int]:
     """Return when each array serves a mirrored witness disk alone: its replication links fail before anything else."""
