@@ -5,7 +5,7 @@ from math import inf
 
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import nines_text
-from designer.analysis.figures.replication_link import write_budget
+from designer.analysis.figures.replication_link import synchronous_links, write_budget
 from designer.analysis.headroom import Headroom
 from designer.assessment.blackout import Blackout
 from designer.assessment.effects import Effect, FailureKind, SingleEffects, worst_effect
@@ -175,7 +175,7 @@ def _availability(design: Design, downtime: Minutes | None) -> Iterator[TargetCh
 
 def _write_latency(design: Design) -> Iterator[TargetCheck]:
     target_ms = design.cluster.targets.write_ms
-    budgets = [(write_budget(design, link), link) for link in design.replication_links]
+    budgets = [(write_budget(design, link), link) for link in synchronous_links(design)]
     if budgets:
         budget, link = max(budgets, key=lambda found: found[0].total_ms)
         yield TargetCheck(

@@ -73,7 +73,7 @@ class Console:
     ) -> None:
         """Add a table; the columns in ``right`` are right-aligned.
 
-        The last column wraps to the terminal width, and so do headings that would make the table too wide.
+        The last column wraps to the terminal width, and so do headings and cells that would make the table too wide.
         """
         shown = [[self._sanitize(cell) for cell in row] for row in (heads, *rows)]
         widths = _column_widths(shown, self.width)
@@ -167,12 +167,15 @@ def _finite(value: object) -> object:
 
 
 def _column_widths(rows: Sequence[Sequence[str]], terminal: int) -> list[int]:
-    """Size each column to its widest line; shrink long headings and the last column to fit the terminal."""
+    """Size each column to its widest line; to fit the terminal, shrink headings, the last column, then others."""
     columns = list(zip(*rows, strict=True))
     widths = [max(map(_longest_line, column)) for column in columns]
     gaps = len(_GAP) * (len(widths) - 1)
     if sum(widths) + gaps > terminal:
         widths = [*map(_without_long_head, columns)]
+        for at in sorted(range(len(widths) - 1), key=widths.__getitem__, reverse=True):
+            if sum(widths[:-1]) + gaps + min(widths[-1], _MIN_COLUMN_WIDTH) > terminal:
+                widths[at] = min(widths[at], max(_MIN_COLUMN_WIDTH, *map(_longest_word, columns[at])))
         room = max(terminal - sum(widths[:-1]) - gaps, _MIN_COLUMN_WIDTH)
         widths[-1] = min(widths[-1], room)
     return widths

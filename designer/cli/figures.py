@@ -3,7 +3,13 @@
 from designer.analysis.bom.costs import cost_reason, costs
 from designer.analysis.bom.licences import Metric, licence_counts, processor_count
 from designer.analysis.figures.memory import MemoryAfter, NodeMemory, PressureLevel, memory_figures
-from designer.analysis.figures.replication_link import LinkLoad, full_copy_text, link_loads, write_budget
+from designer.analysis.figures.replication_link import (
+    LinkLoad,
+    full_copy_text,
+    link_loads,
+    synchronous_links,
+    write_budget,
+)
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import memory_text, percent_text
 from designer.cli.console import Console
@@ -42,7 +48,7 @@ def figure_facts(design: Design, console: Console, prices: PriceList = NO_PRICES
                 "bound_ms": budget.bound_ms,
                 "reason": console.text(budget.reason),
             }
-            for budget in (write_budget(design, link) for link in design.replication_links)
+            for budget in (write_budget(design, link) for link in synchronous_links(design))
         ],
         "lines": [_link_facts(load, console) for load in link_loads(design)],
         "processors": {
@@ -131,8 +137,9 @@ def print_figures(design: Design, console: Console, prices: PriceList = NO_PRICE
     for state in memory_figures(design):
         if state.not_started and state.lost is not None:
             console.say(msg("Without {lost}: {what}", lost=design.name_of(state.lost), what=state.reason))
-    for link in design.replication_links:
+    if design.replication_links:
         console.line("")
+    for link in synchronous_links(design):
         console.say(msg("{link}: {reason}", link=link.name, reason=write_budget(design, link).reason))
     for load in link_loads(design):
         names = tuple(design.name_of(link) for link in load.links)

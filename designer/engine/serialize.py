@@ -9,7 +9,7 @@ from designer.base.units import KIB_PER_MIB, US_PER_S
 from designer.engine.kernel.fingerprint import state_digests
 from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites
 from designer.engine.kernel.timeline import Step, Timeline
-from designer.engine.operations.pool_repair import pool_health
+from designer.engine.operations.pool_repair import HEALTHY, pool_health
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import words_of
@@ -123,7 +123,7 @@ def _pool_json(pair: PairCondition, end: ClusterState, design: Design | None) ->
     if design is None or not kind_of(design, design.lun(pair.id)).spans_racks:
         return {}
     health = pool_health(design, end, design.lun(pair.id).r1.array)
-    return {} if health == "Healthy" else {"state": health, "writable": None if end.pools_offline else pair.writable}
+    return {} if health == HEALTHY else {"state": health, "writable": None if end.pools_offline else pair.writable}
 
 
 def pair_json(pair: PairCondition, account: PairWrites) -> dict[str, Any]:

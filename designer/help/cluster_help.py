@@ -290,7 +290,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "GenericArrays.product_name": Meaning(msg("The name of the arrays' replication product, as documents print it.")),
     "GenericArrays.max_rtt_us": Meaning(
-        msg("The highest latency (RTT) between the arrays that their vendor supports. Empty: 5 ms is assumed."),
+        msg("The highest latency (RTT) of replication that the vendor supports. It replaces the assumed limit."),
         standing=JUDGEMENT,
     ),
     "GenericArrays.without_mediator": Meaning(

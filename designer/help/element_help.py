@@ -183,8 +183,8 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     ),
     "LunPair.no_preference": Meaning(
         msg(
-            "The pod has no failover preference (auto). When the arrays lose contact, either can win the race to the "
-            "mediator; the results show the worse ending."
+            "Neither array is preferred, as in a Pure pod set to auto. When the arrays lose contact, either can win "
+            "the race to the mediator; the results show the worse ending."
         ),
         ("S80",),
     ),

@@ -150,7 +150,7 @@ _LABELS: dict[str, Message] = {
     "id": msg("ID"),
     "images": msg("Images"),
     "injected": msg("Injected during playback"),
-    "generic_arrays": msg("Active-active arrays"),
+    "generic_arrays": msg("Storage product"),
     "io_pause_ms": msg("I/O pause"),
     "is_alive_ms": msg("IsAlive interval"),
     "isolation": msg("VMs keep running on isolated nodes"),

@@ -195,7 +195,7 @@ class WithoutMediator(StrEnum):
 class GenericArrays(Frozen):
     """What the architect states about active-active arrays that the catalogue lacks; the rest is assumed.
 
-    Their I/O pause is ``Timings.io_pause_ms``.
+    Their I/O pause is ``Timings.io_pause_ms``. ``max_rtt_us`` also replaces the assumed limit of any other product.
     """
 
     product_name: str = Field(default="", max_length=60)

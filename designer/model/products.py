@@ -30,9 +30,21 @@ def product_for(technology: ReplicationTechnology, family: ArrayFamily = ArrayFa
 
 def product_of(design: Design, lun: LunPair) -> StorageProduct:
     """Return the product that replicates the LUN, or would if it had a second copy."""
-    if is_generic(lun):
-        return _completed(design.cluster.generic_arrays)
-    return product_for(lun.technology, family_of(design, lun.r1.array))
+    entered = design.cluster.generic_arrays
+    product = _completed(entered) if is_generic(lun) else product_for(lun.technology, family_of(design, lun.r1.array))
+    if entered.max_rtt_us is None or not _is_rtt_limit_assumed(product):
+        return product
+    limit = Limit(entered.max_rtt_us, (), Standing.ENTERED)
+    # Synchronous volumes have the stricter limit, so an entered one is theirs if there are any.
+    luns = map(design.lun, design.classes.luns.counts)
+    if product.arbitration or any(lun.r2 is not None and lun.mode is ReplicationMode.SYNC for lun in luns):
+        return replace(product, max_rtt_us=limit)
+    return replace(product, max_async_rtt_us=limit)
+
+
+def has_replaceable_rtt_limit(design: Design) -> bool:
+    """Whether one of the design's products has no latency limit that its vendor publishes."""
+    return any(map(_is_rtt_limit_assumed, products_of(design)))
 
 
 def family_of(design: Design, store_id: str) -> ArrayFamily:
@@ -94,11 +106,13 @@ def mediator_of(design: Design) -> Mediator | None:
     return design.mediator or (_ASSUMED_MEDIATOR if design.cluster.metro_witness else None)
 
 
+def _is_rtt_limit_assumed(product: StorageProduct) -> bool:
+    return product.max_rtt_us is None or product.max_rtt_us.standing is not Standing.PUBLISHED
+
+
 @lru_cache(maxsize=64)
 def _completed(entered: GenericArrays) -> StorageProduct:
     product = replace(ACTIVE_ACTIVE, label=" ".join(entered.product_name.split()) or ACTIVE_ACTIVE.label)
-    if entered.max_rtt_us is not None:
-        product = replace(product, max_rtt_us=Limit(entered.max_rtt_us, (), Standing.ENTERED))
     if entered.without_mediator is not None and product.arbitration is not None:
         behaviour = Limit(entered.without_mediator, (), Standing.ENTERED)
         product = replace(product, arbitration=replace(product.arbitration, without_mediator=behaviour))

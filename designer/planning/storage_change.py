@@ -17,7 +17,7 @@ from designer.model.link import IP_PROTOCOLS, LinkProtocol, ReplicationLink, San
 from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import remaining_waivers
-from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
+from designer.model.policy import ClusterSettings, EnablerProduct, GenericArrays, QuorumMode
 from designer.model.pool import Copies
 from designer.model.products import products_of
 from designer.model.reference import limits
@@ -339,4 +339,5 @@ class _Change:
         quorum = cluster.quorum.evolve(preferred_site=self._preferred_site())
         if witness is not None and self._design.witness is not None and witness.kind is not self._design.witness.kind:
             quorum = quorum.evolve(mode=QuorumMode.NODE_AND_CLOUD)
-        return cluster.evolve(enabler=enabler, quorum=quorum, timings=cluster.timings.evolve(io_pause_ms=None))
+        timings = cluster.timings.evolve(io_pause_ms=None)
+        return cluster.evolve(enabler=enabler, quorum=quorum, timings=timings, generic_arrays=GenericArrays())

@@ -22,6 +22,7 @@ from designer.report.storage_facts import (
     sides_text,
 )
 from designer.report.terms import MODE
+from designer.storage.arbitration import lacks_preference
 from designer.storage.kind import StorageKind
 from designer.storage.kinds.active_active import ActiveActive
 from designer.storage.kinds.cluster_enabler import ArrayPair, ClusterEnabler
@@ -148,7 +149,7 @@ class _ActiveActiveTexts(StorageTexts):
         yield msg("I/O pause of {product}", product=product.label), exact_duration_text(pause.value), pause.standing
         if (behaviour := _arbitration(product).without_mediator).standing is not Standing.PUBLISHED:
             yield _WITHOUT_MEDIATOR, name_of_choice(behaviour.value), behaviour.standing
-        if _arbitration(product).races:
+        if _arbitration(product).may_lack_preference and not all(map(lacks_preference, design.luns)):
             yield msg("Winner of the arrays' race to the mediator"), msg("the preferred array"), Standing.JUDGEMENT
 
 

@@ -40,11 +40,14 @@ def arbitration_text(design: Design, arbitration: Arbitration) -> Message:
         return msg("If the link or either array fails, the volumes go offline at both sites.")
     if mediator_of(design) is None:
         return msg("The preferred array continues after a link failure. If it fails itself, its volumes go offline.")
-    link = (
-        msg("After a link failure, the first array to reach the mediator continues; the preferred has a head start.")
-        if arbitration.races
-        else msg("After a link failure, the preferred array continues.")
-    )
+    if arbitration.may_lack_preference and any(map(lacks_preference, design.luns)):
+        link = msg("After a link failure, either array can win the race for a volume without a preferred side.")
+    elif arbitration.races:
+        link = msg(
+            "After a link failure, the first array to reach the mediator continues; the preferred has a head start."
+        )
+    else:
+        link = msg("After a link failure, the preferred array continues.")
     both = msg("If the link and the mediator fail at once, both arrays stop")
     return sentences(
         link,

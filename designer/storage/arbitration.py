@@ -61,11 +61,11 @@ def arbitration_of(design: Design, lun: LunPair) -> Arbitration:
 
 
 def lacks_preference(lun: LunPair) -> bool:
-    """Whether neither array is preferred, which only products whose arrays race allow."""
+    """Whether neither array is preferred, which only some products allow."""
     if not lun.no_preference or not is_active_active(lun):
         return False
     arbitration = product_for(lun.technology).arbitration
-    return arbitration is not None and arbitration.races
+    return arbitration is not None and arbitration.may_lack_preference
 
 
 class Mediation(Generic[Truth]):

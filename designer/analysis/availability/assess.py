@@ -78,7 +78,7 @@ def assess_downtime(design: Design, reliability: Reliability, assumptions: Assum
     found = Availability(
         design=design.id,
         solution=study.solve(with_exact=False),
-        single_points=single_points(study.lived, study.probabilities()),
+        single_points=single_points(study.lived, study.probabilities(), design),
         pairs=(),
         assumptions=study.assumptions,
         study=study,

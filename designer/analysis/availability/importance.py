@@ -1,17 +1,23 @@
 """Component importance measures and minimal cut sets: single points of failure and double failures."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from itertools import islice
 
 from designer.analysis.availability.logic.bdd import TRUE
+from designer.analysis.availability.logic.components import Variable
 from designer.analysis.availability.logic.states import STOPPED
 from designer.analysis.availability.logic.structure import Structure
+from designer.analysis.single_verdicts import verdicts_of
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Instant, describe
 from designer.resilience.cluster.outcome import Outcome
+from designer.resilience.evaluation.single_failures import left_down, worse_ending
 from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn, first_verdicts
+
+_RACE = msg("The sites race for the witness, and this is the worse ending; the annual downtime counts the usual one.")
 
 _RankedCutSet = tuple[float, tuple[int, ...]]
 """A cut set after its negated probability, so that the most probable sorts first."""
@@ -69,13 +75,32 @@ class Cause:
         return msg("Failure: {what}. {why}", what=self.title, why=self.reason)
 
 
-def single_points(structure: Structure, down: dict[str, float]) -> tuple[Cause, ...]:
-    """Find the single points of failure, in variable order.
+def single_points(structure: Structure, down: dict[str, float], design: Design | None = None) -> tuple[Cause, ...]:
+    """Find the single points of failure, in variable order. ``down`` holds the unavailability of every variable.
 
-    ``down`` holds the unavailability of every variable.
+    The structure function takes a race as won by its default side, and ignores memory. With the ``design``, a failure
+    also counts if its worse ending leaves VMs down, as it does for the rules and the targets.
     """
-    found = _of_one_variable(structure, down, single_cause=True)
-    return tuple(_cause(structure, ids, -weight) for weight, ids in _by_event(structure, found))
+    endings = {} if design is None else _harmful_endings(structure, design)
+    variables = structure.wiring.variables
+    found: list[_RankedCutSet] = [
+        (-down[variable.id], (at,))
+        for at, variable in enumerate(variables)
+        if at in endings or (_stops_alone(structure, at) and _has_single_cause(variable))
+    ]
+    return tuple(_cause(structure, ids, -weight, endings.get(ids[0])) for weight, ids in _by_event(structure, found))
+
+
+def _harmful_endings(structure: Structure, design: Design) -> dict[int, Verdict]:
+    """Return, by variable, the worse ending of each single failure that only the evaluator finds to leave VMs down."""
+    endings = {}
+    for at, variable in enumerate(structure.wiring.variables):
+        if _has_single_cause(variable) and not _stops_alone(structure, at):
+            verdict = verdicts_of(design)(structure.losses({at}.__contains__))
+            if left_down(ending := worse_ending(verdict)):
+                race = _RACE if verdict.branches else None
+                endings[at] = replace(ending, reason=sentences(race, ending.reason))
+    return endings
 
 
 def pairs(structure: Structure, down: dict[str, float], most: int, follows: Design | None = None) -> tuple[Cause, ...]:
@@ -85,7 +110,11 @@ def pairs(structure: Structure, down: dict[str, float], most: int, follows: Desi
     it uses dynamic quorum: the votes are then adjusted between the first failure and the second.
     """
     variables = structure.wiring.variables
-    found = _of_one_variable(structure, down, single_cause=False)
+    found: list[_RankedCutSet] = [
+        (-down[variable.id], (at,))
+        for at, variable in enumerate(variables)
+        if _stops_alone(structure, at) and not _has_single_cause(variable)
+    ]
     harmless = dict.fromkeys(at for at in range(len(variables)) if not _stops_alone(structure, at))
     for first in harmless:
         _, together = structure.diagram.with_one_more(structure.stopped, frozenset({first}))
@@ -161,19 +190,14 @@ def _stops_alone(structure: Structure, at: int) -> bool:
     return structure.diagram.value(structure.stopped, {at}.__contains__) == TRUE
 
 
-def _of_one_variable(structure: Structure, down: dict[str, float], *, single_cause: bool) -> list[_RankedCutSet]:
-    """Return the variables that stop some VM alone: those that one component takes down, or else the others."""
-    return [
-        (-down[variable.id], (at,))
-        for at, variable in enumerate(structure.wiring.variables)
-        if _stops_alone(structure, at)
-        and any(variable.gate.holds({name}.__contains__) for name in variable.gate.names()) is single_cause
-    ]
+def _has_single_cause(variable: Variable) -> bool:
+    """Whether the failure of one component takes the variable down."""
+    return any(variable.gate.holds({name}.__contains__) for name in variable.gate.names())
 
 
-def _cause(structure: Structure, struck: tuple[int, ...], probability: float) -> Cause:
+def _cause(structure: Structure, struck: tuple[int, ...], probability: float, verdict: Verdict | None = None) -> Cause:
     names = tuple(structure.wiring.variables[at].event for at in struck)
     losses = structure.losses(frozenset(struck).__contains__)
-    verdict = structure.judge.verdict(losses)
+    verdict = verdict or structure.judge.verdict(losses)
     title = describe(structure.judge.design, (losses,)) if losses else msg("{name}", name=names[0])
     return Cause(names, title, verdict.outcome, verdict.reason, probability)

@@ -11,6 +11,7 @@ from designer.analysis.figures.replication_link import (
     link_loads,
     rack_links,
     rack_loads,
+    synchronous_links,
     write_budget,
 )
 from designer.base.record import record
@@ -54,7 +55,7 @@ def purchase_sizes(design: Design, prices: PriceList = NO_PRICES) -> tuple[Sizin
 
 
 def _writes(design: Design) -> Iterator[SizingRow]:
-    for link in (*design.replication_links, *rack_links(design)):
+    for link in (*synchronous_links(design), *rack_links(design)):
         budget = write_budget(design, link)
         yield SizingRow(
             msg("Write latency over the {link}", link=link_text(link.name)),

@@ -94,6 +94,16 @@ class WriteBudget:
         )
 
 
+def synchronous_links(design: Design) -> tuple[ReplicationLink, ...]:
+    """Return the replication links that writes wait for: all but those whose volumes are all asynchronous."""
+    lagging = [
+        set(arrays)
+        for arrays, luns in pairs_by_arrays(design).items()
+        if all(lun.mode is ReplicationMode.ASYNC for lun in luns)
+    ]
+    return tuple(link for link in design.replication_links if {link.a, link.b} not in lagging)
+
+
 def write_budget(design: Design, link: ReplicationLink) -> WriteBudget:
     """Return the latency budget of an 8 KiB mirrored write over the link."""
     trips = link.round_trips or limits.ROUND_TRIPS[link.protocol]

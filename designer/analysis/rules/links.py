@@ -53,7 +53,12 @@ def replication_too_far(design: Design) -> Iterator[Observation]:
 
 
 def srdf_distance(design: Design) -> Iterator[Observation]:
-    """ST14: SRDF/S is usually designed for up to 200 km; beyond 300 km, the most quoted, it is an error."""
+    """ST14: SRDF/S is usually designed for up to 200 km; beyond 300 km, the most quoted, it is an error.
+
+    An entered latency limit replaces both distances; ST13 checks it.
+    """
+    if design.cluster.generic_arrays.max_rtt_us is not None:
+        return
     usual, quoted = limits.SRDF_USUAL_KM, limits.SRDF_QUOTED_KM
     for arrays, luns in pairs_by_arrays(design).items():
         native = [lun for lun in luns if configured_kind(lun).needs_enabler]
@@ -83,7 +88,7 @@ def srdf_distance(design: Design) -> Iterator[Observation]:
 def slow_writes(design: Design) -> Iterator[Observation]:
     """ST15: synchronous replication adds the inter-site RTT to every write.
 
-    It is an error above 10 ms or above the design's write latency target.
+    It is an error above the design's write latency target or, without one, above 10 ms.
     """
     warning, error = limits.WRITE_WARNING_MS.value, limits.WRITE_ERROR_MS.value
     target = design.cluster.targets.write_ms
@@ -94,8 +99,7 @@ def slow_writes(design: Design) -> Iterator[Observation]:
         can_lag = all(configured_kind(lun).has_one_source for lun in luns)
         for link in links:
             time_ms = write_budget(design, link).total_ms
-            missed = target is not None and time_ms > target
-            if time_ms <= warning and not missed:
+            if time_ms <= (warning if target is None else target):
                 continue
             yield Observation(
                 (link.id,),
@@ -107,7 +111,7 @@ def slow_writes(design: Design) -> Iterator[Observation]:
                     rtt=round_trip_text(link),
                     promised=Decimal(target),
                 )
-                if missed and target is not None
+                if target is not None
                 else msg(
                     "A mirrored write over {link} takes at least {time}\u00a0ms (RTT {rtt}); above {warning}\u00a0ms "
                     "users notice, and above {error}\u00a0ms applications fail.",
@@ -120,7 +124,7 @@ def slow_writes(design: Design) -> Iterator[Observation]:
                 msg("Reduce the link latency, add bandwidth, or replicate asynchronously.")
                 if can_lag
                 else msg("Reduce the link latency, or add bandwidth."),
-                severity=Severity.ERROR if missed or time_ms > error else None,
+                severity=Severity.ERROR if target is not None or time_ms > error else None,
             )
 
 

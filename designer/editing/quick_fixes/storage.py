@@ -27,6 +27,7 @@ from designer.model.products import (
 from designer.model.reference import limits
 from designer.model.site import Site
 from designer.storage.capacity.usage import log_volumes, volume_usage
+from designer.storage.ignored_settings import ignored_settings
 from designer.storage.lookup import kinds_of
 
 
@@ -177,6 +178,19 @@ def _link_arrays(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None
     return msg("Add a replication link between {what}", what=tuple(array.name for array in arrays))
 
 
+def _reset_ignored(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
+    """Reset the subjects' ignored settings. A finding without subjects is about the cluster's."""
+    if subjects_of_type(steps, subjects, Mediator):
+        steps.do(RemoveElements(steps.design_id, subjects))
+        return msg("Remove the mediator")
+    for setting in tuple(ignored_settings(steps.design)):
+        if setting.element is None and not subjects:
+            steps.set_cluster(setting.path, setting.default)
+        elif setting.element is not None and setting.element in subjects:
+            steps.set(setting.element, setting.path, setting.default)
+    return msg("Reset the settings that have no effect")
+
+
 STORAGE_FIXES: dict[str, MakeFix] = {
     "ST01": _use_mirrorview,
     "ST02": _use_srdf,
@@ -202,4 +216,5 @@ STORAGE_FIXES: dict[str, MakeFix] = {
         ReplicationLink, "protocol", LinkProtocol.IP, lambda what: msg("Replicate over TCP/IP on {what}", what=what)
     ),
     "ST46": _enlarge_volumes,
+    "ST50": _reset_ignored,
 }

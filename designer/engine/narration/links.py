@@ -92,7 +92,9 @@ def explain_heartbeats(link: NetworkLink, quality: Quality, *, delay_ms: int, th
     )
 
 
-def explain_mirrors(link: ReplicationLink, quality: Quality, *, exceeded_us: int | None, is_silent: bool) -> Narration:
+def explain_mirrors(
+    link: ReplicationLink, quality: Quality, *, exceeded_us: int | None, is_silent: bool, is_synchronous: bool = True
+) -> Narration:
     """Explain the latency of writes, or a fracture; ``exceeded_us`` is the RTT limit if the link exceeds it."""
     text = msg(
         "A mirrored write over {link} takes {time} instead of {sound}",
@@ -100,7 +102,7 @@ def explain_mirrors(link: ReplicationLink, quality: Quality, *, exceeded_us: int
         time=milliseconds_text(write_us(link, quality.latency_us)),
         sound=milliseconds_text(write_us(link)),
     )
-    why = msg("The sum of the local write, the remote cache write, and each round trip at the link's current latency.")
+    why = msg("The sum of the local write, the remote write, and each round trip at the link's current latency.")
     if is_silent and exceeded_us is not None:
         text = msg(
             "The RTT of {link} is {rtt}; its mirrors tolerate {limit} and are fractured",
@@ -119,6 +121,9 @@ def explain_mirrors(link: ReplicationLink, quality: Quality, *, exceeded_us: int
     elif quality == NO_DEGRADATION:
         text = msg("{link} meets the requirements of its mirrors again", link=link.name)
         why = msg("Latency and packet loss are within the product's limits.")
+    elif not is_synchronous:
+        text = msg("Asynchronous replication over {link} continues", link=link.name)
+        why = msg("Writes are acknowledged locally, so they do not wait for the link.")
     otherwise = msg("Writes would be acknowledged as fast as before, and the copies would stay in sync.")
     return Narration(
         text, why, otherwise, "docs/model/links.md; S37, S57, S58; assumed", StepKind.REPLICATION_LINK_QUALITY

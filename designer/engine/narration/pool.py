@@ -84,3 +84,13 @@ def explain_no_room(node: str) -> Narration:
         "S100",
         StepKind.POOL_REPAIR_BLOCKED,
     )
+
+
+def explain_drain_refused(node: str, pool: str, health: str) -> Narration:
+    return Narration(
+        msg("{node} is not drained: the volumes of {pool} are {health}", node=node, pool=pool, health=health),
+        msg("The cluster pauses a node only while every volume of its pool is healthy. Wait for the repair to end."),
+        msg("The node could take the only current copy of some data offline."),
+        "docs/storage/s2d-campus.md; S151",
+        StepKind.DRAIN_REFUSED,
+    )

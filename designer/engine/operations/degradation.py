@@ -19,6 +19,7 @@ from designer.engine.narration.links import (
     explain_silence,
     explain_witness_path,
 )
+from designer.model.array import ReplicationMode
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.failover.durations import heartbeat_between_sites
@@ -177,7 +178,13 @@ def _evaluate_mirrors(context: EventContext, link: ReplicationLink) -> None:
         return
     before = "silent" if was_silent else "degraded"
     after = "silent" if is_silent else "sound" if quality == NO_DEGRADATION else "degraded"
-    narration = explain_mirrors(link, quality, exceeded_us=limit_us if too_far else None, is_silent=is_silent)
+    narration = explain_mirrors(
+        link,
+        quality,
+        exceeded_us=limit_us if too_far else None,
+        is_silent=is_silent,
+        is_synchronous=any(pair.mode is ReplicationMode.SYNC for pair in pairs),
+    )
     context.record(narration, phase=Phase.DETECT, subject=link.id, before=before, after=after)
 
 

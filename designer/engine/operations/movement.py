@@ -51,7 +51,9 @@ from designer.engine.narration.movement import (
     explain_nothing_to_drain,
     explain_refusal,
 )
+from designer.engine.narration.pool import explain_drain_refused
 from designer.engine.narration.storage import wording_for_move
+from designer.engine.operations.pool_repair import HEALTHY, pool_health
 from designer.engine.operations.volume_move import abort_volume_move, fail_volumes_back, move_volume, volume_moves
 from designer.engine.transfer.resync import drain_us, saved_kib
 from designer.model.scenario import Movement, MovementKind
@@ -306,6 +308,10 @@ def _drain(context: EventContext, node_id: str) -> None:
     context.plan.design.node(node_id)
     if not is_up(context.state, node_id):
         _refuse_with(context, node_id, explain_not_drained(context.plan.name(node_id)))
+        return
+    pool = context.plan.design.pool_by_node.get(node_id)
+    if pool is not None and (health := pool_health(context.plan.design, context.state, pool.id)) != HEALTHY:
+        _refuse_with(context, node_id, explain_drain_refused(context.plan.name(node_id), pool.name, health))
         return
     queue = tuple(vm for vm in _running_groups(context.state) if context.vm(vm).node == node_id)
     context.put_node(replace(context.state.node(node_id), paused=True))

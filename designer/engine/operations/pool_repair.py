@@ -28,6 +28,7 @@ from designer.storage.pool_repair import can_rebuild, drive_kib, left_behind, mi
 from designer.storage.pool_texts import offline_text
 from designer.topology.down import Down
 
+HEALTHY = "Healthy"
 _DRIVE, _WRITES = "drive", "writes"
 
 
@@ -38,7 +39,7 @@ def pool_health(design: Design, state: ClusterState, pool_id: str) -> str:
     if state.procedure_of(pool_id) is not None:
         return "In Service"
     behind = (design.pool_by_node[node.id].id for node in state.nodes if node.missed_us or node.unrebuilt)
-    return "Degraded" if pool_id in behind else "Healthy"
+    return "Degraded" if pool_id in behind else HEALTHY
 
 
 def change_drives(context: EventContext, down: Down, *, lost: bool) -> None:

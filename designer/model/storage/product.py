@@ -43,6 +43,7 @@ class Arbitration:
 
     ``mediator`` is the vendor's name for the arbiter, and ``in_cloud`` whether it is also offered as a cloud service.
     With ``races``, the first array to reach the mediator wins and the preference is only a head start. With
+    ``may_lack_preference``, a volume can have no preferred side, so that either array can win. With
     ``keeps_preference`` the preference outlasts a failover; otherwise the survivor becomes the preferred array.
     ``serves_both`` is false where the paths to the other array only stand by. ``io_pause_s`` is how long I/O stops
     during the arbitration, and ``mediator_port`` the mediator's TCP port, if known.
@@ -65,6 +66,7 @@ class Arbitration:
     mediator_port: int | None = None
     resumes_after_failover: bool = True
     without_mediator: Limit[WithoutMediator] = _PREFERRED_CONTINUES
+    may_lack_preference: bool = False
 
     @property
     def needs_mediator(self) -> bool:

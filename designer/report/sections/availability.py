@@ -53,6 +53,7 @@ from designer.report.content import (
 from designer.report.evidence import Evidence
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.requirements import error_caveat
+from designer.resilience.cluster.outcome import AUTOMATIC
 
 _MOST_PARTS = 10
 _LEAST_MINUTES = 0.1
@@ -167,7 +168,7 @@ def _causes(found: Availability) -> Iterator[Block]:
 def _cause(cause: Cause) -> Row:
     return (
         Cell(cause.title, capital=True),
-        Cell(OUTCOME_WORDS[cause.outcome].meaning, capital=True),
+        Cell(cause.reason if cause.outcome in AUTOMATIC else OUTCOME_WORDS[cause.outcome].meaning, capital=True),
     )
 
 

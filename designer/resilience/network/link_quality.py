@@ -113,22 +113,26 @@ def mirror_rtt_limit_us(pairs: Iterable[LunPair], design: Design | None = None) 
 
 
 def _rtt_limit_us(pair: LunPair, design: Design | None) -> int | None:
-    """Return the product's limit. Arrays without a known one get MirrorView's; replication by the nodes gets none."""
+    """Return the product's limit. Arrays without a known one get MirrorView's.
+
+    Replication by the nodes has none: its limit is an average for performance, and latency only slows writes (S56).
+    """
     product = product_for(pair.technology) if design is None else product_of(design, pair)
-    if (limit := product.longest_rtt_us(pair.mode)) is not None:
-        return limit.value
     if kind_for(product).replicates_by_nodes:
         return None
+    if (limit := product.longest_rtt_us(pair.mode)) is not None:
+        return limit.value
     return SYNC_RTT_US if pair.mode is ReplicationMode.SYNC else ASYNC_RTT_US
 
 
 def write_us(link: ReplicationLink, latency_us: int = 0) -> int:
-    """Return the minimum latency of a replicated 8 KiB write: local, remote cache, round trips and transmission.
+    """Return the minimum latency of a replicated 8 KiB write: local, remote, round trips and transmission.
 
-    See docs/model/links.md.
+    Nodes that mirror over SMB have no array cache to acknowledge the remote write. See docs/model/links.md.
     """
     trips = link.round_trips or _ROUND_TRIPS.get(link.protocol, 1)
-    return LOCAL_WRITE_US + REMOTE_CACHE_US + trips * (link.rtt_us + latency_us) + WRITE_BITS // link.rate_mbit
+    remote_us = LOCAL_WRITE_US if link.protocol is LinkProtocol.SMB else REMOTE_CACHE_US
+    return LOCAL_WRITE_US + remote_us + trips * (link.rtt_us + latency_us) + WRITE_BITS // link.rate_mbit
 
 
 def copy_stream_bps(link: ReplicationLink, quality: Quality) -> int | None:

@@ -78,3 +78,13 @@ def test_heads_longer_than_their_column_are_wrapped_and_everything_stays_aligned
         "witness                 N           X u",
         "site:site-p    R{P:X|S:L}            T!",
     ]
+
+
+def test_a_long_list_in_an_earlier_column_is_wrapped_whole(console, capsys, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "80")
+    names = [f"vm-{number:03d}" for number in range(470)]
+    console.table(("rule", "applies to", "finding"), [("ST12", ", ".join(names), "The replica lags behind.")])
+    text = printed(console, capsys)
+
+    assert max(map(len, text.splitlines())) <= 80
+    assert all(name in text for name in names)

@@ -682,7 +682,7 @@ _CLUSTER: tuple[SectionSpec, ...] = (
         ),
     ),
     SectionSpec(
-        msg("Active-active arrays"),
+        msg("Storage product"),
         (
             _text("generic_arrays.product_name"),
             _amount("generic_arrays.max_rtt_us", q.LATENCY, optional=True),

@@ -6,9 +6,9 @@ from designer.model.array import Array, LunPair, PairState, ReplicationMode, Rep
 from designer.model.design import Design, Element
 from designer.model.link import ReplicationLink, SanLink
 from designer.model.node import Node
-from designer.model.policy import EnablerProduct, GenericArrays
+from designer.model.policy import EnablerProduct
 from designer.model.pool import PoolPlatform, StoragePool
-from designer.model.products import is_generic, product_for, product_of, products_of
+from designer.model.products import has_replaceable_rtt_limit, is_generic, product_for, product_of, products_of
 from designer.model.site import Site
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
@@ -59,7 +59,9 @@ def unused_settings(design: Design) -> frozenset[str]:
     if not _has_mediator(design):
         unused.add("timings.io_pause_ms")
     if not any(map(is_generic, design.luns)):
-        unused |= {f"generic_arrays.{name}" for name in GenericArrays.model_fields}
+        unused |= {"generic_arrays.product_name", "generic_arrays.without_mediator"}
+    if not has_replaceable_rtt_limit(design):
+        unused.add("generic_arrays.max_rtt_us")
     if not design.cluster.metro_witness and (design.mediator is not None or not _has_mediator(design)):
         unused.add("metro_witness")
     return frozenset(unused)
@@ -134,7 +136,7 @@ def _of_preference(design: Design, lun: LunPair) -> frozenset[str]:
     if lacks_preference(lun):
         return frozenset({"writable"})
     arbitration = product_of(design, lun).arbitration
-    may_race = lun.r2 is not None and arbitration is not None and arbitration.races
+    may_race = lun.r2 is not None and arbitration is not None and arbitration.may_lack_preference
     return frozenset() if may_race else frozenset({"no_preference"})
 
 
