@@ -83,5 +83,9 @@ PRODUCT_CASES: dict[str, tuple[Callable[[], Design], Callable[[], Design]]] = {
         lambda: changed_all(_pure(), "arrays", usable_gib=_pure().luns[0].r1.size_gib - 1),
         lambda: changed_all(_pure(), "arrays", usable_gib=_pure().luns[0].r1.size_gib),
     ),
+    "ST50": (
+        lambda: changed_all(on("powerstore-metro"), "luns", no_preference=True),
+        lambda: changed_all(_pure(), "luns", no_preference=True),
+    ),
     "ST47": (lambda: on("activecluster", witness=WitnessPlace.DISK), _pure),
 }

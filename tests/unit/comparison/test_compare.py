@@ -85,7 +85,8 @@ def test_a_restricted_policy_makes_a_lost_array_a_single_point():
     design = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, policy=FailoverPolicy.RESTRICT))
     comparison = compare(Project(designs=(design,)))
 
-    assert values(comparison, "single-points") == [2]  # array P and the primary site; two fabrics do not fail as one
+    # Array P, the primary site, and the LAN if the secondary site wins the witness; two fabrics do not fail as one.
+    assert values(comparison, "single-points") == [3]
 
 
 def test_with_a_share_default_votes_make_two_plus_one_stand_still_longest():

@@ -261,7 +261,8 @@ def test_a_part_that_needs_two_faults_is_no_single_point():
     design = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, policy=FailoverPolicy.RESTRICT))
     thin = changed_all(changed_all(design, "sites", fabrics=1), "san_links", paths=1)
 
-    assert [cause.ids[0] for cause in assess(design, reliability()).single_points] == ["site-p", "array-p"]
+    # The one LAN counts too: if the secondary site wins the witness, the policy forbids the failover.
+    assert [cause.ids[0] for cause in assess(design, reliability()).single_points] == ["link-lan", "site-p", "array-p"]
     assert "site-p-fabric-1" in {cause.ids[0] for cause in assess(thin, reliability()).single_points}
 
 

@@ -73,7 +73,7 @@ def test_what_is_not_expected_within_an_hour_is_left_out():
     [
         ({}, 10_000),
         ({"mode": ReplicationMode.ASYNC}, 200_000),
-        ({"technology": ReplicationTechnology.STORAGE_REPLICA}, 5_000),
+        ({"technology": ReplicationTechnology.STORAGE_REPLICA}, None),
         ({"technology": ReplicationTechnology.STORAGE_REPLICA, "mode": ReplicationMode.ASYNC}, None),
     ],
 )
