@@ -39,6 +39,7 @@ class Field(StrEnum):
     MODEL = "model"
     THREADS = "threads-per-core"
     QUANTITY = "quantity"
+    UNIT = "unit"
 
     @property
     def is_size(self) -> bool:
@@ -79,7 +80,27 @@ _LABELS = {
     Field.MODEL: msg("Model"),
     Field.THREADS: msg("Threads per core"),
     Field.QUANTITY: msg("Quantity"),
+    Field.UNIT: msg("Unit"),
 }
+
+
+class Concern(StrEnum):
+    """Why rows are in doubt; ``--row`` takes it for all such rows."""
+
+    TOTAL = "total"
+    SEVERAL = "several"
+    REPEATED = "repeated"
+    HIDDEN = "hidden"
+    STRUCK = "struck"
+    SIZE = "size"
+
+
+class RowChoice(StrEnum):
+    """What to do with a row. To expand it makes as many VMs as its name says."""
+
+    TAKE = "take"
+    SKIP = "skip"
+    EXPAND = "expand"
 
 
 @record
@@ -87,12 +108,25 @@ class ColumnChoices:
     """The user's corrections.
 
     ``columns`` gives headings a field, or None to ignore them. ``units`` gives size fields one of :data:`UNITS`, for
-    cells that name none. ``sheets`` are the sheets to read; empty for all.
+    cells that name none. ``sheets`` are the sheets to read; empty for all. ``rows`` are named by number, as “5” or
+    “Sheet:5”, or by their :class:`Concern`. ``states`` say whether a VM in that state is running.
     """
 
     columns: tuple[tuple[str, Field | None], ...] = ()
     units: tuple[tuple[Field, str], ...] = ()
     sheets: tuple[str, ...] = ()
+    rows: tuple[tuple[str, RowChoice], ...] = ()
+    states: tuple[tuple[str, bool], ...] = ()
+
+    def updated(self, later: "ColumnChoices") -> "ColumnChoices":
+        """Add the later choices, which replace those about the same thing."""
+        return ColumnChoices(
+            tuple(dict((*self.columns, *later.columns)).items()),
+            tuple(dict((*self.units, *later.units)).items()),
+            later.sheets or self.sheets,
+            tuple(dict((*self.rows, *later.rows)).items()),
+            tuple(dict((*self.states, *later.states)).items()),
+        )
 
 
 NO_CHOICES = ColumnChoices()
@@ -113,8 +147,8 @@ class MappedColumn:
 class SheetMapping:
     """How one sheet is read; the only sheet of a text file has no name.
 
-    ``preview`` holds the first rows, a text for each column, and ``rows`` counts all below the headings. ``reason``
-    says why the sheet is not read. ``has_hosts`` marks a list of hosts rather than VMs.
+    ``preview`` holds the first rows and those in doubt, a text for each column, with their ``numbers`` in the sheet.
+    ``rows`` counts the entries. ``reason`` says why the sheet is not read. ``has_hosts`` marks a list of hosts.
     """
 
     name: str
@@ -123,6 +157,7 @@ class SheetMapping:
     rows: int = 0
     has_hosts: bool = False
     reason: Message | None = None
+    numbers: tuple[int, ...] = ()
 
 
 @record

@@ -22,8 +22,9 @@ def mostly_unknown(estate: Inventory, wishes: ImportOptions) -> dict[Field, int]
 
 
 def warnings_for(estate: Inventory, wishes: ImportOptions) -> tuple[Message, ...]:
-    """Return the reader's warnings and those about defaults."""
-    return (*estate.warnings, *_warnings(mostly_unknown(estate, wishes), len(_wanted(estate, wishes))))
+    """Return a warning for each open question, then the reader's warnings and those about defaults."""
+    asked = (question.warning(is_anonymous=wishes.pseudonyms) for question in estate.open_questions)
+    return (*asked, *estate.warnings, *_warnings(mostly_unknown(estate, wishes), len(_wanted(estate, wishes))))
 
 
 def with_warnings(draft: Draft, estate: Inventory, wishes: ImportOptions) -> Draft:
@@ -32,7 +33,9 @@ def with_warnings(draft: Draft, estate: Inventory, wishes: ImportOptions) -> Dra
     if Field.MEMORY in mostly_unknown(estate, wishes):
         first, *others = map(_without_headroom_target, draft.designs)
         draft = replace(draft, design=first, others=tuple(others))
-    return replace(draft, warnings=warnings, assumptions=(*warnings, *draft.assumptions))
+    return replace(
+        draft, warnings=warnings, questions=estate.open_questions, assumptions=(*warnings, *draft.assumptions)
+    )
 
 
 def _wanted(estate: Inventory, wishes: ImportOptions) -> list[Machine]:

@@ -5,6 +5,7 @@ from typing import Protocol
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.inventory.inventory import Origin, Subject
+from designer.inventory.questions import Question
 from designer.inventory.reimport import NOTHING, Known
 from designer.inventory.target_options import Sized, Target
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -79,7 +80,7 @@ class Draft:
     """The proposed design, the inventory entries in source order, and the assumptions made.
 
     A sized import may have ``others``, further variants with the same VMs; ``sizes`` describes them all.
-    ``warnings`` are the assumptions that put the result in doubt.
+    ``warnings`` are the assumptions that put the result in doubt; the first of them word the open ``questions``.
     """
 
     origin: Origin
@@ -90,6 +91,7 @@ class Draft:
     estate: EstateSummary | None = None
     sizes: tuple[Sized, ...] = ()
     warnings: tuple[Message, ...] = ()
+    questions: tuple[Question, ...] = ()
 
     @property
     def designs(self) -> tuple[Design, ...]:

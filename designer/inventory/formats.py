@@ -17,6 +17,7 @@ from designer.inventory.readers import azuremigrate, hyperv, liveoptics, netbox,
 from designer.inventory.readers.accounting import account_for_export
 from designer.inventory.readers.host_names import with_matched_hosts
 from designer.inventory.readers.plain_lists import PlainList
+from designer.inventory.readers.size_columns import field_named_by
 
 
 @record
@@ -80,9 +81,16 @@ def read(contents: Contents, kind: Kind | None = None, choices: ColumnChoices = 
             names = next((column.heading for column in sheet.columns if column.field is Field.NAME), None)
             others = tuple(column.heading for column in sheet.columns if column.field is not Field.NAME)
             if names is not None:
-                raise errors.no_sizes(contents.name, names, others)
+                raise errors.no_sizes(contents.name, names, others, _example(others))
             raise errors.unknown_headings(contents.name, others, products)
     raise errors.unknown(contents.name, products) if kind is None else errors.wrong_format(contents.name, products[0])
+
+
+def _example(headings: tuple[str, ...]) -> str:
+    """Return a value of ``--column`` for the last heading that names memory, or else another size."""
+    fields = {field_named_by(heading): heading for heading in headings}
+    field = next((field for field in (Field.MEMORY, Field.VCPUS, Field.DISK) if field in fields), None)
+    return f"{fields[field]}={field or Field.MEMORY}"
 
 
 def _list_source(contents: Contents) -> str:

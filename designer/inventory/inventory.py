@@ -8,6 +8,7 @@ from typing import Literal
 
 from designer.base.record import record
 from designer.base.texts import Message
+from designer.inventory.questions import Question
 from designer.model.era import Era
 from designer.model.node import CpuVendor
 from designer.model.workload import StartPriority
@@ -129,7 +130,7 @@ class ClusterFacts:
 
 @record
 class Inventory:
-    """Everything read from one inventory, the reader's assumptions, and its warnings of a likely misreading."""
+    """Everything read from one inventory, the reader's assumptions and warnings, and its questions about a list."""
 
     origin: Origin
     hosts: tuple[Host, ...] = ()
@@ -139,3 +140,8 @@ class Inventory:
     cluster: ClusterFacts = ClusterFacts()
     assumptions: tuple[Message, ...] = ()
     warnings: tuple[Message, ...] = ()
+    questions: tuple[Question, ...] = ()
+
+    @property
+    def open_questions(self) -> tuple[Question, ...]:
+        return tuple(question for question in self.questions if question.assumed is None)

@@ -4,6 +4,7 @@ import base64
 import hashlib
 import io
 from collections.abc import Callable
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from designer.base.errors import ReportFailed
@@ -91,6 +92,7 @@ def stored_image(data: bytes) -> StoredImage:
     return StoredImage.of(name, data)
 
 
+@lru_cache(32)
 def bitmap_of(image: StoredImage) -> Bitmap | None:
     """Return a stored image for print, or None if it is damaged."""
     try:

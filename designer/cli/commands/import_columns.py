@@ -1,11 +1,14 @@
 """The options of ``geocluster import`` that correct how a list is read, and the account of how it was read."""
 
+import re
+import shlex
 from argparse import Namespace
 
 from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError, one_of, shortened
-from designer.inventory.column_mapping import UNITS, ColumnChoices, Field, MappedColumn, TableMapping
+from designer.inventory.column_mapping import UNITS, ColumnChoices, Field, MappedColumn, RowChoice, TableMapping
+from designer.inventory.questions import Question
 
 _IGNORE = "ignore"
 _MAX_SHOWN = 12
@@ -18,13 +21,32 @@ def add_column_options(options: Options) -> None:
     about = msg("unit of a list's sizes, as in “memory=GiB” or “disk=MiB”; repeatable")
     add("--unit", metavar="FIELD=UNIT", action="append", default=[], about=about)
     add("--sheet", metavar="NAME", action="append", default=[], about=msg("read only this sheet; repeatable"))
+    about = msg("what to do with a row of a list, as in “5=skip”, “Praha:5=take” or “several=expand”; repeatable")
+    add("--row", metavar="ROW=take|skip|expand", action="append", default=[], about=about)
+    about = msg("what a state in a list means, as in “Stored=off”; repeatable")
+    add("--state", metavar="TEXT=on|off", action="append", default=[], about=about)
 
 
 def column_choices(arguments: Namespace) -> ColumnChoices:
     """Parse the options. Raises ``UsageError``."""
     return ColumnChoices(
-        tuple(map(_column, arguments.column)), tuple(map(_unit, arguments.unit)), tuple(arguments.sheet)
+        tuple(map(_column, arguments.column)),
+        tuple(map(_unit, arguments.unit)),
+        tuple(arguments.sheet),
+        tuple(map(_row, arguments.row)),
+        tuple(map(_state, arguments.state)),
     )
+
+
+def _options(choices: ColumnChoices) -> list[tuple[str, str]]:
+    """Undo :func:`column_choices`."""
+    return [
+        *(("--column", f"{heading}={field or _IGNORE}") for heading, field in choices.columns),
+        *(("--unit", f"{field}={unit}") for field, unit in choices.units),
+        *(("--sheet", sheet) for sheet in choices.sheets),
+        *(("--row", f"{row}={choice}") for row, choice in choices.rows),
+        *(("--state", f"{state}={'on' if is_running else 'off'}") for state, is_running in choices.states),
+    ]
 
 
 def _column(text: str) -> tuple[str, Field | None]:
@@ -38,6 +60,16 @@ def _unit(text: str) -> tuple[Field, str]:
     field = Field(one_of("--unit FIELD", *(field.value for field in Field if field.is_size))(name.casefold()))
     spelt = (known for known in UNITS if unit.casefold() in {known.casefold(), known.casefold().replace("i", "")})
     return field, one_of("--unit UNIT", *UNITS)(next(spelt, unit))
+
+
+def _row(text: str) -> tuple[str, RowChoice]:
+    row, name = _pair("--row", "ROW=take|skip|expand", text)
+    return row, RowChoice(one_of("--row", *(choice.value for choice in RowChoice))(name.casefold()))
+
+
+def _state(text: str) -> tuple[str, bool]:
+    state, name = _pair("--state", "TEXT=on|off", text)
+    return state, one_of("--state", "on", "off")(name.casefold()) == "on"
 
 
 def _pair(option: str, form: str, text: str) -> tuple[str, str]:
@@ -66,6 +98,36 @@ def mapping_document(mapping: TableMapping) -> dict[str, object]:
         "unused_columns": list(mapping.unused_columns),
         "unused_sheets": list(mapping.unused_sheets),
     }
+
+
+def question_document(question: Question, console: Console) -> dict[str, object]:
+    return {
+        "sheet": question.sheet or None,
+        "rows": list(question.rows),
+        "column": question.column or None,
+        "problem": console.text(question.problem),
+        "answers": [
+            {
+                "label": console.text(answer.label),
+                "options": [word for pair in _options(answer.choices) for word in pair],
+            }
+            for answer in question.answers
+        ],
+    }
+
+
+def print_answers(question: Question, console: Console) -> None:
+    """Name the options that settle a question, quoted so that they can be pasted into a shell."""
+    for answer in question.answers:
+        words = (f"{flag} {_quoted(value)}" for flag, value in _options(answer.choices))
+        console.line(f"  {console.text(answer.label)}: {' '.join(words)}")
+
+
+def _quoted(value: str) -> str:
+    if re.fullmatch(r"[\w=.-]+", value):
+        return value
+    # Within double quotes, Bash and PowerShell still expand these characters.
+    return shlex.quote(value) if re.search(r'[!$`"\\]', value) else f'"{value}"'
 
 
 def print_mapping(mapping: TableMapping, console: Console) -> None:

@@ -1,12 +1,20 @@
 """``geocluster import``: create a project from an inventory of hosts and VMs."""
 
 from argparse import Namespace
+from itertools import zip_longest
 from pathlib import Path
 
 from designer.assets.loader import COLLECTOR, resource_bytes
 from designer.assets.translations import others_than
 from designer.base.texts import Message, msg, msg_n
-from designer.cli.commands.import_columns import add_column_options, column_choices, mapping_document, print_mapping
+from designer.cli.commands.import_columns import (
+    add_column_options,
+    column_choices,
+    mapping_document,
+    print_answers,
+    print_mapping,
+    question_document,
+)
 from designer.cli.commands.import_target import add_target_options, print_sizing, sizing_document, target_of
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, refuse_onto_input
@@ -139,6 +147,7 @@ def _document(draft: Draft, found: Format, file: str, console: Console) -> dict[
         ],
         "assumptions": [console.text(assumption) for assumption in draft.assumptions],
         "warnings": [console.text(warning) for warning in draft.warnings],
+        "questions": [question_document(question, console) for question in draft.questions],
         **sizing_document(draft),
     }
 
@@ -162,8 +171,10 @@ def _print_summary(draft: Draft, file: str, console: Console) -> None:
         console.item(assumption)
     console.line("")
     print_sizing(draft, console)
-    for warning in draft.warnings:
+    for warning, question in zip_longest(draft.warnings, draft.questions):
         console.say(warning)
+        if question is not None:
+            print_answers(question, console)
     console.say(describe(draft))
     for design in draft.designs:
         console.say(

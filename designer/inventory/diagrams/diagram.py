@@ -42,8 +42,16 @@ class Box:
         x, y = point
         return hypot(max(self.x - x, 0, x - self.right), max(self.y - y, 0, y - self.bottom))
 
+    def holds(self, other: "Box") -> bool:
+        """Return whether the smaller box lies on this one. One of about its size that sticks out is stacked on it."""
+        if self.distance_to(other.centre):
+            return False
+        sticks_out = self.distance_to((other.x, other.y)) or self.distance_to((other.right, other.bottom))
+        return not sticks_out or other.area < _STACKED_SHARE * self.area
+
 
 _MAX_TITLE = 120
+_STACKED_SHARE = 0.7
 _UNNAMED = "–"
 NOWHERE = Box(0, 0, 0, 0)
 
@@ -149,7 +157,7 @@ def containers_of(shapes: tuple[Shape, ...]) -> dict[str, list[str]]:
     for together in neighbours.values():
         for place, shape in enumerate(together):
             larger = (other for other in together[place + 1 :] if other.box.area > shape.box.area)
-            under = next((other for other in larger if not other.box.distance_to(shape.box.centre)), None)
+            under = next((other for other in larger if other.box.holds(shape.box)), None)
             holder_of[shape.id] = shape.container if under is None else under.id
     ways: dict[str, list[str]] = {}
     for shape in shapes:

@@ -4,7 +4,7 @@ A shape is a host or VM only if ``recognition`` says so. Boxes around hosts are 
 file has no explicit relationship.
 """
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from itertools import count
@@ -82,16 +82,22 @@ class _Extractor:
         machines = [self._machine(vm, name, hosts) for vm, name in zip(vms, _names(vms, "VM", asked), strict=True)]
         doubts = self._doubtful()
         skipped = [Skipped(Subject.SHAPE, shape.name, NOT_TAKEN) for shape in doubts.values()]
-        skipped += (
-            Skipped(Subject.SHAPE, title_of(shape), msg("not a cluster element"))
-            for shape in self._diagram.shapes
-            if shape.label.strip()
-            and shape.id not in doubts
-            and self._kinds.get(shape.id) not in {*_ELEMENTS, Kind.CAPTION}
-        )
         found = tuple(self._host(node, hosts[node.id], places.get(node.id, "")) for node in nodes)
+        skipped += self._unused(found, doubts)
         estate = Inventory(origin, found, tuple(machines), skipped=tuple(skipped), assumptions=tuple(asked))
         return Survey(self._diagram, estate, self._kinds, places, hosts, tuple(doubts.values()))
+
+    def _unused(self, hosts: Sequence[Host], doubts: Container[str]) -> Iterator[Skipped]:
+        """List the labelled shapes that are neither taken nor offered. A frame is taken as a site or a cluster."""
+        frames = {title for host in hosts for title in (host.site, host.cluster)}
+        witnesses = [shape_id for shape_id, kind in self._kinds.items() if kind is Kind.WITNESS]
+        for shape in self._diagram.shapes:
+            kind = self._kinds.get(shape.id)
+            is_frame_taken = kind is Kind.FRAME and title_of(shape) in frames
+            is_taken = kind in {*_MACHINES, Kind.ARRAY} or is_frame_taken or shape.id in witnesses[:1]
+            if shape.label.strip() and shape.id not in doubts and not is_taken:
+                reason = msg("text on a host") if kind is Kind.CAPTION else msg("not a cluster element")
+                yield Skipped(Subject.SHAPE, title_of(shape), reason)
 
     def _of(self, kind: Kind) -> list[Shape]:
         return [shape for shape in self._diagram.shapes if self._kinds.get(shape.id) is kind]
@@ -205,7 +211,8 @@ class _Extractor:
 
     def _is_place(self, shape_id: str) -> bool:
         label = self._shapes[shape_id].label
-        return self._kinds.get(shape_id) is Kind.FRAME and bool(label.strip()) and not vocabulary.is_bundle(label)
+        is_frame = self._kinds.get(shape_id) is Kind.FRAME and shape_id not in self._named_hosts
+        return is_frame and bool(label.strip()) and not vocabulary.is_bundle(label)
 
     def _text(self, shape: Shape) -> str:
         """Join a shape's label, captions and shape data."""
@@ -217,7 +224,7 @@ class _Extractor:
     def _host(self, node: Shape, name: str, place: str) -> Host:
         text = self._text(node)
         around = (self._shapes[parent] for parent in self._above[node.id] if not self._is_place(parent))
-        bundle = next((title_of(box) for box in around if box.label.strip()), "")
+        bundle = next((title_of(box) for box in around if box.label.strip() and box.id not in self._named_hosts), "")
         return Host(
             name, site=place, cluster=bundle, memory_mib=vocabulary.memory_of(text), era=vocabulary.era_of(text)
         )

@@ -1,4 +1,4 @@
-"""Read tables that a console has aligned with spaces, as ``Format-Table`` and ``qm list`` print them."""
+"""Read tables that are drawn as text: in Markdown, or aligned with spaces as by ``Format-Table`` and ``qm list``."""
 
 import re
 from collections.abc import Sequence
@@ -6,6 +6,9 @@ from itertools import pairwise, takewhile
 
 _RULER = re.compile(r" *-+(?: +-+)+ *")
 _SEARCHED_LINES = 50
+_ID_AND_NAME = re.compile(r"\d+ (?![KMGT]i?B?$)[^\W\d]\S*")
+_BAR_RULER = re.compile(r"[\s:+=|-]*")
+_EMPHASIS = re.compile(r"(\*\*|__|~~|[*_`])(.+)\1")
 
 
 def under_ruler(text: str) -> list[list[str]]:
@@ -17,19 +20,35 @@ def under_ruler(text: str) -> list[list[str]]:
     body = [lines[at - 1], *takewhile(str.strip, lines[at + 1 :])]
     runs = pairwise(re.finditer("-+", lines[at]))
     cuts = [0, *(_cut(body, left.end(), right.start()) for left, right in runs), None]
-    table = (lines[at - 1], *filter(str.strip, lines[at + 1 :]))
-    rows = [[line[start:end].strip() for start, end in pairwise(cuts)] for line in table if line != lines[at]]
-    return [*([line] for line in lines[: at - 1] if line.strip()), *rows]
+    table = ("" if line == lines[at] else line for line in lines[at - 1 :])
+    rows = [[line[start:end].strip() for start, end in pairwise(cuts)] for line in table]
+    return [*([line] for line in lines[: at - 1]), *rows]
 
 
 def between_spaces(text: str) -> list[list[str]]:
     """Return the rows if gaps, or else single spaces, split every line into equally many cells; otherwise none."""
-    lines = [line.strip() for line in text.splitlines() if line.strip("- ")]
+    lines = [line.strip() if line.strip("- ") else "" for line in text.splitlines()]
+    chosen: list[list[str]] = []
     for gap in (" {2,}", " +"):
-        rows = [re.split(gap, line) for line in lines]
-        if len(rows) > 1 and len(set(map(len, rows))) == 1 and len(rows[0]) > 1:
-            return rows
-    return []
+        rows = [re.split(gap, line) if line else [] for line in lines]
+        filled = list(filter(None, rows))
+        if len(filled) > 1 and len(set(map(len, filled))) == 1 and len(filled[0]) > 1:
+            chosen = rows
+            # A right-aligned number stands one space before the next column.
+            if not any(all(map(_ID_AND_NAME.fullmatch, column)) for column in zip(*filled[1:], strict=True)):
+                break
+    return chosen
+
+
+def without_markdown(rows: Sequence[Sequence[str]]) -> tuple[list[list[str]], frozenset[int]]:
+    """Return the rows without rulers and emphasis, and the numbers of those that are struck through."""
+    struck = (number for number, row in enumerate(rows, 1) if any(cell.count("~~") > 1 for cell in row))
+    return [[] if all(map(_BAR_RULER.fullmatch, row)) else list(map(_plain, row)) for row in rows], frozenset(struck)
+
+
+def _plain(cell: str) -> str:
+    marked = _EMPHASIS.fullmatch(cell.strip()) if len(cell) < 200 else None
+    return cell if marked is None else _plain(marked[2])
 
 
 def _cut(lines: Sequence[str], start: int, end: int) -> int:

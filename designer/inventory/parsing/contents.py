@@ -16,7 +16,7 @@ from itertools import islice
 
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.table import Table
-from designer.inventory.parsing.text_lists import Lines, delimited
+from designer.inventory.parsing.text_lists import Lines, delimited, separator_of
 from designer.inventory.parsing.workbook import Workbook, open_workbook
 
 MOST_BYTES = errors.MOST_MIB * 1024 * 1024
@@ -110,12 +110,16 @@ class Contents:
             return self.workbook.lines(self.workbook.names[0]) if self.workbook.names else Lines()
         if self.text is None or self._first_character in {"{", "[", "<"}:
             return Lines()
-        if next(islice(_FILLED_LINE.finditer(self.text), errors.MOST_ROWS, None), None) is not None:
+        is_long = next(islice(_FILLED_LINE.finditer(self.text), errors.MOST_ROWS, None), None) is not None
+        if is_long or self.text.count(separator_of(self.text)) + self.text.count("\n") > errors.MOST_CELLS:
             raise errors.too_many_rows(self.name)
         try:
-            return delimited(self.text)
+            lines = delimited(self.text)
         except csv.Error as error:
             raise errors.damaged(self.name) from error
+        if any(sum(map(bool, row)) > errors.MOST_COLUMNS for row in lines.rows):
+            raise errors.too_many_columns(self.name)
+        return lines
 
     @cached_property
     def json(self) -> object:

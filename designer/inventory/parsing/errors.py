@@ -4,7 +4,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, sentences
 
 MOST_MIB, MOST_UNPACKED_MIB = 128, 1024
-MOST_ROWS, MOST_CELLS = 100_000, 10_000_000
+MOST_ROWS, MOST_COLUMNS, MOST_CELLS = 100_000, 1000, 10_000_000
 """The limits of a text file or of one sheet."""
 MOST_LEVELS = 100
 """The deepest nesting of shapes in a drawing, or of values in JSON."""
@@ -45,6 +45,15 @@ def too_many_rows(name: str) -> InventoryUnreadable:
     return InventoryUnreadable("inventory-swollen", message)
 
 
+def too_many_columns(name: str) -> InventoryUnreadable:
+    message = msg(
+        "{name} is too wide for an inventory: a list or sheet may have {columns} columns. Delete those that are not needed.",
+        name=name,
+        columns=MOST_COLUMNS,
+    )
+    return InventoryUnreadable("inventory-swollen", message)
+
+
 def too_deep(name: str) -> InventoryUnreadable:
     message = msg(
         "{name} is nested too deeply: the limit is {levels} levels. Flatten it and import it again.",
@@ -65,15 +74,15 @@ def unknown_headings(name: str, heads: tuple[str, ...], known: tuple[str, ...]) 
     return InventoryUnreadable("inventory-unknown", sentences(unknown(name, known).message, hint))
 
 
-def no_sizes(name: str, names: str, others: tuple[str, ...]) -> InventoryUnreadable:
-    """For a list whose column of ``names`` was found, but no size among the ``others``."""
+def no_sizes(name: str, names: str, others: tuple[str, ...], example: str) -> InventoryUnreadable:
+    """For a list whose column of ``names`` was found, but no size among the ``others``; ``example`` assigns one."""
     message = msg(
         "{name} has names under “{names}”, but no column of memory, vCPUs or disk size among {headings}. Usage figures "
-        "and counts are not sizes. Add such a column or assign one, as in --column “{example}=memory”.",
+        "and counts are not sizes. Add such a column or assign one, as in --column “{example}”.",
         name=name,
         names=names,
         headings=others[:_MOST_LISTED],
-        example=others[-1],
+        example=example,
     )
     return InventoryUnreadable("inventory-unknown", message)
 
@@ -116,11 +125,15 @@ def no_such_column(name: str, column: str, heads: tuple[str, ...]) -> InventoryU
     return InventoryUnreadable("inventory-choice", message)
 
 
+def no_such_row(name: str, row: str) -> InventoryUnreadable:
+    return InventoryUnreadable("inventory-choice", msg("{name} has no row {row} (--row).", name=name, row=row))
+
+
 def fixed_columns(name: str, product: str) -> InventoryUnreadable:
     """For choices of columns, units or sheets in a file that is no plain list."""
     message = msg(
-        "{name} is an export from {product}, to which --column, --unit and --sheet do not apply. To read a table as a "
-        "plain list, add --kind hyperv.",
+        "{name} is an export from {product}, to which --column, --unit, --sheet, --row and --state do not apply. To "
+        "read a table as a plain list, add --kind hyperv.",
         name=name,
         product=product,
     )

@@ -34,7 +34,7 @@ _OTHER_DISK = (
     r"|ssd|nvme|tier"
 )
 _NEUTRAL = (
-    r"size|capacity|space|amount|of|in|v|vm|virtual\w*|virtuell\w*|hard|system|guest|velikost|kapacita|grosse|kapazitat"
+    r"size|capacity|space|amount|of|in|v|vm|virtual\w*|virtuell\w*|hard|system|guest|new|velikost|kapacita|grosse|kapazitat"
     r"|[kmgt]i?b|bytes"
 )
 _WORD = re.compile(r"[KMGT]i?B(?![a-z])|v?CPUs?|vRAM|[MG]Hz|[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+|[%#]")

@@ -6,7 +6,7 @@ are never relied on. A unit in a heading is honoured.
 
 import re
 import unicodedata
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from itertools import islice
@@ -35,7 +35,7 @@ TOTAL_ROW = msg("total row")
 _WHOLE_UNITS = frozenset({"bytes", "kb", "kib", "mb", "mib"})
 # “Memory (In MB)”, “RAM [MB]”, “Paměť v GB”, “Provisioned MiB”, “MemoryGB”, “MEMORYGB”, “GB RAM”.
 _UNIT = re.compile(
-    r"(?i:[\s(\[_,/-]+(?:(?:in|v)\s+)?(bytes|[kmgt]i?b)[)\]]?[\s:*]*)$|(?<=[a-z])([KMGT]i?B)$"
+    r"(?i:[\s(\[_,/-]+(?:(?:in|v)\s+)?(bytes|[kmgt]i?b)[)\]]?[\s:*]*)$|(?<=[a-z])([KMGT]i?B|Bytes)$"
     r"|(?i:(?:(?<=memory)|(?<=ram)|(?<=disk)|(?<=size)|(?<=space)|(?<=startup)|(?<=assigned))([kmgt]i?b))$"
 )
 _LEADING_UNIT = re.compile(r"([kmgt]i?b)[\s_]+(?:of\s+)?(.+)", re.IGNORECASE)
@@ -75,13 +75,14 @@ class Row:
     """A table row. Accessors take alternative column names and use the first one present.
 
     ``decimal_comma`` is for tables in which a comma is not a thousands separator. ``used`` collects the positions of
-    the columns that have been read by name.
+    the columns that have been read by name. ``number`` counts the rows of the sheet from 1.
     """
 
     columns: dict[str, Column]
     cells: Cells
     decimal_comma: bool = False
     used: set[int] = field(default_factory=set, compare=False, repr=False)
+    number: int = field(default=0, compare=False)
 
     def at(self, column: Column) -> object:
         """Return the cell as it is; None beyond the end of the row."""
@@ -130,24 +131,30 @@ class Row:
 
 @dataclass(frozen=True)
 class Table:
-    """A header, the rows below it, and the ``titles`` above it. ``used`` is shared with its rows."""
+    """A header, the rows below it, and the ``titles`` above it. ``used`` is shared with its rows.
+
+    The first of the ``rows`` has the ``first_number`` in its sheet. ``verdicts`` override, by number, why a row is no
+    entry; None makes it one.
+    """
 
     heads: tuple[str, ...]
     rows: tuple[Cells, ...] = field(repr=False)
     decimal_comma: bool = False
     titles: tuple[Cells, ...] = field(default=(), repr=False)
     used: set[int] = field(default_factory=set, compare=False, repr=False)
+    first_number: int = 2
+    verdicts: Mapping[int, Message | None] = field(default_factory=dict, compare=False, repr=False)
 
     def __iter__(self) -> Iterator[Row]:
         """Yield the data rows, skipping blank rows, rows of units and :attr:`other_rows`."""
-        data = (cells for cells, reason in self._sorted if reason is None)
-        return (Row(self.columns, cells, self.decimal_comma, self.used) for cells in data)
+        return (row for row, reason in self.judged_rows if reason is None)
 
     @property
     def other_rows(self) -> list[tuple[str, Message]]:
         """The first text of each title, total and group row, and which of these it is."""
-        found = (*((cells, msg("title row")) for cells in self.titles), *self._sorted)
-        return [(text_of(filled[0]), reason) for cells, reason in found if reason and (filled := _filled(cells))]
+        titles = ((cells, msg("title row")) for cells in self.titles)
+        rows = (*titles, *((row.cells, reason) for row, reason in self.judged_rows))
+        return [(text_of(filled[0]), reason) for cells, reason in rows if reason and (filled := _filled(cells))]
 
     @cached_property
     def columns(self) -> dict[str, Column]:
@@ -174,9 +181,14 @@ class Table:
         return text_of(below[position]).strip(_AROUND).casefold() if position < len(below) else ""
 
     @cached_property
-    def _sorted(self) -> list[tuple[Cells, Message | None]]:
-        reasons = why_not_data(self.heads, self.rows)
-        return [(cells, reason) for cells, reason in zip(self.rows, reasons, strict=True) if _filled(cells)]
+    def judged_rows(self) -> list[tuple[Row, Message | None]]:
+        """The rows that are not blank, each with the reason why it is no entry, or None."""
+        reasons = zip(self.rows, why_not_data(self.heads, self.rows), strict=True)
+        return [
+            (Row(self.columns, cells, self.decimal_comma, self.used, number), self.verdicts.get(number, reason))
+            for number, (cells, reason) in enumerate(reasons, self.first_number)
+            if not all(map(is_blank, cells))
+        ]
 
     def has(self, *names: str) -> bool:
         """Return whether any of these columns exists."""
@@ -245,10 +257,15 @@ def why_not_data(heads: Cells, rows: Sequence[Cells]) -> Iterator[Message | None
             yield None
 
 
+def names_total(text: str) -> bool:
+    """Return whether the text has one of the known words for a total."""
+    return bool(_TOTAL_LABEL.fullmatch(text) or _TOTAL_WORD.fullmatch(text))
+
+
 def _is_total(cells: Cells, filled: Cells, above: Sequence[Cells]) -> bool:
     """Detect a labelled total. A VM named “Total” has a host or a state, and sizes that are not those above added."""
     texts = [text_of(cell) for cell in filled if isinstance(cell, str)]
-    label = next((text for text in texts[:3] if _TOTAL_LABEL.fullmatch(text) or _TOTAL_WORD.fullmatch(text)), None)
+    label = next(filter(names_total, texts[:3]), None)
     if label is None:
         return False
     is_alone = all(text == label or text[:1].isdigit() or text[:1] == "=" for text in texts)
@@ -312,7 +329,7 @@ def find_table(rows: Iterable[Cells], *keys: str, prefix: str = "", decimal_comm
         if prefix and all(head.casefold().startswith(prefix.casefold()) for head in heads if head):
             heads = tuple(head[len(prefix) :] for head in heads)
         if wanted & {plain_head(head)[0] for head in heads}:
-            return Table(heads, kept[position + 1 :], decimal_comma, kept[:position])
+            return Table(heads, kept[position + 1 :], decimal_comma, kept[:position], first_number=position + 2)
     return None
 
 

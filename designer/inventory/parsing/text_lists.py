@@ -9,7 +9,7 @@ from itertools import islice
 from typing import Protocol
 
 from designer.base.record import record
-from designer.inventory.parsing.console_tables import between_spaces, under_ruler
+from designer.inventory.parsing.console_tables import between_spaces, under_ruler, without_markdown
 from designer.inventory.parsing.table import Cells, Column, Row, Table, find_table, plain_head
 
 _FRACTION = re.compile(
@@ -38,11 +38,16 @@ class Listing(Protocol):
 
 @record
 class Lines:
-    """Raw rows, before the header has been located. ``opened`` collects the tables that were found in them."""
+    """Raw rows, before the header has been located. ``opened`` collects the tables that were found in them.
+
+    ``hidden`` and ``struck`` are the numbers, from 1, of the rows that are hidden and struck through.
+    """
 
     rows: Sequence[Cells] = ()
     decimal_comma: bool = False
     opened: list[Table] = field(default_factory=list, compare=False, repr=False)
+    hidden: frozenset[int] = frozenset()
+    struck: frozenset[int] = frozenset()
 
     def table(self, *keys: str, prefix: str = "") -> Table | None:
         """Find the table whose header has one of the key columns."""
@@ -85,10 +90,13 @@ def delimited(text: str) -> Lines:
     delimiter = declared[1] if declared else separator_of(text)
     body = io.StringIO(text[declared.end() :] if declared else text, newline="")
     rows = csv.reader(body, delimiter=delimiter, skipinitialspace=True)
-    kept = under_ruler(text) or [row for row in rows if row and not row[0].startswith("#TYPE")]
-    if all(len(row) == 1 for row in kept):
+    kept = under_ruler(text) or [[] if row and row[0].startswith("#TYPE") else row for row in rows]
+    if all(len(row) < 2 for row in kept):
         kept = between_spaces(text) or kept
-    return Lines(kept, decimal_comma=has_decimal_commas(kept, usual=delimiter == ";"))
+    struck: frozenset[int] = frozenset()
+    if delimiter == "|":
+        kept, struck = without_markdown(kept)
+    return Lines(kept if any(kept) else (), has_decimal_commas(kept, usual=delimiter == ";"), struck=struck)
 
 
 def separator_of(text: str) -> str:

@@ -5,6 +5,7 @@ from statistics import median_low
 
 from designer.inventory.parsing.table import number
 
+LEAST_MIB_PER_VCPU = 128
 _VM_MIB_FROM, _HOST_MIB_FROM = 2048, 16_384
 _FEW = 0.1
 

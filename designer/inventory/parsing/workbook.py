@@ -1,12 +1,14 @@
 """Read Excel workbooks as tables. Formulas are never evaluated; their cached values are used."""
 
 import io
+import re
 import warnings
 import zlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 from zipfile import BadZipFile
 
+from designer.base.record import record
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.table import Cells, Table
 from designer.inventory.parsing.text_lists import Lines, has_decimal_commas
@@ -17,6 +19,8 @@ if TYPE_CHECKING:
 _MAX_CELLS = errors.MOST_CELLS
 _SAMPLE_ROWS = 1000
 _RVTOOLS_SHEET = "vinfo"
+_HIDDEN_ROW = re.compile(rb'<(?:\w+:)?row (?=[^<>]*\bhidden="(?:1|true)")[^<>]*?\br="(\d{1,7})"')
+_STRIKE = re.compile(rb'strike(?! val="(?:0|false)")')
 # What openpyxl raises for missing, truncated, inconsistent or malicious parts.
 _BROKEN = (
     ArithmeticError,
@@ -33,11 +37,23 @@ _BROKEN = (
 )
 
 
-class Workbook:
-    """A workbook whose sheets are read on demand. Reading one of the ``oversized`` sheets is refused."""
+@record
+class _Scan:
+    """What a search of the XML shows: the oversized sheets, each sheet's hidden rows, and a struck-through font."""
 
-    def __init__(self, book: "openpyxl.Workbook", name: str, oversized: frozenset[str] = frozenset()) -> None:
-        self._oversized = oversized
+    oversized: frozenset[str]
+    hidden_rows: Mapping[str, frozenset[int]]
+    has_strike: bool
+
+
+_UNSCANNED = _Scan(frozenset(), {}, has_strike=False)
+
+
+class Workbook:
+    """A workbook whose sheets are read on demand. Reading an oversized sheet is refused."""
+
+    def __init__(self, book: "openpyxl.Workbook", name: str, scan: _Scan = _UNSCANNED) -> None:
+        self._scan = scan
         self._book = book
         self._name = name
         self.names: tuple[str, ...] = tuple(book.sheetnames)
@@ -63,8 +79,14 @@ class Workbook:
         if own not in self.loaded:
             with warnings.catch_warnings():
                 warnings.simplefilter("ignore")
-                rows = list(self._rows(own))
-            self.loaded[own] = Lines(rows, has_decimal_commas(rows[:_SAMPLE_ROWS], usual=False))
+                marked = list(self._rows(own))
+            rows = [cells for cells, _ in marked]
+            self.loaded[own] = Lines(
+                rows,
+                has_decimal_commas(rows[:_SAMPLE_ROWS], usual=False),
+                hidden=self._scan.hidden_rows.get(own, frozenset()),
+                struck=frozenset(number for number, (_, is_struck) in enumerate(marked, 1) if is_struck),
+            )
         return self.loaded[own]
 
     def is_hidden(self, name: str) -> bool:
@@ -75,8 +97,9 @@ class Workbook:
         plain = wanted.casefold()
         return next((name for name in self.names if name.strip().casefold() in {plain, f"tab{plain}"}), None)
 
-    def _rows(self, name: str) -> Iterator[Cells]:
-        if name in self._oversized:
+    def _rows(self, name: str) -> Iterator[tuple[Cells, bool]]:
+        """Yield each row's values, and whether any of them is struck through."""
+        if name in self._scan.oversized:
             raise errors.too_many_rows(self._name)
         try:
             sheet = self._book[name]
@@ -85,12 +108,17 @@ class Workbook:
             # Some tools write wrong sheet dimensions, which would cut off rows.
             sheet.reset_dimensions()
             count = filled = 0
-            for row in sheet.iter_rows(values_only=True):
+            has_strike = self._scan.has_strike
+            for row in sheet.iter_rows(values_only=not has_strike):
+                values = tuple(cell.value for cell in row) if has_strike else row
                 count += len(row) + 1
-                filled += any(cell is not None for cell in row)
+                width = len(values) - values.count(None)
+                filled += width > 0
+                if width > errors.MOST_COLUMNS:
+                    raise errors.too_many_columns(self._name)
                 if count > _MAX_CELLS or filled > errors.MOST_ROWS:
                     raise errors.too_many_rows(self._name)
-                yield row
+                yield values, has_strike and any(cell.value is not None and cell.font.strike for cell in row)
         except _BROKEN as error:
             raise errors.damaged(self._name) from error
 
@@ -102,14 +130,14 @@ def open_workbook(data: bytes, name: str) -> Workbook:
     try:
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")
-            oversized = frozenset(_oversized_sheets(data, name))
-            return Workbook(openpyxl.load_workbook(io.BytesIO(data), read_only=True, data_only=True), name, oversized)
+            scan = _scanned(data, name)
+            return Workbook(openpyxl.load_workbook(io.BytesIO(data), read_only=True, data_only=True), name, scan)
     except _BROKEN as error:
         raise errors.damaged(name) from error
 
 
-def _oversized_sheets(data: bytes, name: str) -> Iterator[str]:
-    """Yield the oversized sheets that can stay unread, and raise ``InventoryUnreadable`` for any other.
+def _scanned(data: bytes, name: str) -> _Scan:
+    """Search the workbook's XML. Raises ``InventoryUnreadable`` for an oversized sheet that cannot stay unread.
 
     Only the further sheets of an RVTools export can, and only with a dimension element: without one, openpyxl parses
     the whole sheet while it opens the workbook.
@@ -121,11 +149,17 @@ def _oversized_sheets(data: bytes, name: str) -> Iterator[str]:
     reader.read_workbook()
     paths = {sheet.name: link.target for sheet, link in reader.parser.find_sheets()}
     main = {title for title in paths if _RVTOOLS_SHEET in title.casefold()}
+    oversized, hidden_rows = set(), {}
     for title, path in paths.items():
-        if path in reader.valid_files and _is_oversized(xml := reader.archive.read(path)):
+        xml = reader.archive.read(path) if path in reader.valid_files else b""
+        if _is_oversized(xml):
             if not main or title in main or b"dimension " not in xml[: xml.find(b"sheetData")]:
                 raise errors.too_many_rows(name)
-            yield title
+            oversized.add(title)
+        elif b'hidden="1"' in xml or b'hidden="true"' in xml:  # the read-only mode of openpyxl does not report them
+            hidden_rows[title] = frozenset(map(int, _HIDDEN_ROW.findall(xml)))
+    styles = reader.archive.read("xl/styles.xml") if "xl/styles.xml" in reader.valid_files else b""
+    return _Scan(frozenset(oversized), hidden_rows, _STRIKE.search(styles) is not None)
 
 
 def _is_oversized(xml: bytes) -> bool:

@@ -1,6 +1,6 @@
 """Account for the sheets, columns and rows of a file that are not imported."""
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 
 from designer.base.texts import msg
 from designer.inventory.column_mapping import MappedColumn, SheetMapping, TableMapping
@@ -11,9 +11,13 @@ from designer.inventory.parsing.table import Column, Table, is_blank, text_of
 _PREVIEW_ROWS = 8
 
 
-def sheet_mapping(name: str, table: Table, used: Mapping[int, MappedColumn]) -> SheetMapping:
+def sheet_mapping(
+    name: str, table: Table, used: Mapping[int, MappedColumn], in_doubt: Container[int] = ()
+) -> SheetMapping:
     """Describe the table's columns, leaving out those with neither a heading nor a value."""
     rows = list(table)
+    first = {row.number for row in rows[:_PREVIEW_ROWS]}
+    shown = [row for row, _ in table.judged_rows if row.number in first or row.number in in_doubt]
     places = [
         place
         for place in range(len(table.labels))
@@ -22,8 +26,9 @@ def sheet_mapping(name: str, table: Table, used: Mapping[int, MappedColumn]) -> 
     return SheetMapping(
         name,
         tuple(used.get(place) or MappedColumn(table.labels[place]) for place in places),
-        tuple(tuple(text_of(row.at(Column(place))) for place in places) for row in rows[:_PREVIEW_ROWS]),
+        tuple(tuple(text_of(row.at(Column(place))) for place in places) for row in shown),
         len(rows),
+        numbers=tuple(row.number for row in shown),
     )
 
 

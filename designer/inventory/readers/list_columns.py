@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from itertools import zip_longest
+from math import inf
 
 from designer.base.record import record
 from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices, Field
@@ -31,9 +32,9 @@ from designer.inventory.readers.size_columns import (
     disk_columns,
     disks_in,
     holds_amounts,
-    may_be_size,
     row_totals,
     total_in,
+    with_cell_units,
 )
 
 _Vocabulary = Mapping[Field, Sequence[str]]
@@ -59,7 +60,7 @@ _OF_VMS: _Vocabulary = {
     Field.CORES_PER_SOCKET: (
         *HOST["cores_per_socket"], "Cores per virtual socket", "Num cores per socket", "CPU per socket",
         "vCPUs per socket", "Num vCPUs per socket", "Cores per vCPU", "Num cores per vCPU", "Jader na socket",
-        "Jader na soket", "Kerne pro Sockel", "Kerne pro Socket", "Kerne pro CPU",
+        "Jader na soket", "Kerne pro Sockel", "Kerne pro Socket", "Kerne pro CPU", "Num cores per CPU",
     ),
     Field.THREADS: ("Threads per core", "Num threads per core", "Threads pro Kern", *HOST["threads_per_core"]),
     Field.VCPUS: GUEST["vcpus"],
@@ -93,17 +94,18 @@ _OF_HOSTS: _Vocabulary = {
 }
 _COUNTS = frozenset({Field.VCPUS, Field.SOCKETS, Field.CORES, Field.CORES_PER_SOCKET, Field.THREADS, Field.QUANTITY})
 _CORES = re.compile(r"(cpu|v)?(cores?|kerne)|jadra(cpu)?|pocetjader")
+_PER_CPU = re.compile(r"(cpu|pro[cz]es+or)$")
 _PLATFORM = re.compile(r"vmware|hyper-?v|esxi?|kvm|xen|ahv|proxmox", re.IGNORECASE)
 _SAMPLE = 200
 
 
 @record
 class MappedTable:
-    """A table and the columns of each field; only disks may have several.
+    """A table and the columns of each field; only disks and units may have several.
 
     ``guessed`` are the positions of columns whose unit was inferred, and ``mixed`` those for which none fits.
-    ``are_hosts_guessed`` marks a list that was taken for hosts only by its entries' sizes and names. ``doubtful`` are
-    the unread columns that could hold a size.
+    ``are_hosts_guessed`` marks a list that was taken for hosts only by its entries' sizes and names. ``states`` say
+    which states the user calls running, and ``expanded`` are the numbers of the rows that stand for several VMs.
     """
 
     table: Table
@@ -111,7 +113,8 @@ class MappedTable:
     guessed: frozenset[int] = frozenset()
     mixed: frozenset[int] = frozenset()
     are_hosts_guessed: bool = False
-    doubtful: tuple[int, ...] = ()
+    states: tuple[tuple[str, bool], ...] = ()
+    expanded: frozenset[int] = frozenset()
 
     @property
     def has_hosts(self) -> bool:
@@ -128,6 +131,9 @@ class MappedTable:
 
     def heading(self, field: Field) -> str:
         return self.table.labels[self.columns[field][0].position]
+
+    def name(self, row: Row) -> str:
+        return self.text(row, Field.HOST if self.has_hosts else Field.NAME)
 
     def vcpus(self, row: Row) -> int | None:
         """Return the VM's vCPUs, or else its sockets times their cores and threads."""
@@ -176,7 +182,7 @@ def tables_in(lines: Lines, choices: ColumnChoices = NO_CHOICES) -> Iterator[Tab
         heads, body = tuple(map(text_of, rows[start])), tuple(rows[start + 1 : end])
         if body and _are_subheadings(heads, body[0]):
             heads, body = _joined_headings(heads, body[0]), body[1:]
-        yield Table(heads, body, lines.decimal_comma, titles)
+        yield Table(heads, body, lines.decimal_comma, titles, first_number=end - len(body) + 1)
 
 
 def _are_subheadings(heads: Sequence[str], cells: Cells) -> bool:
@@ -217,13 +223,10 @@ def _all_headings() -> frozenset[str]:
 
 def map_table(table: Table, choices: ColumnChoices = NO_CHOICES, sheet: str = "") -> MappedTable:
     """Give the columns their fields and units. ``sheet`` is the name of the sheet or file, which may say “Hosts”."""
+    chosen = chosen_fields(table, choices)
+    table, unit_places = with_cell_units(table, chosen)
+    chosen = {place: field for place, field in chosen.items() if field is not Field.UNIT} | dict.fromkeys(unit_places)
     rows = list(table)
-    chosen: dict[int, Field | None] = {
-        place: field
-        for head, field in choices.columns
-        for place, own in enumerate(table.labels)
-        if is_same_heading(head, own)
-    }
     places = _places(table, rows[:_SAMPLE], _OF_VMS, chosen)
     if Field.QUANTITY in places:
         chosen = dict.fromkeys(row_totals(table)) | chosen
@@ -241,10 +244,10 @@ def map_table(table: Table, choices: ColumnChoices = NO_CHOICES, sheet: str = ""
     if not of_hosts and not is_guess:
         _settle_processors(table, places, chosen)
     columns = {field: tuple(Column(place, table.unit_at(place)) for place in own) for field, own in places.items()}
-    mapped = MappedTable(table, columns, are_hosts_guessed=is_guess)
-    named = [row for row in rows if mapped.text(row, Field.HOST if mapped.has_hosts else Field.NAME)]
-    doubtful = _doubtful(mapped, rows[:_SAMPLE], chosen) if mapped.has_vms else ()
-    return _with_units(replace(mapped, doubtful=doubtful), named, dict(choices.units))
+    if unit_places:
+        columns[Field.UNIT] = tuple(map(Column, unit_places))
+    mapped = MappedTable(table, columns, are_hosts_guessed=is_guess, states=choices.states)
+    return _with_units(mapped, list(filter(mapped.name, rows)), dict(choices.units))
 
 
 def _settle_processors(table: Table, places: dict[Field, list[int]], chosen: Mapping[int, Field | None]) -> None:
@@ -254,7 +257,7 @@ def _settle_processors(table: Table, places: dict[Field, list[int]], chosen: Map
         per_socket = names.get(Field.CORES_PER_SOCKET)
         if per_socket is None and Field.SOCKETS in places and _CORES.fullmatch(names[Field.VCPUS]):
             places[Field.CORES_PER_SOCKET] = places.pop(Field.VCPUS)
-        elif per_socket and per_socket.endswith("cpu") and Field.SOCKETS not in places:  # Nutanix: “Cores per vCPU”
+        elif per_socket and Field.SOCKETS not in places and _counts_sockets(table, places, names):
             places[Field.SOCKETS] = places.pop(Field.VCPUS)
     if Field.VCPUS in places or not {Field.SOCKETS, Field.CORES_PER_SOCKET} <= places.keys():
         for field in (Field.SOCKETS, Field.CORES_PER_SOCKET, Field.THREADS):
@@ -262,29 +265,23 @@ def _settle_processors(table: Table, places: dict[Field, list[int]], chosen: Map
                 places.pop(field, None)
 
 
-def _doubtful(mapped: MappedTable, rows: Sequence[Row], chosen: Mapping[int, Field | None]) -> tuple[int, ...]:
-    """Return the unread columns that could be a size, or that count more processors than were read."""
-    table, columns = mapped.table, mapped.columns
-    stand_ins = {Field.MEMORY: Field.ASSIGNED, Field.VCPUS: Field.CORES_PER_SOCKET}
-    missing = [field for field in RESOURCES if field not in columns and stand_ins.get(field) not in columns]
-    read = {column.position for own in columns.values() for column in own}
-    if Field.DISK not in chosen.values():  # single disks are read, or else their total is
-        read |= set(disk_columns(table, rows, None, range(len(table.labels))))
+def _counts_sockets(table: Table, places: Mapping[Field, Sequence[int]], names: Mapping[Field, str]) -> bool:
+    """Return whether the CPUs are sockets: the cores are “per CPU”, or a VM's CPUs are fewer than they."""
+    per_cpu = _PER_CPU.search(names[Field.CORES_PER_SOCKET])
+    if per_cpu and (per_cpu[0] == "cpu" or "vcpu" not in names[Field.VCPUS]):  # Nutanix has “Cores per vCPU”
+        return True
+    cpus, cores = (Column(places[field][0]) for field in (Field.VCPUS, Field.CORES_PER_SOCKET))
+    return any(0 < (count_in(row.at(cpus)) or 0) < (count_in(row.at(cores)) or 0) for row in table)
 
-    def has_more_cpus(place: int) -> bool:
-        is_cpus = words_of(table.labels[place]).is_amount_of(Resource.CPU)
-        counts = ((count_in(row.at(Column(place))) or 0, mapped.vcpus(row)) for row in rows)
-        return is_cpus and holds_amounts(table, rows, place, Field.VCPUS) and any(n > (own or n) for n, own in counts)
 
-    def may_multiply(place: int) -> bool:  # “Threads” beside sockets and cores are per core or in total
-        return Field.CORES_PER_SOCKET in columns and words_of(table.labels[place]).words == ("threads",)
-
-    unread = (place for place in range(len(table.labels)) if place not in read and place not in chosen)
-    return tuple(
-        place
-        for place in unread
-        if may_be_size(table, rows, place, missing) or has_more_cpus(place) or may_multiply(place)
-    )
+def chosen_fields(table: Table, choices: ColumnChoices) -> dict[int, Field | None]:
+    """Return the fields that the user gave the columns, by heading or by a number such as “#3”."""
+    return {
+        place: field
+        for head, field in choices.columns
+        for place, own in enumerate(table.labels)
+        if is_same_heading(head, own) or head == f"#{place + 1}"
+    }
 
 
 def is_same_heading(typed: str, heading: str) -> bool:
@@ -358,12 +355,20 @@ def _with_units(mapped: MappedTable, rows: Sequence[Row], chosen: Mapping[Field,
                 cells = (total_in(row.at(column)) or row.at(column) for row in rows)
                 bare = [size for cell in cells if (size := units.bare_size(cell, decimal_comma=comma))]
                 unit = _inferred_unit(field, bare, columns, of_hosts=mapped.has_hosts)
+                if field is Field.MEMORY and unit == "mib" and _is_too_little(mapped, rows, column):
+                    unit = "gib"
                 guessed |= {column.position} if bare and unit != "bytes" else set()
                 if field is Field.MEMORY and units.mixes_units(bare, of_hosts=mapped.has_hosts):
                     mixed.add(column.position)
             settled.append(Column(column.position, unit))
         columns[field] = tuple(settled)
     return replace(mapped, columns=columns, guessed=frozenset(guessed), mixed=frozenset(mixed))
+
+
+def _is_too_little(mapped: MappedTable, rows: Sequence[Row], memory: Column) -> bool:
+    """Return whether the numbers, as MiB, would be too little memory for the vCPUs of every VM."""
+    pairs = ((units.bare_size(row.at(memory)), mapped.vcpus(row)) for row in rows)
+    return max((size / vcpus for size, vcpus in pairs if size and vcpus), default=inf) < units.LEAST_MIB_PER_VCPU
 
 
 def _inferred_unit(

@@ -4,13 +4,17 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import PurePath
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.inventory.checks.column_questions import column_questions, sheet_questions
+from designer.inventory.checks.row_questions import Place, checked_rows, row_keys
 from designer.inventory.column_mapping import (
     NO_CHOICES,
     ColumnChoices,
+    Concern,
     Field,
     MappedColumn,
     SheetMapping,
@@ -19,13 +23,16 @@ from designer.inventory.column_mapping import (
 from designer.inventory.inventory import Host, Inventory, Origin, Skipped, Subject
 from designer.inventory.parsing import errors
 from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.table import Row
+from designer.inventory.parsing.name_ranges import vms_named
+from designer.inventory.parsing.table import Row, Table
 from designer.inventory.processors import cpu_vendor_of, era_of
+from designer.inventory.questions import Question
 from designer.inventory.readers.accounting import sheet_mapping, skipped_rows
-from designer.inventory.readers.list_columns import MappedTable, is_same_heading, map_table, tables_in
-from designer.inventory.readers.list_notes import UNIT_NAMES, assumptions_of, warnings_of
+from designer.inventory.readers.list_columns import MappedTable, chosen_fields, map_table, tables_in
+from designer.inventory.readers.list_notes import UNIT_NAMES, assumptions_of
 from designer.inventory.readers.vm_lists import copy_names, is_host, merge_vms
 
+_MOST_PREVIEWED = 50
 _NO_HOST = re.compile(r"switch|router|firewall|storage|\bpdu\b|\bups\b|patch|přepínač|\bpole\b", re.IGNORECASE)
 
 
@@ -36,6 +43,7 @@ class _Part:
     sheet: str
     mapped: MappedTable | None = None
     reason: Message | None = None
+    questions: tuple[Question, ...] = ()
 
 
 class PlainList:
@@ -43,7 +51,8 @@ class PlainList:
 
     def __init__(self, contents: Contents, choices: ColumnChoices = NO_CHOICES) -> None:
         self._contents, self._choices = contents, choices
-        self._parts = _without_unrelated([part for name in contents.sheet_names for part in self._parts_of(name)])
+        parts = _without_unrelated([part for name in contents.sheet_names for part in self._parts_of(name)])
+        self._parts = list(map(self._checked, parts))
         self._read = [part.mapped for part in self._parts if part.mapped is not None and part.reason is None]
 
     @property
@@ -55,39 +64,59 @@ class PlainList:
         return TableMapping(tuple(map(_described, self._parts)), is_adjustable=True)
 
     def check_choices(self) -> None:
-        """Raise ``InventoryUnreadable`` if the user names a sheet or heading that the file does not have."""
+        """Raise ``InventoryUnreadable`` if the user names a sheet, heading or row that the file does not have."""
         names = self._contents.sheet_names
         for sheet in self._choices.sheets:
             if not any(_is_same_sheet(sheet, name) for name in names):
                 raise errors.no_such_sheet(self._contents.name, sheet, tuple(filter(None, names)))
-        heads = tuple(head for part in self._parts if part.mapped is not None for head in part.mapped.table.labels)
-        for heading, _ in self._choices.columns:
-            if not any(is_same_heading(heading, head) for head in heads):
-                raise errors.no_such_column(self._contents.name, heading, heads)
+        tables = [(part.sheet, part.mapped.table) for part in self._parts if part.mapped is not None]
+        for choice in self._choices.columns:
+            if not any(chosen_fields(table, ColumnChoices((choice,))) for _, table in tables):
+                heads = tuple(head for _, table in tables for head in table.labels)
+                raise errors.no_such_column(self._contents.name, choice[0], heads)
+        rows = ((sheet, row.number) for sheet, table in tables for row, _ in table.judged_rows)
+        keys = {*Concern, *(key for row in rows for key in row_keys(*row))} if self._choices.rows else set()
+        for key, _ in self._choices.rows:
+            if key.casefold() not in keys:
+                raise errors.no_such_row(self._contents.name, key)
 
     def inventory(self, product: str) -> Inventory:
         """Read the hosts and VMs. Raises ``InventoryUnreadable`` if there are none or a unit is unclear."""
         for mapped in self._read:
             for place in mapped.mixed:
                 raise errors.mixed_units(self._contents.name, mapped.table.heads[place])
-        counted = [mapped for mapped in self._read if Field.QUANTITY in mapped.columns]
-        copies = (mapped.count(row, Field.QUANTITY) or 0 for mapped in counted for row in mapped.table)
-        if sum(copies) > errors.MOST_COPIES:
-            raise errors.too_many_copies(self._contents.name, counted[0].heading(Field.QUANTITY))
+        counted = [mapped for mapped in self._read if Field.QUANTITY in mapped.columns or mapped.expanded]
+        if sum(_copies(mapped, row) for mapped in counted for row in mapped.table) > errors.MOST_COPIES:
+            column = counted[0].heading(Field.NAME if counted[0].expanded else Field.QUANTITY)
+            raise errors.too_many_copies(self._contents.name, column)
         hosts, skipped = _hosts(self._read)
         guests = merge_vms([mapped for mapped in self._read if mapped.has_vms])
         if not hosts and not guests.machines:
             raise errors.empty(self._contents.name)
         for mapped in self._read:
             skipped += skipped_rows(mapped.table, Subject.HOST if mapped.has_hosts else Subject.VM)
+        sheets = [(part.sheet, part.mapped) for part in self._parts if part.mapped is not None and part.reason is None]
+        questions = (question for part in self._parts for question in part.questions)
         return Inventory(
             Origin(product),
             hosts,
             tuple(guests.machines.values()),
             skipped=(*guests.skipped, *skipped),
             assumptions=assumptions_of(self._read),
-            warnings=warnings_of(self._read, guests.subtotals),
+            questions=tuple(dict.fromkeys((*sheet_questions(sheets, self._choices), *questions))),
         )
+
+    def _checked(self, part: _Part) -> _Part:
+        """Check the reading of a table, and apply the user's choices of rows."""
+        if part.mapped is None or part.reason is not None:
+            return part
+        lines = self._contents.sheet(part.sheet)
+        place = Place(part.sheet, lines.hidden, lines.struck)
+        mapped, questions = checked_rows(part.mapped, place, self._choices, partial(self._mapped, part.sheet))
+        return _Part(part.sheet, mapped, None, (*column_questions(mapped, part.sheet, self._choices), *questions))
+
+    def _mapped(self, sheet: str, table: Table) -> MappedTable:
+        return map_table(table, self._choices, sheet or PurePath(self._contents.name).stem)
 
     def _parts_of(self, name: str) -> Iterator[_Part]:
         book, chosen = self._contents.workbook, self._choices.sheets
@@ -100,9 +129,14 @@ class PlainList:
         if not tables and book is not None:
             yield _Part(name, reason=msg("empty sheet"))
         for table in tables:
-            mapped = map_table(table, self._choices, name or PurePath(self._contents.name).stem)
+            mapped = self._mapped(name, table)
             is_list = _is_list(mapped) or (mapped.has_vms and bool(chosen or self._choices.columns))
             yield _Part(name, mapped, reason or (None if is_list else msg("no list of VMs or hosts")))
+
+
+def _copies(mapped: MappedTable, row: Row) -> int:
+    several = vms_named(mapped.name(row)) if row.number in mapped.expanded else None
+    return (mapped.count(row, Field.QUANTITY) or 0) if several is None else several.count
 
 
 def _is_same_sheet(typed: str, name: str) -> bool:
@@ -150,7 +184,9 @@ def _described(part: _Part) -> SheetMapping:
         for column in own
     }
     used = {place: column for place, column in columns.items() if column.is_used}
-    return replace(sheet_mapping(part.sheet, mapped.table, used), has_hosts=mapped.has_hosts, reason=part.reason)
+    in_doubt = {number for question in part.questions for number in question.rows[:_MOST_PREVIEWED]}
+    sheet = sheet_mapping(part.sheet, mapped.table, used, in_doubt)
+    return replace(sheet, has_hosts=mapped.has_hosts, reason=part.reason)
 
 
 def _hosts(tables: Sequence[MappedTable]) -> tuple[tuple[Host, ...], list[Skipped]]:
@@ -160,7 +196,7 @@ def _hosts(tables: Sequence[MappedTable]) -> tuple[tuple[Host, ...], list[Skippe
     copies = Counter[str]()
     for mapped in tables:
         for row in (row for row in mapped.table if mapped.has_hosts or is_host(mapped, row)):
-            name = mapped.text(row, Field.HOST if mapped.has_hosts else Field.NAME)
+            name = mapped.name(row)
             if not name:
                 skipped.append(Skipped(Subject.HOST, "–", msg("no name")))
             elif _NO_HOST.search(mapped.text(row, Field.ROLE)):

@@ -1,15 +1,19 @@
 """Tell a list's sizes from its usage figures and counts, and find all columns that hold a VM's disks."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from itertools import islice
 from statistics import median_low
 
 from designer.inventory.column_mapping import Field
 from designer.inventory.parsing.heading_words import Resource, words_of
-from designer.inventory.parsing.table import Column, Row, Table, is_blank, number, size_in, text_of
+from designer.inventory.parsing.table import Cells, Column, Row, Table, is_blank, number, size_in, text_of
 
 RESOURCES = {Field.VCPUS: Resource.CPU, Field.MEMORY: Resource.MEMORY, Field.DISK: Resource.DISK}
 _MOST_USUAL_VCPUS, _MOST_USUAL_DISKS = 256, 8
+_SAMPLE = 200
+_UNIT = re.compile(r"[KMGT]i?B|[GT]|bytes", re.IGNORECASE)
 _COUNT = re.compile(r"(\d{1,4})\s*(?:[x×]\s*(\d{1,3}))?\s*(?![mg]hz)[^\W\d]*", re.IGNORECASE)
 _BETWEEN_DISKS = re.compile(r"[\n;|]|,\s|(?<=[BbGT])\s*,|(?<=[BbGT])\s+(?=\d|[A-Z]:)|\s(?=[A-Z]:)")
 _DISK_LABEL = re.compile(r"^\s*[^\W\d][\w ]{0,20}[:=]\\?|\([^\d()]*\)\s*$")
@@ -48,7 +52,7 @@ def disks_in(cell: object, unit: str, *, decimal_comma: bool = False) -> float |
 def holds_amounts(table: Table, rows: Sequence[Row], place: int, field: Field) -> bool:
     """Return whether the column may hold this size or count, judging by its heading and the sample ``rows``."""
     words, cells = words_of(table.labels[place]), _cells(rows, place)
-    if _is_usage(table, place) and field is not Field.DEMAND:
+    if is_usage(table, place) and field is not Field.DEMAND:
         return False
     numbers = [found for cell in cells if (found := number(cell, decimal_comma=table.decimal_comma)) is not None]
     if not field.is_size:
@@ -97,26 +101,43 @@ def row_totals(table: Table) -> set[int]:
     return {place for place, words in enumerate(headings) if words.is_total and words.resource in single}
 
 
-def may_be_size(table: Table, rows: Sequence[Row], place: int, missing: Collection[Field]) -> bool:
-    """Return whether an unread column of numbers could be memory, disks or one of the ``missing`` sizes."""
-    words, cells = words_of(table.labels[place]), _cells(rows, place)
-    sizes = [cell for cell in cells if amount_in(cell, Field.DISK)]
-    if not sizes or 2 * sum(amount_in(cell, Field.DISK) is not None for cell in cells) < len(cells):
-        return False
-    if _is_usage(table, place):
-        return False
-    if table.unit_at(place) or any(text_of(cell)[-1].isalpha() for cell in sizes):
-        return True
-    if not any(table.heads[place : place + 1]):
-        return place > 0  # the first column often numbers the rows
-    field = next((field for field, resource in RESOURCES.items() if resource is words.resource), None)
-    if field is not None and field not in missing:
-        return field.is_size and holds_amounts(table, rows, place, field)
-    is_number = words.is_count or not {"version", "generation", "vlan", "pid", "vmid", "uptime"}.isdisjoint(words.words)
-    return field is Field.VCPUS or (bool(missing) and not is_number)
+def field_named_by(heading: str) -> Field | None:
+    """Return the size that a heading is about, unless it gives the usage."""
+    words = words_of(heading)
+    named = (field for field, resource in RESOURCES.items() if resource is words.resource)
+    return None if words.is_usage else next(named, None)
 
 
-def _is_usage(table: Table, place: int) -> bool:
+def with_cell_units(table: Table, chosen: Mapping[int, Field | None]) -> tuple[Table, list[int]]:
+    """Write the units of columns such as “Disk unit” behind their numbers; also return these columns."""
+    rows = list(table)
+    cells = [_cells(rows[:_SAMPLE], place) for place in range(len(table.labels))]
+    numeric = [place for place, own in enumerate(cells) if any(number(cell) is not None for cell in own)]
+    sizes: dict[int, int] = {}
+    for place in range(len(cells)):
+        if chosen.get(place, Field.UNIT) is Field.UNIT and holds_units(rows, place):
+            field = field_named_by(table.labels[place])
+            owners = [other for other in numeric if field and field_named_by(table.labels[other]) is field]
+            if (size := place - 1 if place - 1 in (owners or numeric) else next(iter(owners), None)) is not None:
+                sizes[size] = place
+
+    def joined(own: Cells) -> Cells:
+        units = {size: text_of(own[place]) for size, place in sizes.items() if place < len(own)}
+        return [
+            f"{cell} {units[place]}" if units.get(place) and number(cell) is not None else cell
+            for place, cell in enumerate(own)
+        ]
+
+    return (replace(table, rows=tuple(map(joined, table.rows))) if sizes else table), list(sizes.values())
+
+
+def holds_units(rows: Sequence[Row], place: int) -> bool:
+    """Return whether most of the column's texts are units of size."""
+    texts = list(islice(filter(None, (text_of(row.at(Column(place))).strip("-–") for row in rows)), _SAMPLE))
+    return 2 * sum(bool(_UNIT.fullmatch(text)) for text in texts) > len(texts)
+
+
+def is_usage(table: Table, place: int) -> bool:
     heading = table.labels[place]
     is_beside_limit = heading in {"cpu", "mem", "disk"} and f"max{heading}" in table.heads  # Proxmox
     return is_beside_limit or words_of(heading).is_usage or words_of(table.below_heading(place)).is_usage

@@ -12,6 +12,8 @@ from designer.inventory.inventory import Machine, Skipped, Subject
 from designer.inventory.memory import USUAL_MIB, has_grown, may_grow
 from designer.inventory.parsing.heading_words import Resource, words_of
 from designer.inventory.parsing.headings import GUEST
+from designer.inventory.parsing.name_ranges import vms_named
+from designer.inventory.parsing.power_states import Power, power_of
 from designer.inventory.parsing.table import Column, Row, Table, flag_of, is_blank, plain_head, text_of
 from designer.inventory.parsing.text_lists import Listing
 from designer.inventory.readers import vsphere
@@ -22,12 +24,6 @@ from designer.model.workload import StartPriority
 GUEST_NAMES = GUEST["name"]
 _SINGLE_DISK = ("VHDName", "VHD Path", "VHD Format", "VhdFormat", "VHD Type", "VhdType", "FileSize")
 SIZES = (*GUEST["memory.startup_mib"], *GUEST["vcpus"], *_SINGLE_DISK)
-_OFF = re.compile(
-    r"(power(ed)?|shut|turned|switched)?off(line|critical)?|3|0|false|no|ne|stopped|shutdown|down|halted|inactive"
-    r"|(vm)?deallocated|decommission(ed|ing)|retired|notrunning|(vypnut|zastaven|vyrazen)[aoy]?|nebezi|neaktivni"
-    r"|aus(geschaltet)?|gestoppt|heruntergefahren|inaktiv|nein"
-)
-_SUSPENDED = re.compile(r"suspended|((fast)?saved|paused)(critical)?|(pozastaven|ulozen|uspan)[aoy]?")
 _HOST_ROLE = re.compile(r"hypervi[sz]or|(hyper-v |esxi? )?host(itel)?|esxi?", re.IGNORECASE)
 _PRIORITIES = {
     **dict.fromkeys(("high", "highest", "vysoka"), StartPriority.HIGH),
@@ -60,16 +56,12 @@ class _Memory:
 
 @dataclass(slots=True)
 class Guests:
-    """VMs in order of first appearance, the number of unnamed rows, whether any unit was guessed, and other rows.
-
-    ``subtotals`` names the VMs that were given a further disk which may be a subtotal.
-    """
+    """VMs in order of first appearance, the number of unnamed rows, whether any unit was guessed, and other rows."""
 
     machines: dict[str, Machine] = field(default_factory=dict)
     unnamed: int = 0
     is_guessed: bool = False
     left_out: list[Skipped] = field(default_factory=list)
-    subtotals: list[str] = field(default_factory=list)
 
     @property
     def skipped(self) -> tuple[Skipped, ...]:
@@ -178,19 +170,32 @@ def copy_names(name: str, quantity: int | None, copies: Counter[str]) -> list[st
 def _machines(mapped: MappedTable, guests: Guests) -> Iterator[tuple[Row, Machine]]:
     """Yield the VM of each row, as many times as its quantity says."""
     copies = Counter[str]()
-    for row, machine in _with_further_disks(mapped, guests.subtotals):
-        names = copy_names(machine.name, mapped.count(row, Field.QUANTITY) if machine.name else None, copies)
+    for row, machine in _with_further_disks(mapped, []):
+        quantity = mapped.count(row, Field.QUANTITY) if machine.name else None
+        several = vms_named(machine.name) if row.number in mapped.expanded else None
+        if several is None:
+            names = copy_names(machine.name, quantity, copies)
+        else:
+            names = list(several.names) or copy_names(several.stem, several.count, copies)
         if not names:
             guests.left_out.append(Skipped(Subject.VM, machine.name, msg("quantity is 0")))
         for name in names:
             yield row, machine if name == machine.name else replace(machine, name=name, key="", address="")
 
 
-def _with_further_disks(mapped: MappedTable, subtotals: list[str]) -> list[tuple[Row, Machine]]:
+def disk_subtotals(mapped: MappedTable) -> list[Row]:
+    """Return the rows that are read as further disks but equal the sum of the disks above them."""
+    subtotals: list[Row] = []
+    if not all(map(mapped.name, mapped.table)):
+        _with_further_disks(mapped, subtotals)
+    return subtotals
+
+
+def _with_further_disks(mapped: MappedTable, subtotals: list[Row]) -> list[tuple[Row, Machine]]:
     """Add a row with only a disk to the VM above it; merged cells have their value in the first row only.
 
     A last row that totals all others is no disk. One that totals the rows just above may be either: it is added,
-    which errs on the large side, and its VM is noted in ``subtotals``.
+    which errs on the large side, and noted in ``subtotals``.
     """
     found: list[tuple[Row, Machine]] = []
     total_mib = plain_mib = 0.0  # of the rows so far, with and without the possible subtotals
@@ -206,7 +211,7 @@ def _with_further_disks(mapped: MappedTable, subtotals: list[str]) -> list[tuple
             first, owner = found[-1]
             found[-1] = first, replace(owner, disk_mib=(owner.disk_mib or 0) + disk_mib)
             if round(plain_mib - disk_mib) in starts:
-                subtotals.append(owner.name)
+                subtotals.append(row)
                 continue
         else:
             found.append((row, machine))
@@ -288,15 +293,15 @@ def _merge(known: Machine, other: Machine) -> Machine:
 
 def _machine(mapped: MappedTable, row: Row) -> Machine:
     memory_mib = mapped.size_mib(row, Field.MEMORY) or mapped.size_mib(row, Field.ASSIGNED)
-    state = plain_head(mapped.text(row, Field.STATE))[0]
+    power = power_of(mapped.text(row, Field.STATE), mapped.states)
     machine = Machine(
         name=mapped.text(row, Field.NAME),
         key=mapped.text(row, Field.KEY),
         host="" if is_blank(host := mapped.text(row, Field.HOST)) else host,
         datacenter=mapped.text(row, Field.SITE),
         cluster=mapped.text(row, Field.CLUSTER),
-        is_running=not (_OFF.fullmatch(state) or _SUSPENDED.fullmatch(state)),
-        is_suspended=_SUSPENDED.fullmatch(state) is not None,
+        is_running=power in {Power.ON, None},
+        is_suspended=power is Power.SUSPENDED,
         processors=mapped.vcpus(row),
         memory_mib=None if memory_mib is None else round(memory_mib),
         disk_mib=mapped.size_mib(row, Field.DISK),

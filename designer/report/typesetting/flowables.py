@@ -1,5 +1,6 @@
 """ReportLab flowables: bookmarked headings, contents lines, figures, callouts and storyboards."""
 
+import hashlib
 import io
 from collections.abc import Sequence
 from math import fsum
@@ -195,9 +196,18 @@ class BitmapPicture(Flowable):  # type: ignore[misc]  # reportlab has no types
         return self._room, self._size[1]
 
     def draw(self) -> None:
-        image, left = ImageReader(io.BytesIO(self._bitmap.data)), (self._room - self._size[0]) / 2
+        # drawImage decodes and hashes the pixels on every call, so each image is drawn once, into a form.
+        form = f"bitmap{hashlib.sha256(self._bitmap.data).hexdigest()[:16]}"
+        if not self.canv.hasForm(form):
+            self.canv.beginForm(form, 0, 0, 1, 1)
+            self.canv.drawImage(ImageReader(io.BytesIO(self._bitmap.data)), 0, 0, 1, 1, mask="auto")
+            self.canv.endForm()
+        width, height = self._size
         self.canv.addLiteral(f"/Span <</Alt <FEFF{self._alt.encode('utf-16-be', 'replace').hex()}>>> BDC")
-        self.canv.drawImage(image, left, 0, *self._size, mask="auto")
+        self.canv.saveState()
+        self.canv.transform(width, 0, 0, height, (self._room - width) / 2, 0)
+        self.canv.doForm(form)
+        self.canv.restoreState()
         self.canv.addLiteral("EMC")
 
 

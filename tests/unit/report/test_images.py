@@ -119,7 +119,7 @@ def test_pdf_and_word_print_a_numbered_figure_within_the_page(kind, mode, size):
     page = pypdfium2.PdfDocument(pdf(document, ENGLISH, BundledRuler()))[1]
     file = docx.Document(io.BytesIO(word(document, ENGLISH, BundledRuler())))
 
-    (printed,) = page.get_objects([pypdfium2.raw.FPDF_PAGEOBJ_IMAGE])
+    (printed,) = page.get_objects([pypdfium2.raw.FPDF_PAGEOBJ_FORM])
     left, bottom, right, top = printed.get_bounds()
     assert 59 < left < right < 537
     assert (right - left) / (top - bottom) == pytest.approx(size[0] / size[1], rel=0.01)
@@ -128,3 +128,16 @@ def test_pdf_and_word_print_a_numbered_figure_within_the_page(kind, mode, size):
     assert (shape.width.pt, shape.height.pt) == pytest.approx((right - left, top - bottom), rel=0.1)
     assert 'descr="Two racks"' in file.element.xml
     assert [one.text.split()[-1] for one in file.paragraphs if one.style.name.lower() == "caption"] == ["Rack"]
+
+
+def test_an_image_that_is_printed_many_times_is_not_decoded_each_time(monkeypatch):
+    opened, open_image = [], Image.open
+    image = StoredImage.of("x", _file(size=(61, 21)))
+    monkeypatch.setattr(Image, "open", lambda *args, **named: opened.append(args) or open_image(*args, **named))
+    cover, marks = Cover("HLD", "Title", "", None, "", ()), PageMarks("Title", "", "", "", "0", "program")
+    document = Document(cover, (Section("Chapter", blocks_of("![Rack](x)\n\n" * 30, [image])),), marks, "subject")
+
+    pages = pypdfium2.PdfDocument(pdf(document, ENGLISH, BundledRuler()))
+
+    assert sum(1 for page in pages for _ in page.get_objects([pypdfium2.raw.FPDF_PAGEOBJ_IMAGE])) == 30
+    assert len(opened) < 10

@@ -1,21 +1,35 @@
 """The import wizard's first step: the sheets, the meaning and unit of each column, and what is not used."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from functools import partial
+from itertools import product, starmap
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QComboBox, QHBoxLayout, QHeaderView, QTableWidget, QTableWidgetItem, QVBoxLayout, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.dialogs.import_wizard.jobs import Source
+from designer.app.dialogs.import_wizard.question_list import QuestionList
+from designer.app.dialogs.import_wizard.selection_page import totals_text
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.parts import PADDING, section_head
+from designer.app.widgets.fact_table import Cell, FactTable, Row, background_colour
+from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
-from designer.inventory.column_mapping import UNITS, ColumnChoices, Field, MappedColumn, SheetMapping, TableMapping
+from designer.inventory.column_mapping import (
+    NO_CHOICES,
+    UNITS,
+    ColumnChoices,
+    Field,
+    MappedColumn,
+    SheetMapping,
+    TableMapping,
+)
+from designer.inventory.inventory import Inventory
+from designer.inventory.questions import Question
 
 _FIELD, _UNIT, _PREVIEW = 0, 1, 2
 """The rows of the grid: two of choices, then the values."""
@@ -31,9 +45,12 @@ class ColumnsPage(QWidget):
         super().__init__()
         self._context = context
         self._mapping = TableMapping()
-        self._fields: dict[str, Field | None] = {}
-        self._units: dict[Field, str] = {}
-        self._sheets: tuple[str, ...] = ()
+        self._choices = NO_CHOICES
+        self._open: tuple[Question, ...] = ()
+        self.questions = QuestionList(context)
+        self.questions.answered.connect(self._add_choices)
+        self.questions.picked.connect(self._show_place)
+        self.totals = plain_label(context, "", face=Face.SEMIBOLD)
         self.sheets = CheckList(context, msg("Sheets"), ((msg("Sheet"), 0), (msg("Rows"), 70)), {1})
         self.sheets.ticked.connect(self._choose_sheet)
         self.sheets.currentItemChanged.connect(self._show_sheet)
@@ -59,6 +76,8 @@ class ColumnsPage(QWidget):
         column.setSpacing(PADDING)
         column.addWidget(self.grid, 3)
         column.addLayout(below, 2)
+        column.addWidget(self.questions)
+        column.addWidget(self.totals)
         below.setSpacing(2 * PADDING)
         for title, table, share in ((msg("Sheets"), self.sheets, 1), (msg("Not used"), self.unused, 3)):
             part = QVBoxLayout()
@@ -68,10 +87,11 @@ class ColumnsPage(QWidget):
             below.addLayout(part, share)
 
     def choices(self) -> ColumnChoices:
-        return ColumnChoices(tuple(self._fields.items()), tuple(self._units.items()), self._sheets)
+        return self._choices
 
     def show_source(self, source: Source) -> None:
         mapping = self._mapping = source.mapping
+        self._show_questions(source.estate)
         rows = [
             Row((self._cell(_name(sheet)), self._cell(self._context.translator.number(sheet.rows))), sheet.name)
             for sheet in mapping.sheets
@@ -86,6 +106,45 @@ class ColumnsPage(QWidget):
         headings = [self._cell(text) for text in (msg("Type"), msg("Name"), msg("Reason skipped"))]
         self.unused.facts.show(headings, [Row(tuple(map(self._cell, texts))) for texts in _unused(source)])
         self.unused.set_widths((90, 220, 0), stretch=2)
+
+    def _show_questions(self, estate: Inventory | None) -> None:
+        self._open = () if estate is None else estate.open_questions
+        self.questions.show_questions(() if estate is None else estate.questions, self._choices)
+        machines = () if estate is None else estate.machines
+        taken = [vm for vm in machines if not vm.is_powered_off]
+        self.totals.setText(self._context.text(totals_text(taken, len(machines))))
+        self.totals.setVisible(bool(machines))
+
+    def _show_place(self, question: Question) -> None:
+        """Scroll to the question's sheet, and to its first row and its column."""
+        for position, sheet in enumerate(self._mapping.sheets):
+            row = next((_PREVIEW + at for at, number in enumerate(sheet.numbers) if number in question.rows[:1]), None)
+            column = next((at for at, own in enumerate(sheet.columns) if own.heading == question.column), None)
+            is_here = row is not None if question.rows else column is not None or not question.column
+            if sheet.name == question.sheet and is_here:
+                self.sheets.setCurrentIndex(self.sheets.model().index(position, 0))
+                self.grid.scrollTo(self.grid.model().index(row or _FIELD, column or 0))
+                return
+
+    def _mark_questions(self, sheet: SheetMapping) -> None:
+        """Tint the rows and columns with an open question, and put its icon and text on their headers."""
+        context, grid = self._context, self.grid
+        icon, tint = context.icon("alert-triangle", Role.PENDING), background_colour(context, Role.PENDING)
+        row_at = {number: row for row, number in enumerate(sheet.numbers, _PREVIEW)}
+        for question in (question for question in self._open if question.sheet == sheet.name):
+            rows = [row_at[number] for number in question.rows if number in row_at]
+            columns = [at for at, column in enumerate(sheet.columns) if column.heading == question.column]
+            heads = map(grid.verticalHeaderItem, rows) if question.rows else map(grid.horizontalHeaderItem, columns)
+            for head in filter(None, heads):
+                head.setIcon(icon)
+                head.setToolTip(context.text(question.problem))
+            if question.rows:
+                cells = product(rows, columns or range(len(sheet.columns)))
+            else:
+                cells = product(row_at.values(), columns)
+            for item in filter(None, starmap(grid.item, cells)):
+                item.setBackground(tint)
+                item.setToolTip(context.text(question.problem))
 
     def _cell(self, text: Message | str) -> Cell:
         shown = self._context.text(text)
@@ -104,8 +163,10 @@ class ColumnsPage(QWidget):
             columns.sort(key=lambda entry: not entry[1].is_used)
         grid.setColumnCount(len(columns))
         grid.setRowCount(_PREVIEW + len(sheet.preview))
-        grid.setHorizontalHeaderLabels([column.heading for _, column in columns])
-        grid.setVerticalHeaderLabels([text(msg("Read as")), text(msg("Unit")), *("" for _ in sheet.preview)])
+        for at, (_, column) in enumerate(columns):
+            grid.setHorizontalHeaderItem(at, QTableWidgetItem(column.heading))
+        for row, label in enumerate((text(msg("Read as")), text(msg("Unit")), *map(str, sheet.numbers))):
+            grid.setVerticalHeaderItem(row, QTableWidgetItem(label))
         for row in (_FIELD, _UNIT):
             grid.setRowHeight(row, _CHOICE_HEIGHT)
         grid.setRowHidden(_UNIT, not any(column.field is not None and column.field.is_size for _, column in columns))
@@ -120,6 +181,7 @@ class ColumnsPage(QWidget):
                 item = QTableWidgetItem(values[place] if place < len(values) else "")
                 item.setForeground(self._context.colour(Role.TEXT if column.is_used else Role.FAINT))
                 grid.setItem(row, at, item)
+        self._mark_questions(sheet)
 
     def _offer_choices(self, at: int, column: MappedColumn) -> None:
         text = self._context.text
@@ -158,14 +220,19 @@ class ColumnsPage(QWidget):
         if row == _FIELD:
             field = Field(key) if key else None
             rivals = (other.heading for other in sheet.columns if field is not None and other.field is field)
-            self._fields |= {**dict.fromkeys(rivals, field if field is Field.DISK else None), column.heading: field}
+            kept = field if field in {Field.DISK, Field.UNIT} else None
+            self._add_choices(ColumnChoices((*((rival, kept) for rival in rivals), (column.heading, field))))
         elif column.field is not None:
-            self._units[column.field] = key
-        self.changed.emit()
+            self._add_choices(ColumnChoices(units=((column.field, key),)))
 
     def _choose_sheet(self, name: str, is_read: bool) -> None:
         sheets = self._mapping.sheets
-        self._sheets = tuple(sheet.name for sheet in sheets if (is_read if sheet.name == name else not sheet.reason))
+        read = tuple(sheet.name for sheet in sheets if (is_read if sheet.name == name else not sheet.reason))
+        self._choices = replace(self._choices, sheets=read)
+        self.changed.emit()
+
+    def _add_choices(self, choices: ColumnChoices) -> None:
+        self._choices = self._choices.updated(choices)
         self.changed.emit()
 
 

@@ -148,7 +148,7 @@ class SelectionPage(QWidget):
         return Row((Cell(name, hint=name), system, Cell(str(vm.processors or "–")), *sizes), vm.name)
 
     def _count(self) -> None:
-        self.totals.setText(self._context.text(_totals(self.taken, len(self._estate.machines))))
+        self.totals.setText(self._context.text(totals_text(self.taken, len(self._estate.machines))))
         self.changed.emit()
 
     def _tick_cluster(self, name: str, is_taken: bool) -> None:
@@ -173,7 +173,7 @@ def size_text(mib: float) -> Message:
     return memory_text(round(mib)) if tib < 1 else msg("{value}\u00a0TiB", value=Decimal(tib, 1))
 
 
-def _totals(taken: Sequence[Machine], of: int) -> Message:
+def totals_text(taken: Sequence[Machine], of: int) -> Message:
     return msg_n(
         "{taken} of {n} VM: {vcpus} vCPUs, {memory} of memory, {disk} of disks",
         "{taken} of {n} VMs: {vcpus} vCPUs, {memory} of memory, {disk} of disks",

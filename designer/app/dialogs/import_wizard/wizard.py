@@ -264,7 +264,16 @@ class ImportWizard(Wizard):
     def _warnings(self) -> tuple[Message, ...]:
         if self._source is None or (estate := self._source.estate) is None:
             return ()
-        return warnings_for(estate, ImportOptions()) if self._proposal is None else self._proposal.draft.warnings
+        warnings = warnings_for(estate, ImportOptions()) if self._proposal is None else self._proposal.draft.warnings
+        count = len(estate.open_questions)
+        if not count or self.steps.currentRow() == COLUMNS:  # which lists the questions itself
+            return warnings[count:]
+        reminder = msg_n(
+            "Warning: {n} question about the list is still open in step 1.",
+            "Warning: {n} questions about the list are still open in step 1.",
+            count,
+        )
+        return reminder, *warnings[count:]
 
     def _intro(self, place: int) -> Message | str:
         source = self._source

@@ -107,3 +107,27 @@ def test_an_offered_shape_is_taken_by_its_key_and_not_its_namesake():
 def test_without_a_certain_shape_the_refusal_names_the_others():
     with pytest.raises(InventoryUnreadable, match=r"--as-host.*alfa"):
         taken(vertex("a", "alfa", style=SERVER))
+
+
+def test_nodes_drawn_as_a_stack_of_cards_are_all_taken():
+    cards = (vertex(f"c{at}", f"node{at}", (20 * at, 20 * at, 300, 303 - 3 * at)) for at in range(1, 5))
+
+    assert taken(*cards) == [(Subject.HOST, f"node{at}") for at in range(1, 5)]
+
+
+def test_every_labelled_shape_is_taken_or_listed():
+    cells = (
+        vertex("all", "Contoso", (0, 0, 2000, 900)),
+        vertex("a", "Praha", (10, 10, 900, 800)),
+        vertex("b", "Host B", (1000, 10, 900, 800)),
+        vertex("n1", "Node 1", (50, 50, 300, 200)),
+        vertex("t", "to be replaced", (60, 100, 100, 20), style="text;html=1;"),
+        vertex("n2", "Node 2", (1050, 50, 300, 200)),
+        vertex("n3", "Node 3", (1450, 50, 300, 200)),
+        vertex("c", "Brno", (1005, 15, 890, 300)),
+    )
+    draft = reading(*cells).drafted(ImportOptions())
+
+    assert [site.name for site in draft.design.sites] == ["Praha", "Brno"]
+    assert [line.name for line in draft.taken] == ["Node 1", "Node 2", "Node 3"]
+    assert {line.name for line in draft.skipped} == {"Contoso", "Host B", "to be replaced"}

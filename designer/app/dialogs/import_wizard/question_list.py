@@ -1,0 +1,97 @@
+"""The import wizard's warnings about a list, each with the choice that settles it."""
+
+from collections.abc import Sequence
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QComboBox, QHeaderView, QTableWidget, QTableWidgetItem
+
+from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.services.context import AppContext
+from designer.app.widgets.choice_box import ChoiceBox
+from designer.base.texts import Message, msg
+from designer.drawing.graphics.ink import Face, Role
+from designer.inventory.column_mapping import ColumnChoices
+from designer.inventory.questions import Question
+
+_PLACE, _PROBLEM, _CHOICE = range(3)
+_WIDTH, _ROW_HEIGHT, _MOST_VISIBLE = 230, 38, 4
+
+
+class QuestionList(QTableWidget):
+    """A question that was answered keeps its line, so that the answer can be changed."""
+
+    answered = Signal(object)
+    """Carries the ``ColumnChoices`` of an answer."""
+    picked = Signal(object)
+    """Carries the ``Question`` of the current line."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(0, 3)
+        self._context = context
+        self._questions: list[Question] = []
+        self.setAccessibleName(context.text(msg("Warnings")))
+        self.setFont(interface_font(9.5))
+        self.setHorizontalHeaderLabels([context.text(text) for text in (msg("Where"), msg("Warning"), msg("Choice"))])
+        self.setEditTriggers(QTableWidget.EditTrigger.NoEditTriggers)
+        self.setSelectionMode(QTableWidget.SelectionMode.NoSelection)
+        self.setTabKeyNavigation(False)
+        self.verticalHeader().hide()
+        self.verticalHeader().setDefaultSectionSize(_ROW_HEIGHT)
+        head = self.horizontalHeader()
+        head.setFont(interface_font(9.0, Face.SEMIBOLD))
+        head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
+        head.setDefaultSectionSize(_WIDTH)
+        head.setSectionResizeMode(_PROBLEM, QHeaderView.ResizeMode.Stretch)
+        self.currentCellChanged.connect(self._pick)
+        self.hide()
+
+    def show_questions(self, questions: Sequence[Question], choices: ColumnChoices) -> None:
+        """Show the reader's questions, the open ones first, and the earlier ones that the ``choices`` answer."""
+        asked = dict.fromkeys(sorted(questions, key=lambda question: question.assumed is not None))
+        kept = (question for question in self._questions if question in asked or _chosen(question, choices) >= 0)
+        self._questions = list(dict.fromkeys((*kept, *asked)))
+        self.setRowCount(len(self._questions))
+        for row, question in enumerate(self._questions):
+            self._show_line(row, question, choices, is_open=question in asked and question.assumed is None)
+        lines = min(len(self._questions), _MOST_VISIBLE)
+        self.setFixedHeight(self.horizontalHeader().sizeHint().height() + lines * _ROW_HEIGHT + 2 * self.frameWidth())
+        self.setVisible(bool(lines))
+
+    def _show_line(self, row: int, question: Question, choices: ColumnChoices, *, is_open: bool) -> None:
+        context, text = self._context, self._context.text
+        place = self._item(question.place(), is_open=is_open)
+        place.setIcon(context.icon(*(("alert-triangle", Role.PENDING) if is_open else ("circle-check", Role.ONLINE))))
+        self.setItem(row, _PLACE, place)
+        self.setItem(row, _PROBLEM, self._item(question.problem, is_open=is_open))
+        box = self.cellWidget(row, _CHOICE)
+        if not isinstance(box, QComboBox):  # reused, to keep the focus when the file is read again
+            box = ChoiceBox()
+            box.setPlaceholderText(text(msg("choose…")))
+            box.activated.connect(partial(self._answer, row))
+            self.setCellWidget(row, _CHOICE, box)
+        box.setAccessibleName(text(question.warning()))
+        box.clear()
+        box.addItems([text(answer.label) for answer in question.answers])
+        chosen = _chosen(question, choices)
+        if chosen < 0 and question.assumed is not None:
+            chosen = question.answers.index(question.assumed)
+        box.setCurrentIndex(-1 if is_open else chosen)
+
+    def _item(self, message: Message, *, is_open: bool) -> QTableWidgetItem:
+        item = QTableWidgetItem(self._context.text(message))
+        item.setToolTip(item.text())
+        item.setForeground(self._context.colour(Role.TEXT if is_open else Role.DIM))
+        return item
+
+    def _pick(self, row: int) -> None:
+        if 0 <= row < len(self._questions):
+            self.picked.emit(self._questions[row])
+
+    def _answer(self, row: int, index: int) -> None:
+        self.answered.emit(self._questions[row].answers[index].choices)
+
+
+def _chosen(question: Question, choices: ColumnChoices) -> int:
+    """Return the index of the answer that the choices include, or -1."""
+    return next((at for at, answer in enumerate(question.answers) if choices.updated(answer.choices) == choices), -1)

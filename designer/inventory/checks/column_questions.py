@@ -1,0 +1,181 @@
+"""Question the columns and sheets of a list of VMs: what is not read, not understood, or read twice."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.inventory.checks.sizes import wrong_units
+from designer.inventory.column_mapping import ColumnChoices, Concern, Field, RowChoice
+from designer.inventory.parsing.heading_words import Resource, words_of
+from designer.inventory.parsing.power_states import power_of
+from designer.inventory.parsing.table import Column, Row, is_blank, number, text_of
+from designer.inventory.questions import Answer, Question
+from designer.inventory.readers.list_columns import MappedTable, chosen_fields
+from designer.inventory.readers.size_columns import (
+    RESOURCES,
+    count_in,
+    disk_columns,
+    field_named_by,
+    holds_amounts,
+    holds_units,
+    is_usage,
+    row_totals,
+)
+
+_SAMPLE, _MOST_STATES = 200, 8
+_FIGURE = re.compile(r"[~≈x×]?\s*\d[\d\s'’]*(?:[.,]\d+){0,2}\s*(?![mg]hz)[^\W\d]{0,6}", re.IGNORECASE)
+_SIZE_IN_TEXT = re.compile(r"\d\s*(?:[MGT]i?B|v?CPUs?)\b(?![/p])", re.IGNORECASE)
+_NO_SIZES = frozenset({"id", "vmid", "pid", "vlan", "version", "generation", "uptime", "port", "nics"})
+_OFFERED = (Field.DISK, Field.MEMORY, Field.VCPUS, Field.QUANTITY)
+
+
+def column_questions(mapped: MappedTable, sheet: str, choices: ColumnChoices) -> Iterator[Question]:
+    if not mapped.has_vms:
+        return
+    table, chosen = mapped.table, chosen_fields(mapped.table, choices)
+    rows = list(table)
+    read = {column.position for own in mapped.columns.values() for column in own}
+    if Field.DISK not in chosen.values():  # single disks are read, or else their total is
+        read |= set(disk_columns(table, rows[:_SAMPLE], None, range(len(table.labels))))
+    if Field.QUANTITY in mapped.columns:
+        read |= row_totals(table)
+    for place, heading in enumerate(table.labels):
+        if place not in read and place not in chosen and (problem := _unread_problem(mapped, rows, place)):
+            yield Question(problem, tuple(_column_answers(mapped, place)), sheet, column=heading)
+    for field, example in wrong_units(mapped).items():
+        if field not in dict(choices.units):
+            answers = tuple(
+                Answer(msg("Read in {unit}", unit=unit), ColumnChoices(units=((field, unit),)))
+                for unit in ("MiB", "GiB", "TiB")
+            )
+            problem = sentences(msg("The unit may be wrong."), example)
+            yield Question(problem, answers, sheet, column=mapped.heading(field))
+    for field in RESOURCES if Field.QUANTITY in mapped.columns else ():
+        place = mapped.columns[field][0].position if field in mapped.columns else None
+        if place is not None and place not in chosen and words_of(table.labels[place]).is_total:
+            problem = msg(
+                "Its numbers are read as sizes of one VM and multiplied by “{quantity}”. If they are totals of the "
+                "row, add columns for one VM.",
+                quantity=mapped.heading(Field.QUANTITY),
+            )
+            answer = Answer(msg("Take as it is"), ColumnChoices(((_key(mapped, place), field),)))
+            yield Question(problem, (answer,), sheet, column=table.labels[place])
+    yield from _state_questions(mapped, rows, sheet)
+
+
+def sheet_questions(tables: Sequence[tuple[str, MappedTable]], choices: ColumnChoices) -> Iterator[Question]:
+    """Question each sheet that gives sizes for VMs which an earlier sheet gives too."""
+    if (Concern.REPEATED, RowChoice.TAKE) in choices.rows:
+        return
+    first_sheet: dict[tuple[str, Field], str] = {}
+    repeated = defaultdict[tuple[str, str], set[str]](set)
+    for sheet, mapped in tables:
+        fields = mapped.columns.keys() & {Field.MEMORY, Field.VCPUS} if mapped.has_vms else ()
+        names = filter(None, (mapped.name(row).casefold() for row in mapped.table))
+        for name, field in ((name, field) for name in names for field in fields):
+            if (earlier := first_sheet.setdefault((name, field), sheet)) != sheet:
+                repeated[earlier, sheet].add(name)
+    sheets = tuple(dict.fromkeys(sheet for sheet, _ in tables))
+    for pair, shared in repeated.items():
+        problem = msg_n(
+            "{n} of its VMs is on an earlier sheet too. Where the rows differ, both are read.",
+            "{n} of its VMs are on an earlier sheet too. Where the rows differ, both are read.",
+            len(shared),
+        )
+        without = (
+            Answer(
+                msg("Leave out sheet “{sheet}”", sheet=dropped),
+                ColumnChoices(sheets=tuple(sheet for sheet in sheets if sheet != dropped)),
+            )
+            for dropped in pair
+        )
+        both = ColumnChoices(sheets=sheets, rows=((Concern.REPEATED.value, RowChoice.TAKE),))
+        yield Question(problem, (*without, Answer(msg("Read both sheets"), both)), pair[1])
+
+
+def _unread_problem(mapped: MappedTable, rows: Sequence[Row], place: int) -> Message | None:
+    table = mapped.table
+    if is_usage(table, place) or not _NO_SIZES.isdisjoint(words_of(table.labels[place]).words):
+        return None
+    if holds_units(rows, place):
+        return msg("It holds units, but is not read.")
+    cells = [cell for row in rows if not is_blank(cell := row.at(Column(place)))]
+    texts = [text_of(cell)[:200] for cell in cells]
+    figures = sum(number(text) is not None or _FIGURE.fullmatch(text) is not None for text in texts[:_SAMPLE])
+    if 2 * figures >= len(texts[:_SAMPLE]) > 0:
+        is_share = all(0 < (number(cell) or 0) < 1 for cell in cells) and table.unit_at(place) is None
+        is_harmless = is_share or _numbers_rows(cells, place) or _is_part(mapped, rows[:_SAMPLE], place)
+        return None if is_harmless else msg("It holds numbers that could change a size, but is not read.")
+    if size := next(filter(None, map(_SIZE_IN_TEXT.search, texts)), None):
+        return msg("It mentions sizes in {unit}, but is not read.", unit=size[0][1:].strip())
+    return None
+
+
+def _numbers_rows(cells: Sequence[object], place: int) -> bool:
+    """Return whether the column counts the rows: the first rises, and any other goes up in steps of one."""
+    numbers = [number(text_of(cell).rstrip(".")) or 0 for cell in cells]
+    steps = [later - earlier for earlier, later in pairwise(numbers) if later != 1 or earlier == 1]
+    return all(step > 0 for step in steps) if place == 0 else len(steps) > 2 and set(steps) == {1}
+
+
+def _is_part(mapped: MappedTable, rows: Sequence[Row], place: int) -> bool:
+    """Return whether the column counts sockets, cores or disks of which the total is read."""
+    field = field_named_by(mapped.table.labels[place])
+    if field is None or field is Field.MEMORY or field not in mapped.columns:
+        return False
+    total = words_of(mapped.heading(field))
+    is_total = total.is_total or total.is_allocation
+    counts = [(count_in(row.at(Column(place))) or 0, mapped.vcpus(row) or 0) for row in rows]
+    if field is Field.DISK:
+        is_count = not holds_amounts(mapped.table, rows, place, field)
+        return is_count and (is_total or all(count <= 1 for count, _ in counts))
+    has_factors = sum(words_of(heading).resource is Resource.CPU for heading in mapped.table.labels) > 2
+    is_total = is_total or has_factors or not {"vcpu", "vcpus"}.isdisjoint(total.words)
+    is_namesake = words_of(mapped.table.labels[place]).words == total.words  # of a second table beside the first
+    return not is_namesake and all(count <= (vcpus if is_total else 1) for count, vcpus in counts)
+
+
+def _column_answers(mapped: MappedTable, place: int) -> Iterator[Answer]:
+    key, named = _key(mapped, place), field_named_by(mapped.table.labels[place])
+    yield Answer(msg("Ignore the column"), ColumnChoices(((key, None),)))
+    for field in (named,) if named else _OFFERED:
+        others = [_key(mapped, column.position) for column in mapped.columns.get(field, ())]
+        if field is Field.DISK and others:
+            yield Answer(msg("Add to the disks"), ColumnChoices(tuple((own, field) for own in (*others, key))))
+        if named or not others:
+            choices = ColumnChoices((*((other, None) for other in others), (key, field)))
+            yield Answer(msg("Read as: {field}", field=field.label), choices)
+    if named is Field.VCPUS and Field.VCPUS in mapped.columns:
+        sockets = _key(mapped, mapped.columns[Field.VCPUS][0].position)
+        choices = ColumnChoices(((sockets, Field.SOCKETS), (key, Field.CORES_PER_SOCKET)))
+        yield Answer(msg("Multiply by “{column}”", column=mapped.heading(Field.VCPUS)), choices)
+
+
+def _key(mapped: MappedTable, place: int) -> str:
+    """Name a column in a choice: by its heading, or by its number if another has the same."""
+    labels = mapped.table.labels
+    is_unique = len(chosen_fields(mapped.table, ColumnChoices(((labels[place], None),)))) == 1
+    return labels[place] if is_unique else f"#{place + 1}"
+
+
+def _state_questions(mapped: MappedTable, rows: Sequence[Row], sheet: str) -> Iterator[Question]:
+    by_state = defaultdict[str, list[Row]](list)
+    for row in rows:
+        by_state[mapped.text(row, Field.STATE).casefold()].append(row)
+    unknown = [own for state, own in by_state.items() if power_of(state, mapped.states) is None]
+    if len(unknown) > _MOST_STATES:
+        ignore = ColumnChoices(((_key(mapped, mapped.columns[Field.STATE][0].position), None),))
+        problem = msg("Many of its states are not understood; their VMs are read as running.")
+        yield Question(problem, (Answer(msg("Ignore the column"), ignore),), sheet, column=mapped.heading(Field.STATE))
+        return
+    for own in unknown:
+        state = mapped.text(own[0], Field.STATE)
+        answers = (
+            Answer(msg("Read as running"), ColumnChoices(states=((state, True),))),
+            Answer(msg("Read as powered off"), ColumnChoices(states=((state, False),))),
+        )
+        problem = msg("The state “{state}” is not understood, and is read as running.", state=state[:40])
+        numbers = tuple(row.number for row in own)
+        yield Question(problem, answers, sheet, numbers, mapped.heading(Field.STATE), mapped.name(own[0])[:60])

@@ -1,0 +1,187 @@
+"""Question the rows of a list that may be misread, and apply the user's choices of rows."""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.inventory.checks.sizes import size_problems
+from designer.inventory.checks.totals import Total, totals_in
+from designer.inventory.column_mapping import ColumnChoices, Concern, Field, RowChoice
+from designer.inventory.parsing.name_ranges import vms_named
+from designer.inventory.parsing.table import TOTAL_ROW, Row, Table
+from designer.inventory.questions import Answer, Question
+from designer.inventory.readers.list_columns import MappedTable
+from designer.inventory.readers.vm_lists import disk_subtotals
+
+_MOST_APART = 5
+"""More rows with the same kind of problem share one question."""
+_MOST_ASSUMED = 50
+_LEFT_OUT = msg("left out on request")
+_LABELS = {
+    RowChoice.EXPAND: msg("Take as several VMs"),
+    RowChoice.TAKE: msg("Take as it is"),
+    RowChoice.SKIP: msg("Leave out"),
+}
+
+
+@record
+class Place:
+    """A table's sheet, and the numbers of its hidden and struck-through rows."""
+
+    sheet: str
+    hidden: frozenset[int]
+    struck: frozenset[int]
+
+
+@record
+class _Doubt:
+    """A row's problem, and its wording for many rows. ``is_skipped`` means that the row is certainly no entry."""
+
+    row: Row
+    concern: Concern
+    problem: Message
+    shared: Message
+    is_skipped: bool = False
+
+
+def row_keys(sheet: str, number: int) -> tuple[str, str]:
+    """Return the two ways to name a row in a choice, in lower case."""
+    return f"{sheet.casefold()}:{number}", str(number)
+
+
+def checked_rows(
+    mapped: MappedTable, place: Place, choices: ColumnChoices, map_again: Callable[[Table], MappedTable]
+) -> tuple[MappedTable, list[Question]]:
+    """Leave out the totals and the rows that the user skips, and return the questions about the others."""
+    chosen = {key.casefold(): choice for key, choice in choices.rows}
+
+    def choice_for(number: int, *concerns: Concern) -> RowChoice | None:
+        return next((chosen[key] for key in (*row_keys(place.sheet, number), *concerns) if key in chosen), None)
+
+    def decided(doubts: Sequence[_Doubt]) -> dict[int, RowChoice]:
+        decisions = {row.number: choice for row, _ in table.judged_rows if (choice := choice_for(row.number))}
+        for doubt in doubts:
+            number = doubt.row.number
+            choice = choice_for(number) or RowChoice.SKIP if doubt.is_skipped else choice_for(number, doubt.concern)
+            if choice is not None and decisions.get(number, RowChoice.TAKE) is RowChoice.TAKE:
+                decisions[number] = choice
+        return decisions
+
+    def applied(doubts: Sequence[_Doubt]) -> MappedTable:
+        totals = {doubt.row.number for doubt in doubts if doubt.concern is Concern.TOTAL}
+        verdicts = _verdicts(whole, decided(doubts), totals)
+        return mapped if verdicts == mapped.table.verdicts else map_again(replace(table, verdicts=verdicts))
+
+    whole, table = mapped, mapped.table
+    rows = {row.number: row for row in table}
+    doubts = [_total(rows[total.number], total) for total in totals_in(mapped)]
+    mapped = applied(doubts)  # a total distorts the guess of a column's unit
+    doubts += _doubts(mapped, place)
+    mapped, decisions = applied(doubts), decided(doubts)
+    expanded = frozenset(number for number, choice in decisions.items() if choice is RowChoice.EXPAND)
+    unsettled = [
+        doubt
+        for doubt in doubts
+        if not choice_for(doubt.row.number)
+        and (doubt.is_skipped or not (doubt.concern in chosen or decisions.get(doubt.row.number) is RowChoice.SKIP))
+    ]
+    return replace(mapped, expanded=expanded), list(_questions(unsettled, mapped, place.sheet))
+
+
+def _verdicts(mapped: MappedTable, decisions: Mapping[int, RowChoice], totals: set[int]) -> dict[int, Message | None]:
+    """Say why the skipped rows are no entries. A VM's further disks go with it."""
+    verdicts: dict[int, Message | None] = {}
+    is_owner_skipped = False
+    for row, reason in mapped.table.judged_rows:
+        choice, is_named = decisions.get(row.number), bool(mapped.name(row))
+        is_skipped = choice is RowChoice.SKIP or (is_owner_skipped and not is_named and choice is None)
+        if is_named:
+            is_owner_skipped = is_skipped
+        if is_skipped != (reason is not None) and (is_skipped or choice is not None):
+            verdicts[row.number] = (TOTAL_ROW if row.number in totals else _LEFT_OUT) if is_skipped else None
+    return verdicts
+
+
+def _total(row: Row, total: Total) -> _Doubt:
+    first, last = str(total.first), str(total.last)
+    if first == last:
+        problem = msg("Its figures equal those of row {first}, so it may be a subtotal.", first=first)
+    elif total.is_exact:
+        problem = msg("Its figures equal the sums of rows {first} to {last}, like a total.", first=first, last=last)
+    else:
+        problem = msg(
+            "Its figures are near or above the sums of rows {first} to {last}, like a total with growth.",
+            first=first,
+            last=last,
+        )
+    shared = msg("Their figures match the sums of neighbouring rows, like totals.")
+    return _Doubt(row, Concern.TOTAL, problem, shared, total.is_certain)
+
+
+def _doubts(mapped: MappedTable, place: Place) -> Iterator[_Doubt]:
+    for row in mapped.table:
+        if row.number in place.hidden:
+            yield _Doubt(row, Concern.HIDDEN, msg("It is hidden, but is read."), msg("They are hidden, but are read."))
+        if row.number in place.struck:
+            shared = msg("They are struck through, but are read.")
+            yield _Doubt(row, Concern.STRUCK, msg("It is struck through, but is read."), shared)
+    if not mapped.has_vms:
+        return
+    for row in disk_subtotals(mapped):
+        problem = msg("Its disk equals the sum of the disks above it, like a subtotal, but is read as a further disk.")
+        yield _Doubt(row, Concern.TOTAL, problem, msg("Their disks may be subtotals, but are read as further disks."))
+    for row, problem, shared in size_problems(mapped):
+        yield _Doubt(row, Concern.SIZE, problem, shared)
+    yield from _several(mapped)
+    if mapped.has_sizes and Field.QUANTITY not in mapped.columns:
+        yield from _repeated(mapped)
+
+
+def _several(mapped: MappedTable) -> Iterator[_Doubt]:
+    """Question the names of several VMs, unless “web01-04” is how the list names one: then “web01-05” is there too."""
+    names = [mapped.name(row) for row in mapped.table]
+    prefixes = Counter(name.rpartition("-")[0].casefold() for name in set(names))
+    is_convention = any(count > 1 and re.search(r"\d$", prefix) for prefix, count in prefixes.items())
+    for row, name in zip(mapped.table, names, strict=True):
+        several = None if (mapped.count(row, Field.QUANTITY) or 0) > 1 else vms_named(name)
+        if several is not None and not (several.may_be_one and is_convention):
+            problem = msg("The name looks like several VMs ({count}), but is read as one.", count=several.count)
+            yield _Doubt(row, Concern.SEVERAL, problem, msg("Each name looks like several VMs, but is read as one."))
+
+
+def _repeated(mapped: MappedTable) -> Iterator[_Doubt]:
+    """Question the namesakes that differ in size and in nothing else that tells VMs apart."""
+    first: dict[tuple[str, ...], tuple[Row, tuple[object, ...]]] = {}
+    for row in filter(mapped.name, mapped.table):
+        fields = (Field.NAME, Field.KEY, Field.HOST, Field.SITE, Field.CLUSTER, Field.ADDRESS)
+        size = mapped.vcpus(row), mapped.size_mib(row, Field.MEMORY)
+        earlier, known = first.setdefault(tuple(mapped.text(row, field).casefold() for field in fields), (row, size))
+        if any(own and other and own != other for own, other in zip(size, known, strict=True)):
+            problem = msg("Row {number} has the same name and other sizes; both are read.", number=str(earlier.number))
+            shared = msg("Earlier rows have the same names and other sizes; all are read.")
+            yield _Doubt(row, Concern.REPEATED, problem, shared)
+
+
+def _questions(doubts: Sequence[_Doubt], mapped: MappedTable, sheet: str) -> Iterator[Question]:
+    groups = defaultdict[tuple[Concern, Message, bool], list[_Doubt]](list)
+    for doubt in doubts:
+        groups[doubt.concern, doubt.shared, doubt.is_skipped].append(doubt)
+    for (concern, shared, is_skipped), group in groups.items():
+        if len(group) > _MOST_APART and not is_skipped:
+            yield Question(shared, _answers(concern, concern), sheet, tuple(doubt.row.number for doubt in group))
+            continue
+        for doubt in group[:_MOST_ASSUMED]:
+            number = doubt.row.number
+            answers = _answers(f"{sheet}:{number}" if sheet else str(number), concern)
+            name = mapped.name(doubt.row)[:60]
+            yield Question(
+                doubt.problem, answers, sheet, (number,), name=name, assumed=answers[-1] if is_skipped else None
+            )
+
+
+def _answers(key: str, concern: Concern) -> tuple[Answer, ...]:
+    offered = (choice for choice in _LABELS if choice is not RowChoice.EXPAND or concern is Concern.SEVERAL)
+    return tuple(Answer(_LABELS[choice], ColumnChoices(rows=((str(key), choice),))) for choice in offered)

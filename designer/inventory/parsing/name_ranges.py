@@ -1,0 +1,68 @@
+"""Recognise a name that stands for several VMs: a range, a list or a multiple."""
+
+import re
+
+from designer.base.record import record
+
+_RANGE = re.compile(
+    r"(?P<stem>.*?\D|)[\[{(]?(?P<first>\d{1,4})(?P<to>\s*(?:[-–—~…]|\.{2,3})\s*|\s[^\W\d]{1,7}\s)"
+    r"(?P<again>(?P=stem))?(?P<last>\d{1,4})[\]})]?(?P<end>\.[a-z][\w.-]*)?",
+    re.IGNORECASE,
+)
+_MULTIPLES = tuple(
+    re.compile(pattern, re.IGNORECASE)
+    for pattern in (
+        r"(?P<count>\d{1,4})(?:\s*[x×*]\s+|\s*[×*]|(?-i:x(?=[A-Z]))|(?<!\d{3})(?<!0\d)\s+)(?P<stem>[^\W\d].*)",
+        r"(?P<stem>.+?)(?:[\s(\[]+x|[\s(\[]*[×*])\s*(?!64\b|86\b)(?P<count>\d{1,4})[)\]]?",
+        r"(?P<stem>.+?)[\s(\[]+(?P<count>\d{1,4})\s*[x×][)\]]?",
+        r"(?P<stem>.+?)\s*[(\[](?P<count>\d{1,3})\s+(?![kmgt]i?b\b)[^\W\d]+\.?[)\]]",
+    )
+)
+_BETWEEN = re.compile(r"\s*[/,;+&]\s*|(?<=\d)\s+(?:[^\W\d]{1,3}\s+)?(?=[^\W\d][\w-]*\d(?:\s|$))")
+_NUMBERED = re.compile(r"([^\W\d][\w.-]*?|)(\d+|(?<=\d)[a-z])", re.IGNORECASE)
+_LONGEST, _MOST_IN_RANGE = 200, 1000
+
+
+@record
+class Several:
+    """``count`` VMs with these ``names``, or else numbered copies of ``stem``.
+
+    A range such as “web01-04” ``may_be_one`` name.
+    """
+
+    count: int
+    names: tuple[str, ...] = ()
+    stem: str = ""
+    may_be_one: bool = False
+
+
+def vms_named(name: str) -> Several | None:
+    """Read “RDS01-RDS10”, “web01..04”, “DC01 / DC02”, “SQL (x2)” or “3x App”; None for the name of one VM."""
+    if len(name) > _LONGEST:
+        return None
+    multiples = (match for pattern in _MULTIPLES if (match := pattern.fullmatch(name)))
+    multiple = next((Several(int(match["count"]), stem=match["stem"].strip(" -–")) for match in multiples), None)
+    several = _range(name) or multiple or _listed(name)
+    return several if several is not None and several.count > 1 else None
+
+
+def _range(name: str) -> Several | None:
+    match = _RANGE.fullmatch(name)
+    if match is None or not any(map(str.isalpha, match["stem"])):
+        return None
+    numbers, digits = range(int(match["first"]), int(match["last"]) + 1), len(match["first"])
+    is_bare = match["to"] == "-" and not match["again"] and name[match.end("last") :][:1] not in {"]", "}", ")"}
+    if not 1 < len(numbers) <= _MOST_IN_RANGE or (is_bare and len(str(numbers[-1]).zfill(digits)) < len(match["last"])):
+        return None
+    names = tuple(f"{match['stem']}{number:0{digits}d}{match['end'] or ''}" for number in numbers)
+    return Several(len(names), names, may_be_one=is_bare)
+
+
+def _listed(name: str) -> Several | None:
+    """Read numbered names, of which the later ones may be only the number, or any single words between commas."""
+    parts = _BETWEEN.split(name)
+    matches = [match for part in parts if (match := _NUMBERED.fullmatch(part))]
+    if len(matches) == len(parts) and matches[0][1]:
+        return Several(len(parts), tuple((match[1] or matches[0][1]) + match[2] for match in matches))
+    are_words = all(re.fullmatch(r"[^\W\d][\w.-]*", part) for part in parts)
+    return Several(len(parts), tuple(parts)) if are_words and re.search(r"[,;+&]|\s/", name) else None

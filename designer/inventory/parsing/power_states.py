@@ -1,0 +1,31 @@
+"""Read a VM's power state as tools and English, Czech or German lists write it."""
+
+import re
+from collections.abc import Iterable
+from enum import Enum
+
+from designer.inventory.parsing.table import is_blank, plain_head
+
+
+class Power(Enum):
+    """A power state, by the words for it."""
+
+    ON = (
+        r"(power(ed)?|turned|switched)?on(line)?|(vm)?running|2|1|true|y(es)?|up|started|active|ok|operatingnormally"
+        r"|(zapnut|spusten)[aoy]?|bezi(ci)?|aktivni|ano|an|ein(geschaltet)?|gestartet|lauft|wirdausgefuhrt|aktiv|ja"
+    )
+    OFF = (
+        r"(power(ed)?|shut|turned|switched)?off(line|critical)?|3|0|false|no?|ne|stopped|shutdown|down|halted|inactive"
+        r"|(vm)?deallocated|decommission(ed|ing)|retired|notrunning|(vypnut|zastaven|vyrazen)[aoy]?|nebezi|neaktivni"
+        r"|aus(geschaltet)?|gestoppt|heruntergefahren|inaktiv|nein"
+    )
+    SUSPENDED = r"suspended|((fast)?saved|paused)(critical)?|(pozastaven|ulozen|uspan)[aoy]?"
+
+
+def power_of(state: str, chosen: Iterable[tuple[str, bool]] = ()) -> Power | None:
+    """Return None for a state that is not understood. ``chosen`` says of further states whether they are running."""
+    for text, is_running in chosen:
+        if text.casefold() == state.casefold():
+            return Power.ON if is_running else Power.OFF
+    word = plain_head(state)[0]
+    return Power.ON if is_blank(state) else next((power for power in Power if re.fullmatch(power.value, word)), None)

@@ -1,0 +1,52 @@
+"""A doubt about how a list was read, with the choices that settle it."""
+
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.inventory.column_mapping import ColumnChoices
+
+_MOST_NAMED = 5
+
+
+@record
+class Answer:
+    """One way to settle a question."""
+
+    label: Message
+    choices: ColumnChoices
+
+
+@record
+class Question:
+    """A ``problem`` with a sheet, its ``rows`` by number, or its ``column``. ``name`` is that of a single row.
+
+    The ``assumed`` answer is so likely that the reader has applied it and does not warn.
+    """
+
+    problem: Message
+    answers: tuple[Answer, ...]
+    sheet: str = ""
+    rows: tuple[int, ...] = ()
+    column: str = ""
+    name: str = ""
+    assumed: Answer | None = None
+
+    def place(self, *, is_anonymous: bool = False) -> Message:
+        """Say where the problem is; if ``is_anonymous``, without the names of the sheet and the row."""
+        if not self.rows and not self.column:
+            return msg("Workbook") if is_anonymous else msg("Sheet “{sheet}”", sheet=self.sheet)
+        numbers: tuple[str | Message, ...] = tuple(map(str, self.rows[:_MOST_NAMED]))
+        if len(self.rows) > _MOST_NAMED:
+            numbers += (msg("{count} more", count=len(self.rows) - _MOST_NAMED),)
+        if not self.rows:
+            place = msg("Column “{column}”", column=self.column)
+        elif len(self.rows) > 1:
+            place = msg("Rows {numbers}", numbers=numbers)
+        elif self.name and not is_anonymous:
+            place = msg("Row {number} ({name})", number=numbers[0], name=self.name)
+        else:
+            place = msg("Row {number}", number=numbers[0])
+        is_in_sheet = self.sheet and not is_anonymous
+        return msg("{place} of sheet “{sheet}”", place=place, sheet=self.sheet) if is_in_sheet else place
+
+    def warning(self, *, is_anonymous: bool = False) -> Message:
+        return msg("Warning: {place}: {problem}", place=self.place(is_anonymous=is_anonymous), problem=self.problem)
