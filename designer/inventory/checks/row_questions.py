@@ -8,10 +8,10 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.inventory.checks.sizes import size_problems
-from designer.inventory.checks.totals import Total, totals_in
+from designer.inventory.checks.totals import Total, name_shape, totals_in
 from designer.inventory.column_mapping import ColumnChoices, Concern, Field, RowChoice
 from designer.inventory.parsing.name_ranges import vms_named
-from designer.inventory.parsing.table import TOTAL_ROW, Row, Table
+from designer.inventory.parsing.table import GROUP_ROW, TOTAL_ROW, Row, Table
 from designer.inventory.questions import Answer, Question
 from designer.inventory.readers.list_columns import MappedTable
 from designer.inventory.readers.vm_lists import disk_subtotals
@@ -79,7 +79,8 @@ def checked_rows(
     rows = {row.number: row for row in table}
     doubts = [_total(rows[total.number], total) for total in totals_in(mapped)]
     mapped = applied(doubts)  # a total distorts the guess of a column's unit
-    doubts += _doubts(mapped, place)
+    summing = {(doubt.row.number, doubt.concern) for doubt in doubts}
+    doubts += (doubt for doubt in _doubts(mapped, place) if (doubt.row.number, doubt.concern) not in summing)
     mapped, decisions = applied(doubts), decided(doubts)
     expanded = frozenset(number for number, choice in decisions.items() if choice is RowChoice.EXPAND)
     unsettled = [
@@ -135,9 +136,27 @@ def _doubts(mapped: MappedTable, place: Place) -> Iterator[_Doubt]:
         yield _Doubt(row, Concern.TOTAL, problem, msg("Their disks may be subtotals, but are read as further disks."))
     for row, problem, shared in size_problems(mapped):
         yield _Doubt(row, Concern.SIZE, problem, shared)
+    yield from _outsiders(mapped)
     yield from _several(mapped)
     if mapped.has_sizes and Field.QUANTITY not in mapped.columns:
         yield from _repeated(mapped)
+
+
+def _outsiders(mapped: MappedTable) -> Iterator[_Doubt]:
+    """Question the VMs that look like notes under the last total, and the notes that look like VMs."""
+    judged = mapped.table.judged_rows
+    totals = [row.number for row, reason in judged if reason == TOTAL_ROW]
+    shapes = {name_shape(mapped.name(row)) for row in mapped.table if not totals or row.number < totals[0]}
+    for row, reason in judged:
+        name = mapped.name(row)
+        is_like_vms = name_shape(name) in shapes
+        if reason == GROUP_ROW and is_like_vms and re.fullmatch(r"[^\W\d][\w.-]*\d", name):
+            shared = msg("They have only a name, and are not read.")
+            yield _Doubt(row, Concern.SIZE, msg("It has only a name, and is not read."), shared)
+        is_below = bool(totals and shapes) and row.number > totals[-1] and not is_like_vms
+        if reason is None and name and (is_below or "%" in name):
+            problem = msg("It looks like a calculation beside the list, but is read as a VM.")
+            yield _Doubt(row, Concern.TOTAL, problem, msg("They look like calculations, but are read as VMs."))
 
 
 def _several(mapped: MappedTable) -> Iterator[_Doubt]:

@@ -40,8 +40,9 @@ def wrong_units(mapped: MappedTable) -> dict[Field, Message]:
 
 
 def _cell_problems(mapped: MappedTable, row: Row) -> Iterator[tuple[Message, Message]]:
-    for _, text in mapped.unreadable(row):
-        if any(map(str.isdigit, text)):
+    for field, text in mapped.unreadable(row):
+        has_other_disks = field is Field.DISK and mapped.size_mib(row, field) is not None
+        if any(map(str.isdigit, text)) or (mapped.name(row) and not has_other_disks):
             problem = msg("“{text}” is not understood as a size or quantity, and is not read.", text=text[:40])
             yield problem, msg("A size or quantity in each is not understood, and is not read.")
     for field, column in ((field, column) for field, own in mapped.columns.items() if field.is_size for column in own):
@@ -72,6 +73,7 @@ def _implausible(mapped: MappedTable, row: Row) -> Iterator[tuple[Field, Message
             memory = memory_text(round(memory_mib))
             yield Field.MEMORY, msg("{memory} of memory is implausible (vCPUs: {vcpus}).", memory=memory, vcpus=vcpus)
     disk_mib = mapped.size_mib(row, Field.DISK)
-    is_small = disk_mib and disk_mib < min(_LEAST_DISK_MIB, memory_mib or 0)
-    if disk_mib and mapped.name(row) and (is_small or disk_mib > _MOST_DISK_MIB):
+    is_guessed = any(column.position in mapped.guessed for column in mapped.columns.get(Field.DISK, ()))
+    least_mib = min(_LEAST_DISK_MIB * (3 if is_guessed else 1), memory_mib or 0)
+    if disk_mib and mapped.name(row) and not least_mib <= disk_mib <= _MOST_DISK_MIB:
         yield Field.DISK, msg("A disk size of {disk} is implausible.", disk=memory_text(round(disk_mib)))

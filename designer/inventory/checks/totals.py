@@ -10,7 +10,7 @@ from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
-from operator import add, ge
+from operator import add
 
 from designer.base.record import evolve, record
 from designer.inventory.column_mapping import Field
@@ -21,7 +21,7 @@ _FIELDS = (Field.MEMORY, Field.ASSIGNED, Field.VCPUS, Field.SOCKETS, Field.CORES
            Field.QUANTITY)  # fmt: skip
 _CERTAIN = 4
 """The points of evidence from which a match is a total."""
-_ROUNDING, _MOST_GROWTH = 0.06, 2.05
+_ROUNDING, _USUAL_GROWTH, _MOST_GROWTH = 0.06, 1.55, 2.05
 _SEARCHED = 64
 """The most rows of a run that are compared one by one."""
 _Figures = tuple[float, ...]
@@ -71,12 +71,28 @@ def totals_in(mapped: MappedTable) -> list[Total]:
     totals = _below_their_rows(entries, peers)
     rest = [entry for entry in entries if not (entry.number in totals and totals[entry.number].is_certain)]
     above = _below_their_rows(rest[::-1], peers)
-    by_number = {entry.number: entry for entry in rest}
-    has_top_total = bool(rest) and rest[0].number in above
-    for number, total in above.items():
-        if total.is_certain or (number not in totals and (has_top_total or peers.stands_out(by_number[number]))):
-            totals[number] = total
-    return sorted(totals.values(), key=lambda total: total.number)
+    # A row that could well be a VM is questioned only where totals divide the whole list.
+    is_closed = bool(entries) and entries[-1].number in totals
+    is_headed = bool(rest) and rest[0].number in above and any(own.last == rest[-1].number for own in above.values())
+    kept = {}
+    for entry in entries:
+        lower, upper = totals.get(entry.number), above.get(entry.number)
+        is_odd = (lower or upper) and (peers.stands_out(entry) or peers.has_unusual_size(entry))
+        if lower and (lower.is_certain or is_closed or is_odd or not peers.has_common_size(entry)):
+            kept[entry.number] = lower
+        if upper and (upper.is_certain or (entry.number not in kept and (is_headed or is_odd))):
+            kept[entry.number] = upper
+    # A grand total above subtotals that stand below their rows matches only without them.
+    if kept and (top := entries[0].number) not in kept:
+        others = [entry for entry in reversed(entries) if entry.number not in kept]
+        if (total := _below_their_rows(others, peers).get(top)) is not None:
+            kept[top] = total
+    return sorted(kept.values(), key=lambda total: total.number)
+
+
+def name_shape(name: str) -> tuple[bool, ...]:
+    """Describe a name by its digits, spaces and letter case."""
+    return any(map(str.isdigit, name)), " " in name, name.islower(), name.isupper()
 
 
 def _entries(mapped: MappedTable, fields: Sequence[Field]) -> Iterator[_Entry]:
@@ -108,7 +124,7 @@ def _entry(mapped: MappedTable, row: Row, fields: Sequence[Field]) -> _Entry:
         (mapped.vcpus(row) or 0, values.get(Field.MEMORY) or values.get(Field.ASSIGNED, 0)),
         frozenset(place for place, cell in enumerate(row.cells) if not is_blank(cell)),
         re.sub(r"\d+", "0", name.casefold()),
-        (any(map(str.isdigit, name)), " " in name, name.islower(), name.isupper()),
+        name_shape(name),
     )
 
 
@@ -170,8 +186,10 @@ class _Peers:
                 if any(len(match.run) > 1 for match in sums.exact(entry)):
                     matching.add(entry.number)
                 sums.add(entry)
-        # A grand total stands last, and matches only once the subtotals are known.
-        peers = [entry for entry in entries[:-1] if entry.name and entry.number not in matching]
+        # A grand total matches only once the subtotals are known.
+        largest = max(entries, key=lambda entry: entry.size, default=None)
+        matching |= {entry.number for entry in (*entries[:1], *entries[-1:]) if entry is largest}
+        peers = [entry for entry in entries if entry.name and entry.number not in matching]
         self._numbers = {entry.number for entry in peers}
         self._stems = Counter(entry.stem for entry in peers)
         self._shapes = Counter(entry.shape for entry in peers)
@@ -182,12 +200,19 @@ class _Peers:
         """Return whether another VM has the same name but for its numbers."""
         return self._stems[entry.stem] > self._own(entry)
 
+    def is_numbered_vm(self, entry: _Entry) -> bool:
+        return self.has_sibling(entry) and not self.has_gaps(entry) and not names_total(entry.name)
+
     def has_common_size(self, entry: _Entry) -> bool:
         return self._sizes[entry.size] > self._own(entry)
 
     def has_odd_name(self, entry: _Entry) -> bool:
-        """Return whether no other VM's name is like it in digits, spaces and letter case."""
-        return self._shapes[entry.shape] <= self._own(entry) < len(self._numbers)
+        """Return whether most VMs' names are alike in digits, spaces and letter case, and none is like this one."""
+        others = len(self._numbers) - self._own(entry)
+        return (
+            self._shapes[entry.shape] <= self._own(entry)
+            and 3 * max(self._shapes.values(), default=0) >= 2 * others > 2
+        )
 
     def has_gaps(self, entry: _Entry) -> bool:
         """Return whether it leaves a cell empty that nearly all VMs fill."""
@@ -214,21 +239,21 @@ def _below_their_rows(entries: Sequence[_Entry], peers: _Peers) -> dict[int, Tot
     steps = [abs(later.number - earlier.number) for earlier, later in pairwise(entries)]
     least_step = min(steps, default=1)
     totals: dict[int, Total] = {}
-    doubtful: list[tuple[int, int]] = []
+    doubtful: list[tuple[_Entry, int]] = []
     for entry, step in zip(entries, (*steps, least_step), strict=False):
-        match, points = _best_match(entry, (*lean, *full) if doubtful else lean, peers)
+        match, points = _best_match(entry, (*lean, *full) if totals else lean, peers)
         if match is not None:
             first, last = sorted((match.run[0].number, match.run[-1].number))
             totals[entry.number] = Total(entry.number, first, last, points >= _CERTAIN, not match.ratios)
             if points < _CERTAIN:
-                doubtful.append((entry.number, points))
+                doubtful.append((entry, points))
         for sums in (*lean, *full) if match is None else full if points < _CERTAIN else ():
             sums.add(entry)
         if match is not None or step > least_step:
             for sums in (*lean, *full):
                 sums.end_section()
         if match is not None and points >= _CERTAIN and not match.ratios:
-            _settle_within(match, doubtful, totals, is_summed=not _is_in(match, lean))
+            _settle_within(match, doubtful, totals, peers, is_summed=not _is_in(match, lean))
     return totals
 
 
@@ -237,19 +262,16 @@ def _is_in(match: _Match, ledgers: Sequence[_Sums]) -> bool:
 
 
 def _settle_within(
-    match: _Match, doubtful: list[tuple[int, int]], totals: dict[int, Total], *, is_summed: bool
+    match: _Match, doubtful: list[tuple[_Entry, int]], totals: dict[int, Total], peers: _Peers, *, is_summed: bool
 ) -> None:
     """Let a total decide on the doubtful rows in its run: it counts the VMs, and leaves out the subtotals."""
     low, high = sorted((match.run[0].number, match.entry.number))
-    for number, points in reversed(doubtful):
-        if not low < number < high:
-            break
-        if (total := totals.get(number)) is None:
-            continue
-        if not is_summed:
-            totals[number] = evolve(total, is_certain=True)
-        elif points <= 1:  # with more, the total may have been summed over its subtotals
-            del totals[number]
+    while doubtful and low < doubtful[-1][0].number < high:
+        entry, points = doubtful.pop()
+        if not is_summed and not peers.is_numbered_vm(entry):
+            totals[entry.number] = evolve(totals[entry.number], is_certain=True)
+        elif is_summed and points <= 1:  # with more, the total may have been summed over its subtotals
+            del totals[entry.number]
 
 
 def _best_match(entry: _Entry, ledgers: Sequence[_Sums], peers: _Peers) -> tuple[_Match | None, int]:
@@ -277,15 +299,14 @@ def _is_suspect(match: _Match, peers: _Peers) -> bool:
 def _is_near(match: _Match, peers: _Peers) -> bool:
     """Return whether the entry may be a total that is rounded, out of date, or raised by a growth allowance."""
     entry, least, most = match.entry, min(match.ratios), max(match.ratios)
+    if peers.has_common_size(entry) and not peers.has_gaps(entry) and not names_total(entry.name):
+        return False
     is_odd, is_unusual = peers.stands_out(entry), peers.has_unusual_size(entry)
     if _is_rounded(match) or (len(match.ratios) > 1 and least > 1 and most / least < 1 + 2 * _ROUNDING):
-        return (
-            is_odd
-            or is_unusual
-            or (most < _MOST_GROWTH and not peers.has_common_size(entry) and not peers.has_sibling(entry))
-        )
-    is_largest = all(map(ge, entry.size, map(max, zip(*(other.size for other in match.run), strict=True))))
-    if len(match.run) < 3 or most > _MOST_GROWTH or not is_largest:
+        return is_unusual or (most < _MOST_GROWTH and is_odd) or (most < _USUAL_GROWTH and not peers.has_sibling(entry))
+    pairs = (pair for other in match.run for pair in zip(entry.figures, other.figures, strict=True))
+    is_largest = all(own >= other for own, other in pairs if own)
+    if most > _MOST_GROWTH or not is_largest:
         return False
     return (is_odd and is_unusual) or (least > 1 - _ROUNDING and (is_odd or is_unusual))
 
@@ -294,13 +315,19 @@ def _is_rounded(match: _Match) -> bool:
     return all(abs(ratio - 1) < _ROUNDING for ratio in match.ratios)
 
 
+def _proportions(entry: _Entry) -> _Figures:
+    """Return what is the same in all multiples of one size. Such VMs match in every figure if they match in one."""
+    return tuple(round(figure / max(entry.figures), 4) for figure in entry.figures)
+
+
 def _evidence(match: _Match, peers: _Peers) -> int:
     """Count the points for a total. Without a word for it, one that is not about equal to the sums stays in doubt."""
     entry, is_labelled = match.entry, names_total(match.entry.name)
+    is_mixed = len(match.run) > 2 and len(set(map(_proportions, match.run))) > 1
     signs = (
         match.is_section,
         len(match.run) > 2,
-        len({other.figures for other in match.run}) > 2,
+        is_mixed,
         peers.has_unusual_size(entry),
         peers.has_odd_name(entry),
         peers.has_gaps(entry),
@@ -308,6 +335,9 @@ def _evidence(match: _Match, peers: _Peers) -> int:
     )
     objections = (bool(match.ratios) and not is_labelled, peers.has_sibling(entry), len(entry.figures) == 1)
     points = sum(signs) - sum(objections)
-    is_vm_like = not (peers.has_unusual_size(entry) or peers.stands_out(entry))
-    is_open = is_vm_like or not match.is_section or not (is_labelled or _is_rounded(match))
+    is_proven = is_mixed and sum(map(bool, entry.figures)) > 2 and not peers.has_common_size(entry)
+    is_vm_like = not (peers.has_unusual_size(entry) or peers.has_gaps(entry) or is_labelled or is_proven)
+    is_open = (
+        is_vm_like or peers.is_numbered_vm(entry) or not match.is_section or not (is_labelled or _is_rounded(match))
+    )
     return min(points, _CERTAIN - 1) if is_open else points

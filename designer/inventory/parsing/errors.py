@@ -47,7 +47,7 @@ def too_many_rows(name: str) -> InventoryUnreadable:
 
 def too_many_columns(name: str) -> InventoryUnreadable:
     message = msg(
-        "{name} is too wide for an inventory: a list or sheet may have {columns} columns. Delete those that are not needed.",
+        "{name} is too wide for an inventory: a list or sheet may have {columns} columns. Delete the unneeded ones.",
         name=name,
         columns=MOST_COLUMNS,
     )

@@ -6,7 +6,7 @@ from designer.base.record import record
 
 _RANGE = re.compile(
     r"(?P<stem>.*?\D|)[\[{(]?(?P<first>\d{1,4})(?P<to>\s*(?:[-–—~…]|\.{2,3})\s*|\s[^\W\d]{1,7}\s)"
-    r"(?P<again>(?P=stem))?(?P<last>\d{1,4})[\]})]?(?P<end>\.[a-z][\w.-]*)?",
+    r"(?P<again>(?P=stem)|#)?(?P<last>\d{1,4})[\]})]?(?P<end>\.[a-z][\w.-]*)?",
     re.IGNORECASE,
 )
 _MULTIPLES = tuple(
@@ -15,11 +15,12 @@ _MULTIPLES = tuple(
         r"(?P<count>\d{1,4})(?:\s*[x×*]\s+|\s*[×*]|(?-i:x(?=[A-Z]))|(?<!\d{3})(?<!0\d)\s+)(?P<stem>[^\W\d].*)",
         r"(?P<stem>.+?)(?:[\s(\[]+x|[\s(\[]*[×*])\s*(?!64\b|86\b)(?P<count>\d{1,4})[)\]]?",
         r"(?P<stem>.+?)[\s(\[]+(?P<count>\d{1,4})\s*[x×][)\]]?",
-        r"(?P<stem>.+?)\s*[(\[](?P<count>\d{1,3})\s+(?![kmgt]i?b\b)[^\W\d]+\.?[)\]]",
+        r"(?P<stem>.+?)\s*[(\[](?P<count>\d{1,3})(?:\s+(?![kmgt]i?b\b)[^\W\d]+\.?)?[)\]]",
     )
 )
 _BETWEEN = re.compile(r"\s*[/,;+&]\s*|(?<=\d)\s+(?:[^\W\d]{1,3}\s+)?(?=[^\W\d][\w-]*\d(?:\s|$))")
-_NUMBERED = re.compile(r"([^\W\d][\w.-]*?|)(\d+|(?<=\d)[a-z])", re.IGNORECASE)
+_NUMBERED = re.compile(r"([^\W\d][\w.-]*? ?|)(\d+|(?<=\d)[a-z])", re.IGNORECASE)
+_YEARS = range(2000, 2100)
 _LONGEST, _MOST_IN_RANGE = 200, 1000
 
 
@@ -52,6 +53,8 @@ def _range(name: str) -> Several | None:
         return None
     numbers, digits = range(int(match["first"]), int(match["last"]) + 1), len(match["first"])
     is_bare = match["to"] == "-" and not match["again"] and name[match.end("last") :][:1] not in {"]", "}", ")"}
+    if is_bare and numbers.start in _YEARS:
+        return None
     if not 1 < len(numbers) <= _MOST_IN_RANGE or (is_bare and len(str(numbers[-1]).zfill(digits)) < len(match["last"])):
         return None
     names = tuple(f"{match['stem']}{number:0{digits}d}{match['end'] or ''}" for number in numbers)
@@ -62,7 +65,8 @@ def _listed(name: str) -> Several | None:
     """Read numbered names, of which the later ones may be only the number, or any single words between commas."""
     parts = _BETWEEN.split(name)
     matches = [match for part in parts if (match := _NUMBERED.fullmatch(part))]
-    if len(matches) == len(parts) and matches[0][1]:
+    has_separator = re.search("[/,;+&]", name) is not None
+    if len(matches) == len(parts) and matches[0][1] and (has_separator or len({match[1] for match in matches}) == 1):
         return Several(len(parts), tuple((match[1] or matches[0][1]) + match[2] for match in matches))
     are_words = all(re.fullmatch(r"[^\W\d][\w.-]*", part) for part in parts)
     return Several(len(parts), tuple(parts)) if are_words and re.search(r"[,;+&]|\s/", name) else None

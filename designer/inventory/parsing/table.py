@@ -30,7 +30,7 @@ MIB_BY_UNIT = {
 """MiB in each unit. Exports write MB and mean MiB."""
 
 HEADER_SEARCH_ROWS = 50
-TOTAL_ROW = msg("total row")
+TOTAL_ROW, GROUP_ROW = msg("total row"), msg("group heading or note")
 
 _WHOLE_UNITS = frozenset({"bytes", "kb", "kib", "mb", "mib"})
 # “Memory (In MB)”, “RAM [MB]”, “Paměť v GB”, “Provisioned MiB”, “MemoryGB”, “MEMORYGB”, “GB RAM”.
@@ -246,8 +246,8 @@ def why_not_data(heads: Cells, rows: Sequence[Cells]) -> Iterator[Message | None
             yield None
         elif data and _is_total(cells, filled, data):
             yield TOTAL_ROW
-        elif len(filled) == 1 < widest and number(filled[0]) is None and size_in(filled[0], "gib") is None:
-            yield msg("group heading or note")
+        elif len(filled) == 1 < widest and (filled[0] is cells[0] or size_in(filled[0], "gib") is None):
+            yield GROUP_ROW
         elif len(filled) == len(headings) and all(
             text_of(cell).casefold() == head for cell, head in zip(filled, headings, strict=True)
         ):
@@ -343,6 +343,8 @@ def number(value: object, *, whole: bool = False, decimal_comma: bool = False) -
         return None
     if isinstance(value, int | float):
         return float(value) if abs(value) < 1e18 else None
+    if isinstance(value, str) and value.isascii() and value.isdigit() and len(value) <= 18:  # for speed
+        return float(value)
     digits = re.sub(r"[\s'’]", "", text_of(value))
     if _EXPONENT.fullmatch(digits):  # scientific notation, as spreadsheets write long numbers
         return float(digits.replace(",", "."))

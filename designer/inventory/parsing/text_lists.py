@@ -23,6 +23,8 @@ _ADDRESS = re.compile(r"\s*\d+(?:\.\d+){2,}\s*")
 _SEPARATORS = "\t;|│,"
 _SAMPLE_CHARACTERS, _SAMPLE_ROWS = 65_536, 100
 _DECLARED = re.compile(r'"?sep=(.)"?[\r\n]', re.IGNORECASE)
+_WIKI_HEADINGS = re.compile(r"^\|\|(?:[^|\n]+\|\|){2,}\s*?$", re.MULTILINE)
+"""The headings of a table in Jira or Confluence, whose rows have single bars."""
 _NAMES = ("name", "Name", "value", "label", "display")
 
 
@@ -86,6 +88,7 @@ def delimited(text: str) -> Lines:
     The decimal mark is inferred from unambiguous numbers. If there are none or they disagree, a semicolon delimiter
     implies decimal commas. Raises ``csv.Error``.
     """
+    text = _WIKI_HEADINGS.sub(lambda line: line[0].replace("||", "|"), text, count=1)
     declared = _DECLARED.match(text)
     delimiter = declared[1] if declared else separator_of(text)
     body = io.StringIO(text[declared.end() :] if declared else text, newline="")

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import lru_cache
 from itertools import islice
 from statistics import median_low
 
@@ -38,8 +39,15 @@ def total_in(cell: object) -> str | None:
 
 def amount_in(cell: object, field: Field, unit: str = "gib", *, decimal_comma: bool = False) -> float | None:
     """Read the cell of a size in MiB; ``unit`` is for numbers without one."""
+    if not isinstance(cell, str):
+        return size_in(cell, unit)
+    return _amount_in_text(cell[:400], field, unit, decimal_comma=decimal_comma)
+
+
+@lru_cache(4096)
+def _amount_in_text(text: str, field: Field, unit: str, *, decimal_comma: bool) -> float | None:
     read = disks_in if field is Field.DISK else size_in
-    return read(total_in(cell) or cell, unit, decimal_comma=decimal_comma)
+    return read(total_in(text) or text, unit, decimal_comma=decimal_comma)
 
 
 def disks_in(cell: object, unit: str, *, decimal_comma: bool = False) -> float | None:

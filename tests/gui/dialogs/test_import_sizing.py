@@ -182,10 +182,10 @@ def test_warnings_stay_in_view_and_variants_on_defaults_are_not_assessed(open_wi
     qtbot.waitUntil(wizard.next.isEnabled)
 
     assert wizard.warnings.isVisible()
-    assert "could hold a size: Archive (GB)" in wizard.warnings.text()
+    assert wizard.columns.questions.item(0, 0).text() == "Column “Archive (GB)”"
 
     pick(wizard.columns.grid.cellWidget(0, 3), "disk")
-    qtbot.waitUntil(lambda: "Archive" not in wizard.warnings.text())
+    qtbot.waitUntil(lambda: "2.3\u00a0TiB of disks" in wizard.columns.totals.text())
     click(wizard.next)
     click(wizard.next)
     qtbot.waitUntil(lambda: wizard.command() is not None, timeout=20_000)
@@ -206,3 +206,38 @@ def test_the_customer_and_site_names_reach_every_variant(open_wizard, tmp_path, 
     project = wizard.command().apply(Project())
     assert project.document.customer == "Contoso"
     assert {(design.sites[0].name, design.sites[1].name) for design in project.designs} == {("Leeds", "Secondary site")}
+
+
+def test_a_warning_is_marked_at_its_row_and_its_answer_can_be_changed(open_wizard, qtbot, tmp_path):
+    path = tmp_path / "list.csv"
+    path.write_text(
+        "Name,vCPU,RAM (GB),Disk (GB)\n" + "".join(f"vm{at},2,4,50\n" for at in range(10)) + "web01..04,2,8,60"
+    )
+    wizard = open_wizard(path)
+    qtbot.waitUntil(wizard.next.isEnabled)
+    page = wizard.columns
+    last = page.grid.rowCount() - 1
+
+    assert page.questions.item(0, 0).text() == "Row 12 (web01..04)"
+    assert page.grid.verticalHeaderItem(last).text() == "12"
+    assert "several VMs" in page.grid.item(last, 0).toolTip()
+    assert page.totals.text().startswith("11 of 11 VMs: 22 vCPUs")
+    click(wizard.next)
+    assert "1 question about the list is still open" in wizard.warnings.text()
+    click(wizard.back)
+
+    for answer, totals in (("Take as several VMs", "14 of 14 VMs: 28 vCPUs"), ("Leave out", "10 of 10 VMs: 20 vCPUs")):
+        box = page.questions.cellWidget(0, 2)
+        box.activated.emit(box.findText(answer))
+        qtbot.waitUntil(lambda totals=totals: page.totals.text().startswith(totals))
+        assert box.currentText() == answer
+    click(wizard.next)
+    assert not wizard.warnings.isVisible()
+
+
+def test_a_clean_list_shows_its_totals_and_no_warning(open_wizard, qtbot, tmp_path):
+    wizard = open_wizard(inventory(tmp_path, 5))
+    qtbot.waitUntil(wizard.next.isEnabled)
+
+    assert wizard.columns.totals.text() == "5 of 5 VMs: 20 vCPUs, 64\u00a0GiB of memory, 1,000\u00a0GiB of disks"
+    assert (wizard.columns.questions.isVisible(), wizard.warnings.isVisible()) == (False, False)

@@ -82,3 +82,18 @@ def test_a_long_further_sheet_of_rvtools_is_refused_only_when_read(monkeypatch):
     assert book.rows("vInfo") == [("VM",), ("a",)]
     with pytest.raises(InventoryUnreadable, match="2 rows"):
         book.rows("vHealth")
+
+
+def test_empty_cells_count_towards_the_limit_of_a_text_file():
+    text = "Name,vCPU,RAM (GB)\n" + ("v,2,4" + "," * 5000 + "\n") * 2001
+
+    with pytest.raises(InventoryUnreadable, match="10,000,000 cells"):
+        read(Contents("list.csv", text.encode()))
+
+
+def test_a_list_with_too_many_columns_is_refused():
+    rows = [["Name", "RAM", *(f"Disk {at}" for at in range(999))], ["a", "4", *["1"] * 999]]
+
+    for data in (workbook({"A": rows}), "\n".join(map(",".join, rows)).encode()):
+        with pytest.raises(InventoryUnreadable, match="1,000 columns"):
+            read(Contents("list", data))

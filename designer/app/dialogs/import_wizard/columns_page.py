@@ -71,6 +71,9 @@ class ColumnsPage(QWidget):
         head.setTextElideMode(Qt.TextElideMode.ElideRight)
         self.unused = FactTable(context, "unusedParts")
         self.unused.setAccessibleName(context.text(msg("Not used")))
+        self._lay_out()
+
+    def _lay_out(self) -> None:
         column, below = QVBoxLayout(self), QHBoxLayout()
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(PADDING)
@@ -82,7 +85,7 @@ class ColumnsPage(QWidget):
         for title, table, share in ((msg("Sheets"), self.sheets, 1), (msg("Not used"), self.unused, 3)):
             part = QVBoxLayout()
             part.setSpacing(4)
-            part.addWidget(section_head(context, title))
+            part.addWidget(section_head(self._context, title))
             part.addWidget(table)
             below.addLayout(part, share)
 

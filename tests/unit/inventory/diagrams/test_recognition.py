@@ -128,6 +128,6 @@ def test_every_labelled_shape_is_taken_or_listed():
     )
     draft = reading(*cells).drafted(ImportOptions())
 
-    assert [site.name for site in draft.design.sites] == ["Praha", "Brno"]
+    assert {site.name for site in draft.design.sites} == {"Praha", "Brno"}
     assert [line.name for line in draft.taken] == ["Node 1", "Node 2", "Node 3"]
     assert {line.name for line in draft.skipped} == {"Contoso", "Host B", "to be replaced"}

@@ -14,7 +14,7 @@ def test_text_in_columns_is_parted_by_what_its_head_has_most_of(separator):
         + separator.join(['"a, b; c"', "5"])
     )
 
-    assert delimited(text).rows == [["Name", "Memory"], ["a, b; c", "5"]]
+    assert delimited(text).rows == [[], ["Name", "Memory"], ["a, b; c", "5"]]
 
 
 def test_semicolons_go_with_decimal_commas():

@@ -28,6 +28,10 @@ def sizes(data: str | bytes) -> list[tuple[object, ...]]:
     ]
 
 
+def warnings(text: str, choices: ColumnChoices = NO_CHOICES) -> tuple[str, ...]:
+    return tuple(str(question.warning()) for question in reading(text, choices).estate.open_questions)
+
+
 def sized(text: str) -> Draft:
     return reading(text).drafted(ImportOptions(target=Target(nodes=((2, 2),))))
 
@@ -86,7 +90,7 @@ ONE_VM = [
 @pytest.mark.parametrize("text", ONE_VM)
 def test_the_allocation_is_read_however_it_is_laid_out(text):
     assert sizes(text) == [("db", 4, 16, 580)]
-    assert reading(text).estate.warnings == ()
+    assert warnings(text) == ()
 
 
 @pytest.mark.parametrize(("heading", "cell"), [("CPU (MHz)", "240"), ("CPU", "240 MHz"), ("CPU %", "4")])
@@ -126,13 +130,13 @@ def test_the_totals_of_a_row_are_not_multiplied_again(heads):
     text += "RDS,2,8,32,200,4,16,100\nRDS,1,4,16,100,4,16,100"
 
     assert sizes(text) == [(f"RDS-0{number}", 4, 16, 100) for number in (1, 2, 3)]
-    assert reading(text).estate.warnings == ()
+    assert warnings(text) == ()
 
 
 def test_totals_alone_beside_a_quantity_are_a_warning():
-    (warning,) = reading("Server,Qty,Total RAM (GB)\nRDS,3,48").estate.warnings
+    (warning,) = warnings("Server,Qty,Total RAM (GB)\nRDS,3,48")
 
-    assert "Total RAM (GB) are read as sizes of one VM" in str(warning)
+    assert "“Total RAM (GB)”: Its numbers are read as sizes of one VM" in str(warning)
 
 
 def test_entries_with_sockets_are_hosts_only_if_all_are_large_and_that_is_an_assumption():
@@ -161,20 +165,20 @@ def test_an_unread_column_that_could_be_a_size_is_a_warning_until_it_is_ignored(
     draft = sized(text)
 
     (warning,) = draft.warnings
-    assert f"size: {label}." in str(warning)
+    assert f"Column “{label}”: It holds numbers" in str(warning)
     assert warning in draft.assumptions
-    assert reading(text, ColumnChoices(((label, None),))).estate.warnings == ()
+    assert warnings(text, ColumnChoices(((label, None),))) == ()
 
 
 def test_a_disk_size_whose_point_may_group_thousands_is_a_warning():
-    (warning,) = reading("Name,vCPU,RAM (GB),Disk (GB)\na,4,16,2.000").estate.warnings
+    (warning,) = warnings("Name,vCPU,RAM (GB),Disk (GB)\na,4,16,2.000")
 
     assert "“2.000” is read as a decimal number" in str(warning)
-    assert reading("Name;vCPU;RAM (GB);Disk (GB)\na;4;16;2.000").estate.warnings == ()
+    assert warnings("Name;vCPU;RAM (GB);Disk (GB)\na;4;16;2.000") == ()
 
 
 def test_a_size_that_is_not_understood_is_a_warning():
-    (warning,) = reading("Name,vCPU,RAM (GB),Disk 1,Disk 2\na,4,16,80,100\nb,4,16,80,100-200").estate.warnings
+    (warning,) = warnings("Name,vCPU,RAM (GB),Disk 1,Disk 2\na,4,16,80,100\nb,4,16,80,100-200")
 
     assert "“100-200”" in str(warning)
 
@@ -220,7 +224,7 @@ def test_of_used_and_total_in_one_cell_the_total_is_read_with_a_warning(heads):
     text = f"Name,vCPU,{heads}\na,2,512 / 8192 MB,20 GiB / 580 GiB\nb,4,3/16 GB,900 GB / 2 TB"
 
     assert sizes(text) == [("a", 2, 8, 580), ("b", 4, 16, 2048)]
-    assert "only the second is read" in str(*reading(text).estate.warnings)
+    assert ["only the second size is read" in warning for warning in warnings(text)] == [True, True]
 
 
 def test_a_pair_whose_first_size_is_larger_is_not_used_and_total():
@@ -231,7 +235,8 @@ def test_a_further_disk_that_may_be_a_subtotal_is_a_warning():
     text = "Name,RAM (GB),Disk (GB)\na,8,100\nb,8,200\n,,300\nc,8,50\n,,50\nd,8,70\n,,170\n,,470"
 
     assert [vm[3] for vm in sizes(text)] == [100, 500, 100, 240]
-    assert "further disk to b and d." in str(*reading(text).estate.warnings)
+    assert [question.rows for question in reading(text).estate.open_questions] == [(4,), (8,)]
+    assert "is read as a further disk" in warnings(text)[0]
 
 
 def test_a_quantity_multiplies_hosts_but_their_count_of_vms_does_not():
@@ -248,9 +253,9 @@ def test_a_quantity_multiplies_hosts_but_their_count_of_vms_does_not():
 
 
 def test_threads_beside_sockets_and_cores_are_a_warning():
-    (warning,) = reading("Name,Sockets,Cores,Threads,RAM (GB)\na,2,2,2,8").estate.warnings
+    (warning,) = warnings("Name,Sockets,Cores,Threads,RAM (GB)\na,2,2,2,8")
 
-    assert "size: Threads." in str(warning)
+    assert "Column “Threads”" in str(warning)
 
 
 def test_suspended_vms_count_towards_the_warning_about_defaults():

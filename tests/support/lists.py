@@ -1,0 +1,25 @@
+"""Plain lists, read as the import reads them."""
+
+from designer.inventory.column_mapping import NO_CHOICES, ColumnChoices
+from designer.inventory.formats import EstateReading, read
+from designer.inventory.inventory import Inventory
+from designer.inventory.parsing.contents import Contents
+
+HEADS = "Name,vCPU,RAM (GB),Disk (GB)\n"
+
+
+def estate_of(data: str | bytes, choices: ColumnChoices = NO_CHOICES) -> Inventory:
+    reading = read(Contents("list", data.encode() if isinstance(data, str) else data), None, choices)[1]
+    assert isinstance(reading, EstateReading)
+    return reading.estate
+
+
+def sums(estate: Inventory) -> tuple[int, int, float, float]:
+    """Return the number of VMs, their vCPUs, and their memory and disks in GiB."""
+    vms = estate.machines
+    memory_mib, disk_mib = sum(vm.memory_mib or 0 for vm in vms), sum(vm.disk_mib or 0 for vm in vms)
+    return len(vms), sum(vm.processors or 0 for vm in vms), memory_mib / 1024, disk_mib / 1024
+
+
+def warnings(estate: Inventory) -> list[str]:
+    return [str(question.warning()) for question in estate.open_questions]
