@@ -120,7 +120,7 @@ def with_cell_units(table: Table, chosen: Mapping[int, Field | None]) -> tuple[T
     """Write the units of columns such as “Disk unit” behind their numbers; also return these columns."""
     rows = list(table)
     cells = [_cells(rows[:_SAMPLE], place) for place in range(len(table.labels))]
-    numeric = [place for place, own in enumerate(cells) if any(number(cell) is not None for cell in own)]
+    numeric = [place for place, own in enumerate(cells) if any(size_in(cell, "gib") for cell in own)]
     sizes: dict[int, int] = {}
     for place in range(len(cells)):
         if chosen.get(place, Field.UNIT) is Field.UNIT and holds_units(rows, place):

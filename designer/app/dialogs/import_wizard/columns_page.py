@@ -15,7 +15,7 @@ from designer.app.dialogs.import_wizard.selection_page import totals_text
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.fact_table import Cell, FactTable, Row, background_colour
+from designer.app.widgets.fact_table import Cell, FactTable, Row
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
@@ -130,9 +130,9 @@ class ColumnsPage(QWidget):
                 return
 
     def _mark_questions(self, sheet: SheetMapping) -> None:
-        """Tint the rows and columns with an open question, and put its icon and text on their headers."""
+        """Colour the rows and columns with an open question, and put its icon and text on their headers."""
         context, grid = self._context, self.grid
-        icon, tint = context.icon("alert-triangle", Role.PENDING), background_colour(context, Role.PENDING)
+        icon = context.icon("alert-triangle", Role.PENDING)
         row_at = {number: row for row, number in enumerate(sheet.numbers, _PREVIEW)}
         for question in (question for question in self._open if question.sheet == sheet.name):
             rows = [row_at[number] for number in question.rows if number in row_at]
@@ -146,7 +146,7 @@ class ColumnsPage(QWidget):
             else:
                 cells = product(row_at.values(), columns)
             for item in filter(None, starmap(grid.item, cells)):
-                item.setBackground(tint)
+                item.setForeground(context.colour(Role.PENDING))
                 item.setToolTip(context.text(question.problem))
 
     def _cell(self, text: Message | str) -> Cell:

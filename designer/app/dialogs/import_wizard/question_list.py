@@ -15,7 +15,7 @@ from designer.inventory.column_mapping import ColumnChoices
 from designer.inventory.questions import Question
 
 _PLACE, _PROBLEM, _CHOICE = range(3)
-_WIDTH, _ROW_HEIGHT, _MOST_VISIBLE = 230, 38, 4
+_PLACE_WIDTH, _CHOICE_WIDTH, _ROW_HEIGHT, _MOST_VISIBLE = 310, 210, 38, 4
 
 
 class QuestionList(QTableWidget):
@@ -32,7 +32,6 @@ class QuestionList(QTableWidget):
         self._questions: list[Question] = []
         self.setAccessibleName(context.text(msg("Warnings")))
         self.setFont(interface_font(9.5))
-        self.setHorizontalHeaderLabels([context.text(text) for text in (msg("Where"), msg("Warning"), msg("Choice"))])
         self.setEditTriggers(QTableWidget.EditTrigger.NoEditTriggers)
         self.setSelectionMode(QTableWidget.SelectionMode.NoSelection)
         self.setTabKeyNavigation(False)
@@ -41,16 +40,19 @@ class QuestionList(QTableWidget):
         head = self.horizontalHeader()
         head.setFont(interface_font(9.0, Face.SEMIBOLD))
         head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
-        head.setDefaultSectionSize(_WIDTH)
+        head.resizeSection(_PLACE, _PLACE_WIDTH)
+        head.resizeSection(_CHOICE, _CHOICE_WIDTH)
         head.setSectionResizeMode(_PROBLEM, QHeaderView.ResizeMode.Stretch)
         self.currentCellChanged.connect(self._pick)
         self.hide()
 
     def show_questions(self, questions: Sequence[Question], choices: ColumnChoices) -> None:
         """Show the reader's questions, the open ones first, and the earlier ones that the ``choices`` answer."""
-        asked = dict.fromkeys(sorted(questions, key=lambda question: question.assumed is not None))
+        asked = dict.fromkeys(sorted(questions, key=lambda own: (own.assumed is not None, own.sheet, own.rows)))
         kept = (question for question in self._questions if question in asked or _chosen(question, choices) >= 0)
         self._questions = list(dict.fromkeys((*kept, *asked)))
+        title = msg("Warnings ({count})", count=sum(question.assumed is None for question in asked))
+        self.setHorizontalHeaderLabels([self._context.text(text) for text in (msg("Where"), title, msg("Choice"))])
         self.setRowCount(len(self._questions))
         for row, question in enumerate(self._questions):
             self._show_line(row, question, choices, is_open=question in asked and question.assumed is None)

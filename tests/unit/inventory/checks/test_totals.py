@@ -59,6 +59,12 @@ def test_a_total_counts_the_quantities():
     assert sums(estate_of(text)) == (13, 100, 464, 3660)
 
 
+def test_a_total_is_summed_in_the_units_of_a_column():
+    estate = estate_of("Name,RAM (GB),Disk,Disk unit\na1,16,512,GB\nb1,64,2,TB\nc1,8,1,TB\nRazem,88,3.5,TB")
+
+    assert (sums(estate), warnings(estate)) == ((3, 0, 88, 3584), [])
+
+
 def test_a_total_of_hosts_is_no_host():
     estate = estate_of("Host,Sockets,Cores,RAM (GB)\nhv1,2,32,512\nhv2,2,32,512\nhv3,2,24,384\nKapacita,6,88,1408")
 
