@@ -225,7 +225,8 @@ def map_table(table: Table, choices: ColumnChoices = NO_CHOICES, sheet: str = ""
     """Give the columns their fields and units. ``sheet`` is the name of the sheet or file, which may say “Hosts”."""
     chosen = chosen_fields(table, choices)
     table, unit_places = with_cell_units(table, chosen)
-    chosen = {place: field for place, field in chosen.items() if field is not Field.UNIT} | dict.fromkeys(unit_places)
+    chosen = {place: None if field is Field.UNIT else field for place, field in chosen.items()}
+    chosen |= dict.fromkeys(unit_places)
     rows = list(table)
     places = _places(table, rows[:_SAMPLE], _OF_VMS, chosen)
     if Field.QUANTITY in places:

@@ -9,8 +9,6 @@ from pathlib import PurePath
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.inventory.checks.column_questions import column_questions, sheet_questions
-from designer.inventory.checks.row_questions import Place, checked_rows, row_keys
 from designer.inventory.column_mapping import (
     NO_CHOICES,
     ColumnChoices,
@@ -28,6 +26,8 @@ from designer.inventory.parsing.table import Row, Table
 from designer.inventory.processors import cpu_vendor_of, era_of
 from designer.inventory.questions import Question
 from designer.inventory.readers.accounting import sheet_mapping, skipped_rows
+from designer.inventory.readers.checks.column_questions import column_questions, sheet_questions
+from designer.inventory.readers.checks.row_questions import Place, checked_rows, row_keys
 from designer.inventory.readers.list_columns import MappedTable, chosen_fields, map_table, tables_in
 from designer.inventory.readers.list_notes import UNIT_NAMES, assumptions_of
 from designer.inventory.readers.vm_lists import copy_names, is_host, merge_vms

@@ -130,7 +130,7 @@ def with_cell_units(table: Table, chosen: Mapping[int, Field | None]) -> tuple[T
                 sizes[size] = place
 
     def joined(own: Cells) -> Cells:
-        units = {size: text_of(own[place]) for size, place in sizes.items() if place < len(own)}
+        units = {size: text_of(own[place]).rstrip(".") for size, place in sizes.items() if place < len(own)}
         return [
             f"{cell} {units[place]}" if units.get(place) and number(cell) is not None else cell
             for place, cell in enumerate(own)

@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.inventory.checks.sizes import wrong_units
 from designer.inventory.column_mapping import ColumnChoices, Concern, Field, RowChoice
 from designer.inventory.parsing.heading_words import Resource, words_of
 from designer.inventory.parsing.power_states import power_of
 from designer.inventory.parsing.table import Column, Row, is_blank, number, text_of
 from designer.inventory.questions import Answer, Question
+from designer.inventory.readers.checks.sizes import wrong_units
 from designer.inventory.readers.list_columns import MappedTable, chosen_fields
 from designer.inventory.readers.size_columns import (
     RESOURCES,
@@ -53,15 +53,15 @@ def column_questions(mapped: MappedTable, sheet: str, choices: ColumnChoices) ->
             problem = sentences(msg("The unit may be wrong."), example)
             yield Question(problem, answers, sheet, column=mapped.heading(field))
     for field in RESOURCES if Field.QUANTITY in mapped.columns else ():
-        place = mapped.columns[field][0].position if field in mapped.columns else None
-        if place is not None and place not in chosen and words_of(table.labels[place]).is_total:
+        first = mapped.columns[field][0].position if field in mapped.columns else None
+        if first is not None and first not in chosen and words_of(table.labels[first]).is_total:
             problem = msg(
                 "Its numbers are read as sizes of one VM and multiplied by “{quantity}”. If they are totals of the "
                 "row, add columns for one VM.",
                 quantity=mapped.heading(Field.QUANTITY),
             )
-            answer = Answer(msg("Take as it is"), ColumnChoices(((_key(mapped, place), field),)))
-            yield Question(problem, (answer,), sheet, column=table.labels[place])
+            answer = Answer(msg("Take as it is"), ColumnChoices(((_key(mapped, first), field),)))
+            yield Question(problem, (answer,), sheet, column=table.labels[first])
     yield from _state_questions(mapped, rows, sheet)
 
 

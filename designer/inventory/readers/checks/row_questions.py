@@ -7,12 +7,12 @@ from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.inventory.checks.sizes import size_problems
-from designer.inventory.checks.totals import Total, name_shape, totals_in
 from designer.inventory.column_mapping import ColumnChoices, Concern, Field, RowChoice
 from designer.inventory.parsing.name_ranges import vms_named
 from designer.inventory.parsing.table import GROUP_ROW, TOTAL_ROW, Row, Table
 from designer.inventory.questions import Answer, Question
+from designer.inventory.readers.checks.sizes import size_problems
+from designer.inventory.readers.checks.totals import Total, name_shape, totals_in
 from designer.inventory.readers.list_columns import MappedTable
 from designer.inventory.readers.vm_lists import disk_subtotals
 
