@@ -1,26 +1,37 @@
 """Engine against evaluator: one event, two ways to an answer, and where they differ."""
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import accumulate, pairwise, takewhile
 
-from designer.engine.kernel.state import ClusterState, VmCondition, Waiting
+from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.state import ClusterState, PairCondition, ProcedureKind, VmCondition, VmState, Waiting
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
-from designer.engine.run import run
+from designer.engine.run import outcome_of, run
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
+from designer.model.scenario import Action
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, worst_outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict, apply_instant
-from designer.resilience.failover.options import is_started_by_hand, keeps_storage
-from designer.storage.access import reachable_arrays
+from designer.resilience.failover.options import keeps_storage
+from designer.resilience.failover.resync import full_copies, write_rates
+from designer.storage.access import reachable_arrays, replication_up
+from designer.storage.failover_table import LOSS_RANK, CopyAge, DataLoss
 from designer.storage.lookup import kind_of
-from designer.storage.pair import R2_WRITABLE
+from designer.storage.pair import COPYING, R2_WRITABLE, REPLICATING_STATES
+from designer.storage.volumes import is_data_lost
 from tests.support.scripts import fails, repairs, script
 
-ENDS = {Outcome.N: "unaffected", Outcome.L: "recovered", Outcome.X: "recovered"}
-ENDS |= {Outcome.T: "recovered", Outcome.T_SPLIT: "recovered"}
+ENDS = {Outcome.N: "unaffected"} | dict.fromkeys(AUTOMATIC, "recovered")
+LEFT_OFF = {Waiting.THRESHOLD, Waiting.START, Waiting.RESTARTS}
+ROUNDING_US = 1000
+"""A scenario gives its times in whole milliseconds, and the evaluator shares a link in whole KiB/s."""
 
 
 def started(
@@ -45,136 +56,162 @@ def started(
     )
 
 
-def differences(design: Design, event: str) -> list[str]:
-    """What the engine and the evaluator say differently of an event; nothing where they agree.
+def rto_bound_us(design: Design) -> int:
+    """How far the matrix's RTO may exceed a simulation's (docs/model/limits.md#matrix-and-simulation)."""
+    timings, others = design.cluster.timings, len(design.vms) - 1
+    return (others * timings.storage_per_group_ms + others // timings.parallel_starts * timings.vm_boot_ms // 2) * 1000
 
-    A group that has used up its failovers is compared when it gives up: hours later, as the limit's period is over,
-    the engine lets it try again, while the evaluator has left it to a person.
+
+def differences(design: Design, event: str, *, bound_us: int = 0) -> list[str]:
+    """Where the engine and the evaluator break their rule; nothing if they keep it.
+
+    Outcomes, placements and data loss are equal. The matrix's RTO is never below the simulation's, and at most
+    ``bound_us`` above it. The event is played twice: unattended, and with the administrator whom the matrix assumes.
     """
-    verdict, timeline = row(design, event).verdict, run(design, script(None, fails(event)))
-    found = [str(violation) for violation in timeline.violations[:1]] + [
-        procedure.subject for procedure in timeline.end.procedures
-    ]
-    limited = {vm.vm for vm in verdict.vms if vm.over_limit}
-    if limited:
-        # A VM that gave up at an earlier instant and then lost its storage is only reported as out.
-        lost = {vm.vm for vm in verdict.vms if vm.outcome is Outcome.O} if ">" in event else set()
-        gave_up = _gave_up(timeline) - lost
-        return found + ([] if gave_up == limited else [f"limit: {gave_up}, {limited}"])
-    worst = worst_outcome(verdict.vms)
-    if timeline.outcome.value != ENDS.get(worst, "stopped"):
-        found.append(f"outcome: {timeline.outcome}, {worst}")
-    where = tuple((vm.id, vm.node if vm.condition.value == "running" else None) for vm in timeline.end.vms)
-    if where != verdict.after.vms:
-        found.append(f"places: {where}, {verdict.after.vms}")
-    if any(vm.broken for vm in verdict.vms):
-        return found  # the group has tried every node, and left its pair where it ended
-    for pair, judged in zip(timeline.end.pairs, verdict.after.pairs, strict=True):
-        if (pair.writable, pair.state, pair.copy) != (judged.writable, judged.state, judged.copy):
-            found.append(f"pair: {pair}, {judged}")
-    if timeline.io_pause_us != verdict.io_pause_us:
-        found.append(f"I/O pause: {timeline.io_pause_us}, {verdict.io_pause_us}")
-    return found + _times(design, timeline, event)
+    verdict, scenario = row(design, event).verdict, script(None, fails(event))
+    unattended = run(design, scenario)
+    steps = _until_settled(unattended)
+    settled, failures = steps[-1].state, _failure_steps(design, event, unattended)
+    actions = _administer(design, event, verdict, steps, failures[-1].time_us)
+    attended = run(design, script(None, fails(event), *actions)) if actions else unattended
+    equal = {
+        "violations": (unattended.violations + attended.violations, ()),
+        "unfinished": (attended.end.procedures, ()),
+        "outcome": (outcome_of(scenario, unattended.start, settled), ENDS.get(worst_outcome(verdict.vms), "stopped")),
+        "places": (_places(settled), dict(verdict.after.vms)),
+        "pairs": (
+            [(pair.writable, pair.state, pair.copy) for pair in settled.pairs],
+            [(pair.writable, pair.state, pair.copy) for pair in verdict.after.pairs],
+        ),
+        "I/O pause": (unattended.io_pause_us, verdict.io_pause_us),
+        "places in the end": (_places(attended.end), {vm.vm: vm.node if vm.started else None for vm in verdict.vms}),
+        "data loss": (_data_loss(design, attended, failures), verdict.data_loss),
+    }
+    broken = [f"{name}: {played}, {judged}" for name, (played, judged) in equal.items() if played != judged]
+    played_us = _rto_us(attended, failures)
+    judged_us = max((vm.rto_us or 0 for vm in verdict.vms if vm.started), default=0)
+    if not -ROUNDING_US - _interim_copy_us(design, attended, failures[-1]) <= judged_us - played_us <= bound_us + ROUNDING_US:
+        broken.append(f"RTO: {played_us}, {judged_us}")
+    return broken
 
 
-def _gave_up(timeline: Timeline) -> set[str]:
-    """The VMs that had run before, and whose groups have given up at some time."""
-    states = (timeline.start, *(step.state for step in timeline.steps))
-    ran: set[str] = set()
-    found: set[str] = set()
-    for vm in (vm for state in states for vm in state.vms):
-        if vm.condition is VmCondition.RUNNING:
-            ran.add(vm.id)
-        elif vm.waits_for in {Waiting.THRESHOLD, Waiting.START} and vm.id in ran:
-            found.add(vm.id)
-    return found
+def _until_settled(timeline: Timeline) -> tuple[Step, ...]:
+    """The steps before the cluster, an hour after all else has ended, retries a group that has used up its failovers."""
+
+    def is_retry(step: Step) -> bool:
+        is_over = all(procedure.kind is ProcedureKind.RETRY for procedure in step.state.procedures)
+        return step.kind is StepKind.GROUP_RETRIED and is_over and step.state.vm(step.subject).waits_for is Waiting.THRESHOLD
+
+    return tuple(takewhile(lambda step: not is_retry(step), timeline.steps))
 
 
-def _times(design: Design, timeline: Timeline, event: str) -> list[str]:
-    """The recovery time and the downtime after the event's last instant, if that finds all VMs running."""
-    earlier, _, last = event.rpartition(">")
-    before = row(design, earlier).verdict.after if earlier else at_start(design)
-    if any(node is None for _, node in before.vms):
+def _failure_steps(design: Design, event: str, timeline: Timeline) -> list[Step]:
+    """The first step of each failure of a sequence."""
+    earlier = accumulate(event.split(">")[:-1], "{}>{}".format)
+    counts = [len(_until_settled(run(design, script(None, fails(part))))) for part in earlier]
+    return [timeline.steps[count] for count in (0, *counts)]
+
+
+def _administer(design: Design, event: str, verdict: Verdict, steps: Sequence[Step], failed_us: int) -> list[Action]:
+    """What an administrator does for the VMs that the matrix leaves to one, at the times of docs/model/timings.md.
+
+    Quorum is forced so that its regroup ends with the decision. The VMs then take turns: a copy is promoted once it is
+    checked and complete, and a group that the cluster leaves off is started.
+    """
+    timings, places = design.cluster.timings, dict(verdict.after.vms)
+    waiting = [vm for vm in verdict.vms if vm.started and places[vm.vm] is None]
+    if not waiting:
         return []
-    if earlier and _gave_up(timeline):
-        return []  # the matrix does not count the failovers of earlier instants (docs/model/limits.md)
-    verdict = row(design, last, before).verdict
-    skipped = len(run(design, script(None, fails(earlier))).steps) if earlier else 0
-    if verdict.is_manual:
-        return [] if earlier else _manual_times(design, event, verdict, timeline.end)
-    if worst_outcome(verdict.vms) not in AUTOMATIC or not verdict.rto_us:
-        return []
-    steps = timeline.steps[skipped:]
-    began_us, outages = (
-        steps[0].time_us,
-        _outages(timeline.steps[skipped - 1].state if skipped else timeline.start, steps),
-    )
-    if not outages:  # the VMs only waited for their disks
-        return [] if timeline.blackout_us == verdict.rto_us else [f"downtime: {timeline.blackout_us}, {verdict.rto_us}"]
-    back_us = max(until for _, until in outages.values()) - began_us
-    early_us = verdict.rto_us - back_us
-    if any(vm.paused for vm in verdict.vms) and verdict.after.down.nodes:
-        early_us = min(early_us, 0)  # the matrix gives an upper bound (docs/model/limits.md)
-    found = [] if abs(early_us) <= _rounding_us(design) else [f"time: {back_us}, {verdict.rto_us}"]
-    case, _ = apply_instant(design, before, parse_target(last, design)[0])
-    return found + [
-        f"downtime of {vm_id}: begins after {since - began_us}"
-        for vm_id, (since, _) in outages.items()
-        if (since > began_us) != _works_on(case, design.vm(vm_id))
-    ]
+    decided_ms = failed_us // 1000 + timings.manual_decision_ms
 
+    def play() -> tuple[Step, ...]:
+        return _until_settled(run(design, script(None, fails(event), *actions)))
 
-def _outages(before: ClusterState, steps: Sequence[Step]) -> dict[str, tuple[int, int]]:
-    """When each VM that came back went down, and when it ran again."""
-    found = {}
-    for step in steps:
-        for old, new in zip(before.vms, step.state.vms, strict=True):
-            if old.down_since_us is not None and new.down_since_us is None:
-                found[new.id] = old.down_since_us, step.time_us
-        before = step.state
-    return found
-
-
-def _works_on(case: Case, vm: VirtualMachine) -> bool:
-    """Whether the VM works until the cluster stops it: it keeps its node, and its disks complete writes."""
-    design, node = case.design, case.design.node(case.before.node_of(vm.id))
-    if node.id in case.down.nodes or vm.id in case.down.vms or not keeps_storage(case, vm, node):
-        return False
-    return not any(kind_of(design, design.lun(lun)).spans_racks for lun in vm.luns)
-
-
-def _manual_times(design: Design, event: str, verdict: Verdict, stopped: ClusterState) -> list[str]:
-    """The time of the last VM when an administrator does what the verdict says, as late as the timings assume."""
-    waiting = [vm for vm in verdict.vms if vm.outcome in MANUAL and vm.started]
-    if not waiting or any(vm.by_settings or is_started_by_hand(design, design.vm(vm.vm)) for vm in waiting):
-        return []  # these need more than forced quorum and a promotion
-    groups = (design.group_of(vm.vm) for vm in waiting)
-    if any(group is not None and group.failover_threshold is not None for group in groups):
-        return []  # a group that uses up its failovers must also be moved by hand
-    timings, actions = design.cluster.timings, [fails(event)]
-    if not verdict.quorum.living:
-        forced_ms = timings.manual_decision_ms - timings.regroup_ms  # the decision time includes the regroup
-        actions.append(repairs(f"quorum:{waiting[0].node}", forced_ms / 1000))
+    actions: list[Action] = []
+    if not steps[-1].state.quorum.living:
+        actions.append(repairs(f"quorum:{waiting[0].node}", (decided_ms - timings.regroup_ms) / 1000))
+        steps = play()
+    queued, turn_ms, promotions = Counter[int](), {}, {}
     for vm in waiting:
-        is_checked = vm.outcome is Outcome.QT or (vm.outcome is Outcome.M_T and vm.row == "D7")
-        at_ms = timings.manual_decision_ms + (timings.manual_storage_ms if is_checked else 0)
         reached = reachable_arrays(design, verdict.after.down, design.node(vm.node))
-        for lun in map(design.lun, design.vm(vm.vm).luns):
-            if vm.outcome is not Outcome.Q and not set(reached) & set(stopped.pair(lun.id).arrays_writable):
-                actions += [repairs(f"promote:{lun.id}/{array}", at_ms / 1000) for array in reached[:1]]
-    timeline = run(design, script(None, *dict.fromkeys(actions)))
-    outages = _outages(timeline.start, timeline.steps)
-    if off := [vm.vm for vm in waiting if vm.vm not in outages]:
-        return [f"not started by hand: {off}"]
-    late_us = max(until for _, until in outages.values()) - verdict.rto_us
-    # The matrix queues the promotions and reboots every VM; a scenario promotes all at once, and paused VMs continue.
-    saved_ms = (len(waiting) - 1) * timings.storage_per_group_ms
-    if not all(timeline.end.vm(vm.vm).restarted for vm in waiting):
-        saved_ms += timings.disk_online_ms + timings.config_online_ms + timings.vm_boot_ms
-    rounding_us = _rounding_us(design)
-    return [] if -saved_ms * 1000 - rounding_us <= late_us <= rounding_us else [f"{verdict.outcome}: {late_us} late"]
+        lun_ids = [lun for lun in design.vm(vm.vm).luns if not {*reached} & {*steps[-1].state.pair(lun).arrays_writable}]
+        is_checked = vm.outcome is Outcome.QT or (vm.outcome is Outcome.M_T and vm.row == "D7")
+        ready_ms = decided_ms + (timings.manual_storage_ms if is_checked else 0)
+        ready_ms = max((ready_ms, *(_copied_us(steps, lun_id) // 1000 + 1 for lun_id in lun_ids)))
+        turn_ms[vm.vm] = ready_ms + queued[ready_ms] * timings.storage_per_group_ms
+        queued[ready_ms] += 1
+        if steps[-1].state.vm(vm.vm).waits_for not in {Waiting.THRESHOLD, Waiting.START}:  # the cluster swaps for those
+            for lun_id in lun_ids:
+                promotions.setdefault(f"promote:{lun_id}/{reached[0]}", turn_ms[vm.vm])
+    actions += [repairs(target, at_ms / 1000) for target, at_ms in promotions.items()]
+    steps = play() if promotions else steps
+    for vm_id, at_ms in turn_ms.items():
+        if steps[-1].state.vm(vm_id).waits_for in LEFT_OFF:
+            since_us = max(new.time_us for old, new in pairwise(steps) if old.state.vm(vm_id).waits_for not in LEFT_OFF)
+            actions.append(repairs(f"vm:{vm_id}", max(at_ms, since_us // 1000 + 1) / 1000))
+    return actions
 
 
-def _rounding_us(design: Design) -> int:
-    """Shares of a link are whole bits in the engine and whole KiB in the evaluator."""
-    return 1000 if any(lun.stale_s or lun.state in R2_WRITABLE for lun in design.luns) else 0
+def _copied_us(steps: Sequence[Step], lun_id: str) -> int:
+    """When the LUN's resync ends; 0 if it has none."""
+    ends = (after.time_us for before, after in pairwise(steps) if before.state.pair(lun_id).state in COPYING)
+    return max(ends, default=0)
+
+
+def _places(state: ClusterState) -> dict[str, str | None]:
+    return {vm.id: vm.node if vm.condition is VmCondition.RUNNING else None for vm in state.vms}
+
+
+def _changes(timeline: Timeline) -> Iterator[tuple[ClusterState, Step]]:
+    """Each step with the state before it."""
+    return zip((timeline.start, *(step.state for step in timeline.steps)), timeline.steps, strict=False)
+
+
+def _rto_us(timeline: Timeline, failures: Sequence[Step]) -> int:
+    """The longest time from a failure until a VM runs again, of the VMs that run in the end."""
+    places = _places(timeline.end)
+
+    def is_back(old: VmState, new: VmState) -> bool:
+        was_down = old.condition is not VmCondition.RUNNING or new.outage_us > old.outage_us
+        return was_down and new.condition is VmCondition.RUNNING and places[new.id] is not None
+
+    returns = (step for before, step in _changes(timeline) if any(map(is_back, before.vms, step.state.vms)))
+    return max((min(step.time_us - at.time_us for at in failures if at.n < step.n) for step in returns), default=0)
+
+
+def _interim_copy_us(design: Design, timeline: Timeline, last_failure: Step) -> int:
+    """How long it takes to copy back to R1 what was written between the failures of a sequence.
+
+    The matrix has no time between them, so this part of a simulation's RTO has nothing to be compared with.
+    """
+    pairs = zip(last_failure.state.pairs, timeline.end.pairs, strict=True)
+    returned = [old.id for old, new in pairs if old.state in R2_WRITABLE and new.state in REPLICATING_STATES]
+    written = write_rates(design, {vm.id for vm in design.vms})
+    interim_kib = sum(map(written.get, returned)) * last_failure.time_us // 1_000_000
+    return sum(copy.loaded_us * interim_kib // copy.volume_kib for copy in full_copies(design, returned))
+
+
+def _data_loss(design: Design, timeline: Timeline, failures: Sequence[Step]) -> DataLoss:
+    """The worst loss: by the writes that the engine counts as lost, and by the copies that it has made writable."""
+    used = (lun_id for vm in design.vms for lun_id in vm.luns)
+    if is_data_lost(design, down_of(timeline.end), used):
+        return DataLoss.POSSIBLE
+    losses = [DataLoss.SECONDS if any(writes.lost for writes in timeline.end.writes) else DataLoss.NONE]
+    for before, step in _changes(timeline):
+        for old, new in zip(before.pairs, step.state.pairs, strict=True):
+            if old.writable == new.writable:
+                continue
+            age = next(at for at in reversed(failures) if at.n <= step.n).state.pair(old.id).copy
+            if age is CopyAge.OLD and old.copy is CopyAge.OLD and new.state not in COPYING:
+                losses.append(DataLoss.SINCE_SUSPEND)
+            elif age is CopyAge.RECENT or _is_open_to_outsiders(design, before, old):
+                losses.append(DataLoss.SECONDS)
+    return max(losses, key=LOSS_RANK.__getitem__)
+
+
+def _is_open_to_outsiders(design: Design, state: ClusterState, pair: PairCondition) -> bool:
+    """Whether a running node outside the cluster reaches a side that it could write to without the other."""
+    down = replace(down_of(state), pools=frozenset())
+    outsiders = (node for node in design.nodes if node.id not in state.quorum.living)
+    reached = {array for node in outsiders for array in reachable_arrays(design, down, node)}
+    return not replication_up(design, down, design.lun(pair.id)) and not reached.isdisjoint(pair.arrays_writable)

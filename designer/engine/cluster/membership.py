@@ -215,7 +215,10 @@ def _backdate_outages(context: EventContext, regrouping: Procedure, members: tup
 
 
 def _keep_off(context: EventContext) -> None:
-    """At cluster start, keep off the groups whose persistent state or priority rules out an automatic start (S6)."""
+    """At cluster start, keep off the groups whose persistent state or priority rules out an automatic start (S6).
+
+    The persistent state of a VM that has never run is offline.
+    """
     plan = context.plan
     kept = [
         vm
@@ -224,6 +227,7 @@ def _keep_off(context: EventContext) -> None:
         and vm.waits_for is not Waiting.START
         and not (
             group.persistent_state
+            and vm.down_since_us is not None
             and plan.design.cluster.auto_start
             and plan.vms[vm.id].priority is not StartPriority.NONE
         )

@@ -3,6 +3,7 @@
 See :mod:`designer.resilience.failover.pausing`.
 """
 
+from collections.abc import Iterable
 from dataclasses import replace
 
 from designer.base.texts import Message
@@ -13,8 +14,9 @@ from designer.engine.cluster.restart_policy import roles_of
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.machines.vm import VmTrigger
+from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.queries import case_of, has_storage, is_up, storage_case
-from designer.engine.kernel.stages import restart
+from designer.engine.kernel.stages import SWAP_ROLES, restart
 from designer.engine.kernel.state import Act, Phase, Procedure, ProcedureKind, Stage, VmCondition, VmState
 from designer.engine.narration.pausing import (
     CANNOT_CONTINUE,
@@ -23,10 +25,14 @@ from designer.engine.narration.pausing import (
     explain_turn_off,
     explain_volume_failover,
 )
+from designer.model.array import ReplicationMode
 from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.failover.durations import fails_over
 from designer.resilience.failover.pausing import continues_after, first_automatic, pause_us
 from designer.storage.failover_table import CopyAge
+
+_LOSSLESS = frozenset({*SWAP_ROLES, PairTrigger.TAKE_OVER})
+_WAITING = frozenset({VmCondition.STALLED, VmCondition.PAUSED_CRITICAL})
 
 
 def pause_instead(context: EventContext, procedure: Procedure) -> bool:
@@ -144,6 +150,26 @@ def end_volume_failover(context: EventContext, procedure: Procedure, stage: Stag
         _end_pause(context, vm, continues=has_storage(context.plan, context.state, vm.id, vm.node))
 
 
+def waiting_for_volumes(context: EventContext, lun_ids: Iterable[str]) -> list[str]:
+    """Return the VMs on members that have storage resiliency and wait, stalled or paused, for one of these volumes."""
+    plan = context.plan
+    users = map(context.vm, dict.fromkeys(vm_id for lun_id in lun_ids for vm_id in plan.vms_of_lun[lun_id]))
+    waiting = (vm for vm in users if vm.condition in _WAITING and is_up(context.state, vm.node))
+    return [vm.id for vm in waiting if pause_us(plan.design, plan.vms[vm.id])]
+
+
+def continue_on_volumes(context: EventContext, procedure: Procedure) -> None:
+    """End the wait of other VMs for the volumes that this procedure has failed over and brought online."""
+    plan = context.plan
+    changes = [(stage.pair, stage.trigger) for stage in procedure.stages if stage.pair is not None]
+    continues = all(plan.luns[lun].mode is ReplicationMode.SYNC and trigger in _LOSSLESS for lun, trigger in changes)
+    for vm in map(context.vm, context.with_same_cause(waiting_for_volumes(context, (lun for lun, _ in changes)))):
+        if has_storage(plan, context.state, vm.id, vm.node):
+            context.drop_procedure_of(vm.id)
+            _end_pause(context, vm, continues=continues)
+            context.call(EvaluateGroups())
+
+
 def _end_pause(context: EventContext, vm: VmState, *, continues: bool) -> None:
     """Resume the VM if the volume has all its writes; otherwise turn it off."""
     if not continues:
@@ -151,7 +177,7 @@ def _end_pause(context: EventContext, vm: VmState, *, continues: bool) -> None:
         return
     since_us = context.now_us if vm.down_since_us is None else vm.down_since_us
     context.put_vm(replace(vm, waits_for=None, only_copies=()))
-    context.vm_does(vm.id, VmTrigger.RESUME)
+    context.vm_does(vm.id, VmTrigger.UNSTALL if vm.condition is VmCondition.STALLED else VmTrigger.RESUME)
     narration = explain_continuation(context.plan.name(vm.id), context.plan.name(vm.node), context.now_us - since_us)
     context.record(narration, phase=Phase.RESUME, subject=vm.id, before=vm.condition.value, after="running")
     context.call(EvaluateStorage(parts=False))

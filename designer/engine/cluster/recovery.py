@@ -112,10 +112,7 @@ def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple
     plan = context.plan
     found = failover_options(context, case, vm.id)
     group = context.require_group(vm.id)
-    # A group stays on its owner if that node can run it: preferred owners apply only to a failover.
-    fits = tuple(
-        sorted(with_room(context, found, vm.id), key=lambda option: (option.node, option.effort) != (group.owner, 0))
-    )
+    fits = _in_order(context, case, vm, with_room(context, found, vm.id))
     if group.left_by:
         others = tuple(
             option for option in fits if option.node != group.owner and option.effort < FailoverKind.MANUAL_SWAP
@@ -158,6 +155,17 @@ def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple
     return fitting
 
 
+def _in_order(context: EventContext, case: Case, vm: VirtualMachine, fits: tuple[Option, ...]) -> tuple[Option, ...]:
+    """Put the group's owner first if it can run the VM: preferred owners apply only to a failover.
+
+    An administrator who has promoted a copy starts the VM at that copy, not in redirected access.
+    """
+    group = context.require_group(vm.id)
+    if group.is_moved_by_hand and context.vm(vm.id).waits_for is Waiting.PERSON:
+        return tuple(sorted(fits, key=lambda option: not case.reaches_disks(vm, option.node)))
+    return tuple(sorted(fits, key=lambda option: (option.node, option.effort) != (group.owner, FailoverKind.LOCAL)))
+
+
 def _restart_without_resource(
     context: EventContext, group: GroupState, vm: VirtualMachine, fits: tuple[Option, ...]
 ) -> Option | None:
@@ -180,7 +188,9 @@ def _restart_without_resource(
 def _may_move_to(context: EventContext, vm_id: str, node_id: str) -> bool:
     """Whether the group may come online on the node: always on its owner, elsewhere while failovers remain."""
     group = context.group(vm_id)
-    return group is None or group.owner == node_id or failovers_left(context.plan, group, context.now_us) > 0
+    if group is None or group.owner == node_id or group.is_moved_by_hand:
+        return True
+    return failovers_left(context.plan, group, context.now_us) > 0
 
 
 def _move_offline(context: EventContext, vm: VirtualMachine, group: GroupState, node_id: str) -> None:
@@ -226,6 +236,8 @@ def _start(context: EventContext, vm: VirtualMachine, option: Option, *, positio
     context.drop_procedure_of(group.id)
     state = context.vm(vm.id)
     context.put_vm(replace(state, waits_for=None))
+    if group.is_moved_by_hand:
+        context.put_group(group := replace(group, is_moved_by_hand=False))
     if option.node != group.owner:
         context.resources_do(vm.id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
         group = context.require_group(vm.id)

@@ -60,7 +60,7 @@ from designer.resilience.cluster.admission import can_start
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.failover.dependencies import WORDS
-from designer.resilience.failover.options import options
+from designer.resilience.failover.options import is_started_by_hand, options
 
 _PENDING = frozenset({ResourceStatus.ONLINE_PENDING, ResourceStatus.OFFLINE_PENDING})
 _NO_TARGET = msg("Its restart attempts are exhausted, and no node is available for automatic failover.")
@@ -367,8 +367,18 @@ def repair_resources(context: EventContext, losses: tuple[Loss, ...]) -> None:
             context.drop(running)
     for vm_id in repaired_vms:
         repaired = context.group(vm_id)
-        if repaired is not None:
-            release(context, repaired)
+        if repaired is None:
+            continue
+        if context.vm(vm_id).waits_for is Waiting.THRESHOLD:
+            move_by_hand(context, vm_id)
+        release(context, repaired)
+
+
+def move_by_hand(context: EventContext, vm_id: str) -> None:
+    """Mark the recovery as manual, and let the group move beyond its failover threshold. No Auto Start still holds."""
+    context.set(quorum=replace(context.state.quorum, by_hand=True))
+    if not is_started_by_hand(context.plan.design, context.plan.vms[vm_id]):
+        context.put_group(replace(context.require_group(vm_id), is_moved_by_hand=True))
 
 
 def _referenced_resources(context: EventContext, losses: tuple[Loss, ...]) -> tuple[tuple[GroupState, str], ...]:

@@ -5,7 +5,7 @@ each action injected during playback. An injected action changes nothing that co
 """
 
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from enum import IntEnum
 
 from designer.base.errors import SimulationRefused
@@ -15,7 +15,7 @@ from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_queue import EventQueue, Priority
 from designer.engine.kernel.events import Advance, CancelMovement, Event, Fail, Repair, RequestMovement
-from designer.engine.kernel.state import ClusterState, ProcedureKind
+from designer.engine.kernel.state import ClusterState, Procedure, ProcedureKind
 from designer.engine.kernel.state_key import pending_events
 from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind, MovementKind, Scenario
 from designer.resilience.cluster.fault_syntax import ONLY_FAULTS, ONLY_REPAIRS, Instant, LossKind, parse_target
@@ -71,7 +71,7 @@ class Schedule:
         """Queue the actions due before the next event. The queue stays empty only when the run is over."""
         agenda = self._agenda
         if self._following:
-            if not agenda:
+            if self._only_waits(state, _is_left_failed):
                 agenda.enter(now_us, Priority.FAULT, self._following.popleft())
                 return
         elif self._failback is not None and self._may_fail_back(state):
@@ -103,13 +103,22 @@ class Schedule:
         """
         if any(timed.rank is not _Rank.INJECTED for timed in self._timed):
             return False
+        return self._only_waits(state, lambda procedure: procedure.kind is ProcedureKind.FAILBACK)
+
+    def _only_waits(self, state: ClusterState, is_waiting: Callable[[Procedure], bool]) -> bool:
+        """Whether nothing is due but the end of such waits."""
         if not self._agenda:
             return True
-        waiting = {procedure.serial for procedure in state.procedures if procedure.kind is ProcedureKind.FAILBACK}
+        waiting = {procedure.serial for procedure in state.procedures if is_waiting(procedure)}
         return bool(waiting) and all(
             isinstance(entry.event, Advance) and entry.event.serial in waiting
             for entry in pending_events(state, self._agenda)
         )
+
+
+def _is_left_failed(procedure: Procedure) -> bool:
+    """Whether a group that has used up its failovers waits for its retry. The cluster has settled all the same."""
+    return procedure.kind is ProcedureKind.RETRY and procedure.stages[-1].resource is None
 
 
 def _timed(plan: Plan, scenario: Scenario) -> Iterator[_Timed]:

@@ -276,7 +276,7 @@ class GroupState:
     resource that was left failed and keeps the group on its node, since ``held_since_us``. ``wandered`` counts
     failovers caused by a resource since the group was last fully online. ``is_away`` means that a group with automatic
     failback has failed over. ``tried`` names the nodes on which a resource exhausted its restarts, with the time at
-    which the group left each.
+    which the group left each. ``is_moved_by_hand`` lets its next move exceed the failover threshold.
     """
 
     id: str
@@ -292,6 +292,7 @@ class GroupState:
     wandered: int = silent(0)
     is_away: bool = silent(False)
     tried: tuple[tuple[str, int], ...] = silent(())
+    is_moved_by_hand: bool = silent(False)
 
     @property
     def status(self) -> GroupStatus:

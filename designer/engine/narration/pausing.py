@@ -44,6 +44,7 @@ def explain_continuation(vm: str, node: str, outage_us: int) -> Narration:
 
 
 TIMED_OUT = msg("Its CSV did not come back within AutomaticCriticalErrorActionTimeout.")
+PROMOTED = msg("After a manual storage failover, the guest is assumed to boot again.")
 CANNOT_CONTINUE = msg(
     "Its CSV does not come back in time with every acknowledged write, so the guest has to boot again."
 )

@@ -9,6 +9,8 @@ from dataclasses import replace
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.engine.cluster.acts.pair import change_pair
+from designer.engine.cluster.pausing import turn_off, waiting_for_volumes
+from designer.engine.cluster.restart_policy import move_by_hand
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.events import Promote
 from designer.engine.kernel.machines.volume import PAIR, PairTrigger
@@ -20,6 +22,7 @@ from designer.engine.narration.pair import (
     explain_manual_suspend,
     explain_rejection,
 )
+from designer.engine.narration.pausing import PROMOTED
 from designer.engine.narration.storage import wording_of
 from designer.engine.transfer.resync import is_changing, lacks_changes, start_copying
 from designer.model.array import PairState
@@ -136,6 +139,9 @@ def promote(context: EventContext, loss: Loss) -> None:
     """Make the target's array the writable side, if the pair state still allows it."""
     ways = _promotions(context, loss)
     behind = tuple(member for member, way in ways.items() if _T.RETURN in way and lacks_changes(context, member))
+    for vm_id in waiting_for_volumes(context, ways):
+        context.drop_procedure_of(vm_id)
+        turn_off(context, vm_id, PROMOTED)
     for member in behind:
         _note_decision(context, member)
     start_copying(context, behind, (_T.UPDATE, _T.SYNCHRONIZED, _T.RETURN, _T.SYNCHRONIZED))
@@ -169,9 +175,10 @@ def _promotions(context: EventContext, loss: Loss) -> dict[str, tuple[PairTrigge
 
 
 def _note_decision(context: EventContext, pair_id: str) -> None:
-    """Mark the recovery as manual if a VM was waiting for an administrator."""
-    if any(context.vm(vm_id).waits_for is Waiting.PERSON for vm_id in context.plan.vms_of_lun[pair_id]):
-        context.set(quorum=replace(context.state.quorum, by_hand=True))
+    """Let the administrator move the VMs that were waiting for this decision."""
+    for vm_id in context.plan.vms_of_lun[pair_id]:
+        if context.vm(vm_id).waits_for is Waiting.PERSON:
+            move_by_hand(context, vm_id)
 
 
 def _promotion_triggers(context: EventContext, pair: PairCondition, array_id: str) -> tuple[PairTrigger, ...]:

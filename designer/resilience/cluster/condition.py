@@ -28,7 +28,8 @@ class Condition:
     """The settled cluster. ``vms`` gives the node that each VM runs on, or None if it is off.
 
     ``idle`` names VMs that never ran because they cannot run where the design places them; no failure affects them.
-    ``crashes`` lists a VM once for each restart of its guest on the same node.
+    ``crashes`` lists a VM once for each restart of its guest on the same node. ``failovers`` lists a VM with
+    the new owner of its group once for each failover.
     """
 
     down: Down
@@ -37,6 +38,7 @@ class Condition:
     vms: tuple[tuple[str, str | None], ...]
     idle: frozenset[str] = frozenset()
     crashes: tuple[str, ...] = ()
+    failovers: tuple[tuple[str, str], ...] = ()
 
     def pair(self, lun_id: str) -> PairCondition:
         """The condition of one pair; raises ``KeyError`` for an unknown id."""
@@ -45,6 +47,14 @@ class Condition:
     def node_of(self, vm_id: str) -> str | None:
         """Where a VM runs, or None."""
         return self._node_by_vm.get(vm_id)
+
+    def failovers_used(self, vm_id: str) -> int:
+        """How often the VM's group has failed over."""
+        return len(self._owners_by_vm.get(vm_id, ()))
+
+    def owner_of(self, vm: VirtualMachine) -> str:
+        """The node that owns the VM's group, also if the VM is off."""
+        return self.node_of(vm.id) or self._owners_by_vm.get(vm.id, [vm.node])[-1]
 
     def places_after(self, moved: Mapping[str, str | None]) -> tuple[tuple[str, str | None], ...]:
         """Return the placement after the named VMs have moved or stopped.
@@ -86,6 +96,13 @@ class Condition:
     @cached_property
     def _pair_by_lun(self) -> dict[str, PairCondition]:
         return {pair.lun: pair for pair in self.pairs}
+
+    @cached_property
+    def _owners_by_vm(self) -> dict[str, list[str]]:
+        owners: dict[str, list[str]] = {}
+        for vm_id, node_id in self.failovers:
+            owners.setdefault(vm_id, []).append(node_id)
+        return owners
 
     @cached_property
     def _node_by_vm(self) -> dict[str, str | None]:

@@ -31,11 +31,12 @@ def held_us(case: Case, quorum: Quorum, vm_id: str) -> int:
     The surviving nodes cannot tell a failed node from a partitioned one, so they wait for both. There is no wait after
     forced quorum, or for a node that is quarantined on its first failure, or for a role that is not a VM.
     """
-    node_id = case.before.node_of(vm_id)
-    if not quorum.living or node_id is None or quorum.lives(node_id):
+    vm = case.design.vm(vm_id)
+    node_id = case.before.owner_of(vm)
+    if not quorum.living or quorum.lives(node_id) or node_id not in case.before.votes.members:
         return 0
     time_us = isolation_us(case.design)
-    return 0 if time_us and (node_id in _quarantined(case, quorum) or not case.design.vm(vm_id).is_vm) else time_us
+    return 0 if time_us and (node_id in _quarantined(case, quorum) or not vm.is_vm) else time_us
 
 
 def most_quarantined(design: Design) -> int:

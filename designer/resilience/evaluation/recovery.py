@@ -26,6 +26,8 @@ class Recovery:
     loads: Loads
     claims: Claims
     failovers: dict[str, Option] = field(default_factory=dict)
+    paused: list[str] = field(default_factory=list)
+    """The VMs that wait on their nodes while their volumes fail over."""
 
     @cached_property
     def ways(self) -> Failovers:

@@ -7,12 +7,11 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, needed_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import Option
-from designer.resilience.cluster.isolation import held_us
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.recovery import Recovery, claims_of
 from designer.resilience.evaluation.vm_verdicts import kept_down, outcome_of, started, stranded, without_room
-from designer.resilience.failover.durations import notice_us
+from designer.resilience.failover.durations import decided_us, storage_failover_us
 from designer.resilience.failover.failed_resources import repeated_failover
 from designer.resilience.failover.options import options
 from designer.resilience.failover.pending_timeout import never_online
@@ -26,13 +25,15 @@ from designer.storage.failover_table import DataLoss
 class Start:
     """A VM's start. ``verdict`` is that of a VM that takes as long, on any node and without the wait for others.
 
-    ``released_us`` is when the cluster has noticed the failure and stopped waiting for the VM's node.
+    ``released_us`` is when the cluster or an administrator begins the start, unless it waits for a resync.
+    ``storage_us`` is the part of its time that the storage failover takes.
     """
 
     vm: VirtualMachine
     option: Option
     verdict: VmVerdict
     released_us: int
+    storage_us: int
 
 
 class _Starter:
@@ -40,7 +41,7 @@ class _Starter:
 
     def __init__(self, case: Case, quorum: Quorum) -> None:
         self._case, self._quorum = case, quorum
-        self._known: dict[Hashable, tuple[VmVerdict, int] | None] = {}
+        self._known: dict[Hashable, tuple[VmVerdict, int, int] | None] = {}
 
     def start(self, vm: VirtualMachine, failover: Failover, option: Option) -> Start | None:
         """Return the start of ``vm`` by one of its representative's options; None if it does not come online."""
@@ -50,12 +51,13 @@ class _Starter:
         timed = self._known[key]
         return None if timed is None else Start(vm, as_own(option, failover.vm, vm), *timed)
 
-    def _timed(self, vm: VirtualMachine, option: Option) -> tuple[VmVerdict, int] | None:
+    def _timed(self, vm: VirtualMachine, option: Option) -> tuple[VmVerdict, int, int] | None:
         case, quorum = self._case, self._quorum
         if not comes_online(case, quorum, vm, option.effort):
             return None
-        noticed = notice_us(case, quorum, vm) if quorum.winners else 0
-        return started(case, quorum, vm, option), noticed + held_us(case, quorum, vm.id)
+        verdict = started(case, quorum, vm, option)
+        released_us = verdict.held_us + decided_us(case, quorum, vm, verdict.outcome, row=option.row)
+        return verdict, released_us, storage_failover_us(case.design, vm, verdict.outcome)
 
 
 def restart_stopped(recovery: Recovery) -> list[Start]:
@@ -85,7 +87,7 @@ def _left_off(recovery: Recovery, vm: VirtualMachine, failover: Failover, tried:
     """Return the verdict that says why the VM does not start."""
     case = recovery.case
     if vm.id in case.before.idle:
-        return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, never_ran=True)
+        return VmVerdict(vm.id, Outcome.O, None, stranded(case, vm).data_loss, None, started=False, never_ran=True)
     if tried is not None:
         return kept_down(vm, never_online(case.design, vm, tried.effort) or "")
     if not failover.choices.by_node:

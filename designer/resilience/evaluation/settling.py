@@ -1,6 +1,6 @@
 """The cluster's condition once it has settled: placement, pair states and votes."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from functools import cache, partial
 
@@ -9,7 +9,7 @@ from designer.resilience.cluster.condition import Case, Condition, per_case, set
 from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.cluster.outcome import AUTOMATIC, VmVerdict
 from designer.resilience.cluster.votes import Quorum, settled_votes
-from designer.resilience.failover.options import keeps_enabler
+from designer.resilience.failover.options import failed_over_in_vain, keeps_enabler
 from designer.resilience.failover.pending_timeout import is_left_halfway
 from designer.resilience.failover.representatives import pair_classes
 from designer.storage.arbitration import remembered
@@ -41,7 +41,18 @@ def settle(case: Case, quorum: Quorum, touched: tuple[VmVerdict, ...], failovers
     down = settled_pool(design, remembered(design, replace(down, vms=frozenset())), quorum.living)
     idle = frozenset(vm_id for vm_id in case.before.idle if running[vm_id] is None)
     again = tuple(vm_id for vm_id in sorted(case.down.vms) if running[vm_id] == case.before.node_of(vm_id))
-    return Condition(down, votes, settled, places, idle, (*case.before.crashes, *again))
+    failed_over = (*case.before.failovers, *_failovers(case, quorum, moved))
+    return Condition(down, votes, settled, places, idle, (*case.before.crashes, *again), failed_over)
+
+
+def _failovers(case: Case, quorum: Quorum, moved: Mapping[str, str | None]) -> Iterator[tuple[str, str]]:
+    """Yield each affected VM with each new owner of its group, also one on which it did not come online."""
+    for vm in case.design.vms_by_id(moved):
+        owner = case.before.owner_of(vm)
+        if quorum.lives(owner) and (neighbour := failed_over_in_vain(case, vm, quorum.living)) is not None:
+            yield vm.id, (owner := neighbour)
+        if (node_id := moved[vm.id]) is not None and node_id != owner:
+            yield vm.id, node_id
 
 
 def with_last_writes(case: Case, quorum: Quorum) -> Case:

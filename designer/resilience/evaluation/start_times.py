@@ -5,21 +5,24 @@ from collections.abc import Sequence
 from functools import cache, partial
 
 from designer.base.record import evolve
+from designer.base.units import US_PER_MS
+from designer.model.design import Design
 from designer.resilience.cluster.admission import in_start_order
-from designer.resilience.cluster.failover_kind import FailoverKind
+from designer.resilience.cluster.outcome import AUTOMATIC
 from designer.resilience.evaluation.recovery import Recovery
 from designer.resilience.evaluation.restarts import Start
 from designer.resilience.evaluation.vm_verdicts import copy_ready_us
 from designer.resilience.failover.durations import start_queue_us
-from designer.resilience.failover.options import needs_check_when_forced
+from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.resync_wait import copied_back_us
+from designer.storage.lookup import kind_of
 
 
 def time_starts(recovery: Recovery, starts: Sequence[Start]) -> None:
     """Give the started VMs their verdicts, with the recovery time of the last VM in their queues.
 
-    Automatic starts at the same instant share one storage queue, and manual starts another. VMs with the same failover
-    kind all get the time of the last of them.
+    Starts at the same instant share one storage queue. VMs with the same failover kind all get the time of the last of
+    them. A volume fails over once: a later start does not repeat that, and a paused VM continues when it is online.
     """
     case = recovery.case
     if case.copied:  # a VM whose resync ends before the cluster acts keeps its place in the start order
@@ -31,26 +34,50 @@ def time_starts(recovery: Recovery, starts: Sequence[Start]) -> None:
         for start, copy_us in zip(starts, copies, strict=True)
     ]
     on_node = Counter(zip(begins, [start.option.node for start in starts], strict=True))
-    last = _last_in_queues(recovery, starts, begins)
     queue_us = cache(partial(start_queue_us, case.design))
+    queued, last, switched = defaultdict[int, int](int), {}, _switched_us(recovery)
+    for start, at_us in zip(starts, begins, strict=True):
+        last[at_us, start.option.effort] = queued[at_us] = queued[at_us] + 1
+        for lun_id in start.option.changes:
+            done_us = at_us + queue_us(on_node=1, groups=queued[at_us]) + start.storage_us
+            switched[lun_id] = min(done_us, switched.get(lun_id, done_us))
     for start, at_us, copy_us in zip(starts, begins, copies, strict=True):
         option, own_us = start.option, start.verdict.rto_us or 0
+        if start.storage_us:
+            own_us -= _spared_us(recovery, start, at_us, max(map(switched.__getitem__, option.changes), default=0))
         rto_us = own_us + copy_us + queue_us(on_node=on_node[at_us, option.node], groups=last[at_us, option.effort])
         recovery.verdicts[start.vm.id] = evolve(start.verdict, vm=start.vm.id, node=option.node, rto_us=rto_us)
+    for vm_id in recovery.paused:
+        online_us = max(map(switched.__getitem__, recovery.failovers[vm_id].changes)) + _mount_us(case.design)
+        recovery.verdicts[vm_id] = evolve(recovery.verdicts[vm_id], rto_us=online_us)
 
 
-def _last_in_queues(
-    recovery: Recovery, starts: Sequence[Start], begins: Sequence[int]
-) -> dict[tuple[int, FailoverKind], int]:
-    """Return the place of the last VM of each failover kind in the storage queue of each instant."""
-    queued, last = defaultdict[tuple[int, bool], int](int), {}
-    has_quorum, manual = bool(recovery.quorum.winners), FailoverKind.MANUAL_SWAP
-    for start, at_us in zip(starts, begins, strict=True):
-        option = start.option
-        queue = at_us, option.effort >= manual or (not has_quorum and needs_check_when_forced(option))
-        queued[queue] += 1
-        last[at_us, option.effort] = queued[queue]
-    return last
+def _switched_us(recovery: Recovery) -> dict[str, int]:
+    """Return when the volumes of paused VMs have changed sides; 0 for a resyncing volume that has no sides to change."""
+    design = recovery.case.design
+    switched = {lun_id: 0 for lun_id in recovery.case.copied if not kind_of(design, design.lun(lun_id)).has_one_source}
+    for vm_id in recovery.paused:
+        done_us = (recovery.verdicts[vm_id].rto_us or 0) - _mount_us(design)
+        for lun_id in recovery.failovers[vm_id].changes:
+            switched[lun_id] = min(done_us, switched.get(lun_id, done_us))
+    return switched
+
+
+def _spared_us(recovery: Recovery, start: Start, begins_us: int, switched_us: int) -> int:
+    """Return the time that a start saves because its volumes change sides without it, at ``switched_us``.
+
+    A VM that is paused and cannot continue restarts as soon as they are online.
+    """
+    if switched_us > begins_us:
+        return 0
+    case, is_automatic = recovery.case, start.verdict.outcome in AUTOMATIC
+    if is_automatic and recovery.quorum.lives(case.before.node_of(start.vm.id)) and pause_us(case.design, start.vm):
+        return start.storage_us + max(begins_us - switched_us - _mount_us(case.design), 0)
+    return start.storage_us
+
+
+def _mount_us(design: Design) -> int:
+    return design.cluster.timings.disk_online_ms * US_PER_MS
 
 
 def _copy_back_us(recovery: Recovery, starts: Sequence[Start]) -> list[int]:

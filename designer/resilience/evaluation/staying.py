@@ -85,6 +85,7 @@ def continue_paused(recovery: Recovery) -> None:
             paused=True,
         )
         recovery.place(vm, home, option)
+        recovery.paused.append(vm.id)
 
 
 def _pause(case: Case, quorum: Quorum, failover: Failover) -> tuple[int, int] | None:

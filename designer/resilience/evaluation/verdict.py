@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.condition import Case, Condition, at_start, case_of_loss, is_unprotected
 from designer.resilience.cluster.fault_syntax import Instant, LossKind, newly_down
-from designer.resilience.cluster.outcome import MANUAL, RANK, Outcome, VmVerdict, affected, worst_outcome
+from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, RANK, Outcome, VmVerdict, affected, worst_outcome
 from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.evaluation.arbitration import arbitration_text, with_io_pauses
 from designer.resilience.evaluation.reasons import reason
@@ -251,9 +251,16 @@ def _side(design: Design, winner: tuple[str, ...]) -> str:
 
 
 def _worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
-    """Return the VM's present verdict, with an earlier outcome and I/O pause where those were worse."""
+    """Return the VM's present verdict, with an earlier outcome, time, data loss and I/O pause where those were worse."""
     if earlier.io_pause_us > now.io_pause_us:
         now = evolve(now, io_pause_us=earlier.io_pause_us)
-    if RANK[earlier.outcome] > RANK[now.outcome] and not earlier.never_ran:
+    if earlier.outcome is Outcome.N or earlier.never_ran:
+        return now
+    if earlier.started and earlier.outcome in AUTOMATIC:  # that recovery has taken place
+        now = evolve(now, data_loss=max(earlier.data_loss, now.data_loss, key=LOSS_RANK.__getitem__))
+        if now.rto_us is not None and now.rto_us < (earlier.rto_us or 0):
+            now = evolve(now, rto_us=earlier.rto_us, held_us=earlier.held_us)
+        return evolve(now, outcome=earlier.outcome, row=earlier.row) if RANK[earlier.outcome] > RANK[now.outcome] else now
+    if RANK[earlier.outcome] > RANK[now.outcome]:
         return evolve(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)
     return now

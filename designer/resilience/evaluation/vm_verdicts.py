@@ -10,7 +10,7 @@ from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.durations import fails_over, notice_us, restart_time_us
 from designer.resilience.failover.options import owners_of
-from designer.storage.failover_table import LOSS_RANK, DataLoss
+from designer.storage.failover_table import DataLoss
 from designer.storage.volumes import is_data_lost
 
 WITH_QUORUM = {
@@ -32,7 +32,7 @@ def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: Option) -> V
         vm.id,
         outcome,
         option.node,
-        _loss_of(option, outcome),
+        option.data_loss,
         time,
         started=True,
         row=row,
@@ -44,8 +44,7 @@ def started(case: Case, quorum: Quorum, vm: VirtualMachine, option: Option) -> V
 
 def without_room(quorum: Quorum, vm: VirtualMachine, best: Option) -> VmVerdict:
     """Return the verdict for a VM that has options, but fits on none of their nodes."""
-    outcome = outcome_of(best, quorum)
-    return VmVerdict(vm.id, outcome, None, _loss_of(best, outcome), None, started=False, row=best.row)
+    return VmVerdict(vm.id, outcome_of(best, quorum), None, best.data_loss, None, started=False, row=best.row)
 
 
 def stranded(case: Case, vm: VirtualMachine) -> VmVerdict:
@@ -75,13 +74,6 @@ def outcome_of(option: Option, quorum: Quorum) -> Outcome:
 def copy_ready_us(case: Case, option: Option) -> int:
     """Return when the resyncs that the option needs are complete; 0 if there are none."""
     return max((case.copied.get(lun_id, 0) for lun_id in option.changes), default=0) if case.copied else 0
-
-
-def _loss_of(option: Option, outcome: Outcome) -> DataLoss:
-    """Return the data loss. Without quorum all writes stop, so only what a stale copy lacks counts."""
-    stopped = outcome in {Outcome.Q, Outcome.QX, Outcome.QT}
-    lacks = option.decision.data_loss if option.decision is not None else DataLoss.NONE
-    return min(option.data_loss, lacks, key=LOSS_RANK.__getitem__) if stopped else option.data_loss
 
 
 def _waited_us(case: Case, quorum: Quorum, vm: VirtualMachine, outcome: Outcome) -> int:

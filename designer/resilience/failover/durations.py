@@ -3,7 +3,7 @@
 All inputs are the design's own timings, which are assumptions.
 """
 
-from collections.abc import Sequence
+from collections.abc import Hashable, Sequence
 
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
@@ -17,7 +17,10 @@ from designer.resilience.failover.dependencies import VM, group_chain
 from designer.resilience.failover.options import is_tried_in_vain, keeps_enabler, keeps_storage, neighbour_of
 from designer.resilience.failover.pending_timeout import pending_limit_ms, swap_ms
 from designer.resilience.network.migration_options import shutdown_us
+from designer.storage.access import reaches_witness
 from designer.storage.lookup import spans_racks
+from designer.topology.down import Down
+from designer.topology.reach import partitions
 
 AWAY_MS = 8 * 3_600_000
 """The assumed outage duration, which determines how much data a resync must copy."""
@@ -37,26 +40,26 @@ def restart_time_us(
     L = detection + disk + configuration + boot; X and T add the storage failover. In a manual failover, detection is
     replaced by the administrator's decision time and, if needed, the time to check the copies.
     """
+    design, timings = case.design, case.design.cluster.timings
+    start = timings.disk_online_ms + timings.config_online_ms + _addresses_ms(design, vm) + start_ms(design, vm)
+    begins_us = max(decided_us(case, quorum, vm, outcome, row=row), ready_us)
+    return begins_us + storage_failover_us(design, vm, outcome) + start * US_PER_MS
+
+
+def decided_us(case: Case, quorum: Quorum, vm: VirtualMachine, outcome: Outcome, *, row: str) -> int:
+    """Return when the cluster has noticed the failure, or an administrator has decided and checked the copies."""
+    if outcome not in MANUAL:
+        return notice_us(case, quorum, vm)
     timings = case.design.cluster.timings
-    start = (
-        timings.disk_online_ms + timings.config_online_ms + _addresses_ms(case.design, vm) + start_ms(case.design, vm)
-    )
-    notice = notice_us(case, quorum, vm) // US_PER_MS
-    late_us = max(ready_us - (notice if quorum.winners else timings.manual_decision_ms) * US_PER_MS, 0)
-    begins = timings.manual_decision_ms if outcome in MANUAL else notice
-    total = begins + _storage_ms(case.design, vm, outcome, row) + start
-    return total * US_PER_MS + late_us
+    is_checked = outcome is Outcome.QT or (outcome is Outcome.M_T and row == "D7")
+    return (timings.manual_decision_ms + (timings.manual_storage_ms if is_checked else 0)) * US_PER_MS
 
 
-def _storage_ms(design: Design, vm: VirtualMachine, outcome: Outcome, row: str) -> int:
-    """Return the time of the storage failover, including an administrator's check of the copies."""
+def storage_failover_us(design: Design, vm: VirtualMachine, outcome: Outcome) -> int:
+    """Return the time of the R1/R2 swap or the takeover that the outcome needs."""
     if outcome in _WITHOUT_STORAGE:
         return 0
-    if outcome in _WITH_SWAP:
-        return swap_ms(design, vm)
-    timings = design.cluster.timings
-    is_checked = outcome is Outcome.QT or (outcome is Outcome.M_T and row == "D7")
-    return timings.takeover_link_down_ms + (timings.manual_storage_ms if is_checked else 0)
+    return (swap_ms(design, vm) if outcome in _WITH_SWAP else design.cluster.timings.takeover_link_down_ms) * US_PER_MS
 
 
 def start_ms(design: Design, vm: VirtualMachine) -> int:
@@ -87,7 +90,7 @@ def notice_us(case: Case, quorum: Quorum, vm: VirtualMachine) -> int:
     """Return the detection time in microseconds.
 
     Missed heartbeats and regroup for a node failure, disk timeouts for a storage failure, and one poll plus the failed
-    restarts for a stopped Cluster Enabler service.
+    restarts for a stopped Cluster Enabler service. A VM that is off already waits only if the nodes regroup.
     """
     timings = case.design.cluster.timings
     node_id = case.before.node_of(vm.id)
@@ -101,8 +104,22 @@ def notice_us(case: Case, quorum: Quorum, vm: VirtualMachine) -> int:
         tries = _tries_in_place_ms(timings, _settings(case.design, vm, "disk"))
         vain = is_tried_in_vain(case, vm, neighbour_of(case, vm, node_id, quorum.living))
         return (timings.disk_io_timeout_ms + tries + (timings.lateral_try_ms if vain else 0)) * US_PER_MS
+    if node_id is None and not _regroups(case):
+        return 0
     arbitration = timings.arbitration_ms if quorum.needed_witness else 0
     return _missed_us(case, quorum) + (timings.regroup_ms + arbitration) * US_PER_MS
+
+
+@per_case()
+def _regroups(case: Case) -> bool:
+    """Whether the failure changes which nodes hear each other, or whether the members have their witness."""
+    design, members = case.design, case.before.votes.members
+
+    def contact(down: Down) -> Hashable:
+        has_witness = any(reaches_witness(design, down, design.node(member)) for member in members)
+        return partitions(design, down), down.witness, has_witness
+
+    return contact(case.down) != contact(case.before.down)
 
 
 @per_case(lambda _, quorum: quorum.living)

@@ -205,22 +205,25 @@ def confined_to(case: Case, vm: VirtualMachine, living: Iterable[str]) -> str | 
     The current owner is always allowed. After a disk failure on a running node, a failed attempt on another node of the
     site has already used one failover. A CSV is tried there without moving the group.
     """
-    group = case.design.group_of(vm.id)
-    if group is None or (group.failover_threshold is None and not is_started_by_hand(case.design, vm)):
+    group, used = case.design.group_of(vm.id), case.before.failovers_used(vm.id)
+    if group is None or (group.failover_threshold is None and not used and not is_started_by_hand(case.design, vm)):
         return None  # the default is nodes minus one (S6), which a single failure cannot exhaust
-    left = failovers_of(case.design, vm)
-    runs_on = case.before.node_of(vm.id)
-    owner = runs_on or vm.node
-    if not left:
-        return owner
-    members = frozenset(living)
-    node = case.design.node(owner)
-    is_tried = runs_on in members and not on_shared_volumes(case.design, vm)
-    if is_tried and keeps_enabler(case, vm, owner) and not keeps_storage(case, vm, node):
-        neighbour = neighbour_of(case, vm, owner, members)
-        if neighbour is not None and is_tried_in_vain(case, vm, neighbour):
-            owner, left = neighbour, left - 1
+    left, owner = failovers_of(case.design, vm) - used, case.before.owner_of(vm)
+    if (neighbour := failed_over_in_vain(case, vm, living)) is not None:
+        owner, left = neighbour, left - 1
     return None if left > 0 else owner
+
+
+def failed_over_in_vain(case: Case, vm: VirtualMachine, living: Iterable[str]) -> str | None:
+    """Return the neighbour to which the group fails over before its disk fails there too, or None."""
+    design, members, owner = case.design, frozenset(living), case.before.node_of(vm.id)
+    if owner is None or owner not in members or on_shared_volumes(design, vm):
+        return None
+    if keeps_storage(case, vm, design.node(owner)) or not keeps_enabler(case, vm, owner):
+        return None
+    neighbour = neighbour_of(case, vm, owner, members)
+    may_move = failovers_of(design, vm) > case.before.failovers_used(vm.id)
+    return neighbour if may_move and is_tried_in_vain(case, vm, neighbour) else None
 
 
 def neighbour_of(case: Case, vm: VirtualMachine, node_id: str, members: Collection[str]) -> str | None:

@@ -85,6 +85,7 @@ def _vm_classes(case: Case) -> Grouping:
     def key(vm: VirtualMachine) -> Hashable:
         if case.copied or case.down.resources or vm.id in case.down.vms or not vm.is_vm:
             return vm.id
-        return class_of[vm.id], storage_of[vm.id], before.node_of(vm.id), vm.id in before.idle
+        place = before.node_of(vm.id), before.owner_of(vm), before.failovers_used(vm.id)
+        return class_of[vm.id], storage_of[vm.id], place, vm.id in before.idle
 
     return Grouping.by_key((vm.id, key(vm)) for vm in design.vms)

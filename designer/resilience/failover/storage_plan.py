@@ -93,8 +93,8 @@ def _worse(best: Option, lun_id: str, decision: RoleDecision, effort: FailoverKi
 def _is_split_brain(case: Case, decision: RoleDecision, pair: PairCondition, outside: frozenset[str]) -> bool:
     """Detect split brain: whether hosts outside the surviving partition can still write to the old side."""
     acts = decision.would_be if decision.action is RoleAction.MANUAL else decision.action
-    if acts is not RoleAction.TAKE_OVER or not case.sides(case.design.lun(pair.lun)):
+    if acts is not RoleAction.TAKE_OVER or not (sides := case.sides(case.design.lun(pair.lun))):
         return False
     if pair.writable in case.down.pools:  # it may have served those hosts until they lost quorum
         case = Case(case.design, case.before, replace(case.down, pools=frozenset()))
-    return any(pair.writable in case.arrays_reached(node_id) for node_id in outside)
+    return any(side in case.arrays_reached(node_id) for node_id in outside for side in sides)

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.engine.cluster.movement_endings import roll_back_or_fail, start_roll_back
+from designer.engine.cluster.pausing import continue_on_volumes
 from designer.engine.cluster.restart_policy import fail_resource
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.events import MoveNext
@@ -54,6 +55,8 @@ def move_resource(context: EventContext, procedure: Procedure, stage: Stage) -> 
     narration = explain_change(context, vm_id, stage.resource, trigger, phase=stage.phase)
     old, new = status_text(name, before), status_text(name, status)
     context.record_stage(narration, stage, subject=vm_id, before=old, after=new)
+    if stage.resource == ResourceKind.CONFIGURATION and trigger is ResourceTrigger.BRING_ONLINE:
+        continue_on_volumes(context, procedure)
 
 
 def explain_change(context: EventContext, vm_id: str, key: str, trigger: ResourceTrigger, *, phase: Phase) -> Narration:
