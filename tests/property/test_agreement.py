@@ -13,13 +13,14 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy, QuorumMode
 from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.topology.down import Down
-from tests.support.agreement import differences
+from tests.support.agreement import differences, rto_bound_us
 from tests.support.clusters import varied
 from tests.support.product_designs import offered_designs, with_two_kinds
 from tests.support.scripts import fails, script
@@ -97,7 +98,7 @@ def test_a_whole_matrix_says_what_each_event_alone_does(case: tuple[Design, str]
 def test_the_engine_and_the_evaluator_come_to_the_same_end(case: tuple[Design, str]) -> None:
     design, event = case
     if count_votes(design, initial_votes(design), Down()).winners:
-        assert differences(design, event) == []
+        assert differences(design, event, bound_us=rto_bound_us(design)) == []
         return
     verdict = row(design, event).verdict
     with pytest.raises(SimulationRefused):
@@ -108,7 +109,16 @@ def test_the_engine_and_the_evaluator_come_to_the_same_end(case: tuple[Design, s
 
 @given(offered_designs(), st.data())
 def test_they_agree_on_every_offered_storage_product(design: Design, data: st.DataObject) -> None:
-    assert differences(design, data.draw(st.sampled_from(events_of(design)))) == []
+    assert differences(design, data.draw(st.sampled_from(events_of(design))), bound_us=rto_bound_us(design)) == []
+
+
+@pytest.mark.sweep(every=4)
+@pytest.mark.parametrize("spread", [False, True])
+@pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
+def test_their_times_are_equal_on_the_default_design_of_every_product(product: StorageProduct, *, spread: bool) -> None:
+    design = build(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025, spread=spread, storage=StorageChoice(product)))
+
+    assert {event: broken for event in events_of(design) if (broken := differences(design, event))} == {}
 
 
 @given(offered_designs(), st.none() | st.sampled_from(TECHNOLOGIES), st.data())
@@ -120,7 +130,7 @@ def test_they_agree_on_any_two_failures_at_once_or_in_turn(
     singles = [event for event in events_of(design) if not {"+", ">"} & set(event)]
     both = data.draw(st.lists(st.sampled_from(singles), min_size=2, max_size=2, unique=True))
 
-    assert differences(design, data.draw(st.sampled_from("+>")).join(both)) == []
+    assert differences(design, data.draw(st.sampled_from("+>")).join(both), bound_us=rto_bound_us(design)) == []
 
 
 @pytest.mark.parametrize("event", ["node:p1", "site:site-p"])

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import accumulate, pairwise, takewhile
+from itertools import accumulate, islice, pairwise, takewhile
 
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, PairCondition, ProcedureKind, VmCondition, VmState, Waiting
@@ -16,7 +16,7 @@ from designer.model.scenario import Action
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, Outcome, worst_outcome
+from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, worst_outcome
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict, apply_instant
 from designer.resilience.failover.options import keeps_storage
@@ -74,15 +74,18 @@ def differences(design: Design, event: str, *, bound_us: int = 0) -> list[str]:
     settled, failures = steps[-1].state, _failure_steps(design, event, unattended)
     actions = _administer(design, event, verdict, steps, failures[-1].time_us)
     attended = run(design, script(None, fails(event), *actions)) if actions else unattended
+    # The matrix does not follow a faulty group from node to node, so it does not know on which side that ends.
+    dragged = {lun_id for vm in verdict.vms if vm.broken for lun_id in design.vm(vm.vm).luns}
     equal = {
         "violations": (unattended.violations + attended.violations, ()),
         "unfinished": (attended.end.procedures, ()),
         "outcome": (outcome_of(scenario, unattended.start, settled), ENDS.get(worst_outcome(verdict.vms), "stopped")),
         "places": (_places(settled), dict(verdict.after.vms)),
         "pairs": (
-            [(pair.writable, pair.state, pair.copy) for pair in settled.pairs],
-            [(pair.writable, pair.state, pair.copy) for pair in verdict.after.pairs],
+            [(pair.writable, pair.state, pair.copy) for pair in settled.pairs if pair.id not in dragged],
+            [(pair.writable, pair.state, pair.copy) for pair in verdict.after.pairs if pair.lun not in dragged],
         ),
+        "downtime begins otherwise": (_misdated_outages(design, event, unattended, failures[-1]), []),
         "I/O pause": (unattended.io_pause_us, verdict.io_pause_us),
         "places in the end": (_places(attended.end), {vm.vm: vm.node if vm.started else None for vm in verdict.vms}),
         "data loss": (_data_loss(design, attended, failures), verdict.data_loss),
@@ -90,17 +93,25 @@ def differences(design: Design, event: str, *, bound_us: int = 0) -> list[str]:
     broken = [f"{name}: {played}, {judged}" for name, (played, judged) in equal.items() if played != judged]
     played_us = _rto_us(attended, failures)
     judged_us = max((vm.rto_us or 0 for vm in verdict.vms if vm.started), default=0)
-    if not -ROUNDING_US - _interim_copy_us(design, attended, failures[-1]) <= judged_us - played_us <= bound_us + ROUNDING_US:
+    if (
+        not -ROUNDING_US - _interim_copy_us(design, attended, failures[-1])
+        <= judged_us - played_us
+        <= bound_us + ROUNDING_US
+    ):
         broken.append(f"RTO: {played_us}, {judged_us}")
     return broken
 
 
 def _until_settled(timeline: Timeline) -> tuple[Step, ...]:
-    """The steps before the cluster, an hour after all else has ended, retries a group that has used up its failovers."""
+    """The steps until nothing is left but the hourly retries of groups that have used up their failovers."""
 
     def is_retry(step: Step) -> bool:
         is_over = all(procedure.kind is ProcedureKind.RETRY for procedure in step.state.procedures)
-        return step.kind is StepKind.GROUP_RETRIED and is_over and step.state.vm(step.subject).waits_for is Waiting.THRESHOLD
+        return (
+            step.kind is StepKind.GROUP_RETRIED
+            and is_over
+            and step.state.vm(step.subject).waits_for is Waiting.THRESHOLD
+        )
 
     return tuple(takewhile(lambda step: not is_retry(step), timeline.steps))
 
@@ -132,14 +143,16 @@ def _administer(design: Design, event: str, verdict: Verdict, steps: Sequence[St
         actions.append(repairs(f"quorum:{waiting[0].node}", (decided_ms - timings.regroup_ms) / 1000))
         steps = play()
     queued, turn_ms, promotions = Counter[int](), {}, {}
-    for vm in waiting:
+    for vm in sorted(waiting, key=lambda vm: design.vm(vm.vm).luns):
         reached = reachable_arrays(design, verdict.after.down, design.node(vm.node))
-        lun_ids = [lun for lun in design.vm(vm.vm).luns if not {*reached} & {*steps[-1].state.pair(lun).arrays_writable}]
+        lun_ids = [
+            lun for lun in design.vm(vm.vm).luns if not {*reached} & {*steps[-1].state.pair(lun).arrays_writable}
+        ]
         is_checked = vm.outcome is Outcome.QT or (vm.outcome is Outcome.M_T and vm.row == "D7")
         ready_ms = decided_ms + (timings.manual_storage_ms if is_checked else 0)
         ready_ms = max((ready_ms, *(_copied_us(steps, lun_id) // 1000 + 1 for lun_id in lun_ids)))
         turn_ms[vm.vm] = ready_ms + queued[ready_ms] * timings.storage_per_group_ms
-        queued[ready_ms] += 1
+        queued[ready_ms] += bool(lun_ids)
         if steps[-1].state.vm(vm.vm).waits_for not in {Waiting.THRESHOLD, Waiting.START}:  # the cluster swaps for those
             for lun_id in lun_ids:
                 promotions.setdefault(f"promote:{lun_id}/{reached[0]}", turn_ms[vm.vm])
@@ -179,6 +192,28 @@ def _rto_us(timeline: Timeline, failures: Sequence[Step]) -> int:
     return max((min(step.time_us - at.time_us for at in failures if at.n < step.n) for step in returns), default=0)
 
 
+def _misdated_outages(design: Design, event: str, timeline: Timeline, last_failure: Step) -> list[str]:
+    """The restarted VMs whose downtime begins with the failure although they work on, or later although they do not."""
+    earlier, _, last = event.rpartition(">")
+    start = row(design, earlier).verdict.after if earlier else at_start(design)
+    case, _ = apply_instant(design, start, parse_target(last, design)[0])
+    return [
+        old.id
+        for before, step in islice(_changes(timeline), last_failure.n, None)
+        for old, new in zip(before.vms, step.state.vms, strict=True)
+        if old.down_since_us is not None and new.down_since_us is None and start.node_of(old.id)
+        if (old.down_since_us > last_failure.time_us) != _works_on(case, design.vm(old.id))
+    ]
+
+
+def _works_on(case: Case, vm: VirtualMachine) -> bool:
+    """Whether the VM works until the cluster stops it: it keeps its node, and its disks complete writes."""
+    design, node = case.design, case.design.node(case.before.node_of(vm.id))
+    if node.id in case.down.nodes or vm.id in case.down.vms or not keeps_storage(case, vm, node):
+        return False
+    return not any(kind_of(design, design.lun(lun)).spans_racks for lun in vm.luns)
+
+
 def _interim_copy_us(design: Design, timeline: Timeline, last_failure: Step) -> int:
     """How long it takes to copy back to R1 what was written between the failures of a sequence.
 
@@ -202,7 +237,7 @@ def _data_loss(design: Design, timeline: Timeline, failures: Sequence[Step]) -> 
             if old.writable == new.writable:
                 continue
             age = next(at for at in reversed(failures) if at.n <= step.n).state.pair(old.id).copy
-            if age is CopyAge.OLD and old.copy is CopyAge.OLD and new.state not in COPYING:
+            if old.copy is CopyAge.OLD and new.state not in COPYING:
                 losses.append(DataLoss.SINCE_SUSPEND)
             elif age is CopyAge.RECENT or _is_open_to_outsiders(design, before, old):
                 losses.append(DataLoss.SECONDS)

@@ -53,7 +53,7 @@ def time_starts(recovery: Recovery, starts: Sequence[Start]) -> None:
 
 
 def _switched_us(recovery: Recovery) -> dict[str, int]:
-    """Return when the volumes of paused VMs have changed sides; 0 for a resyncing volume that has no sides to change."""
+    """Return when the volumes of paused VMs have changed sides; 0 for an active-active volume in resync."""
     design = recovery.case.design
     switched = {lun_id: 0 for lun_id in recovery.case.copied if not kind_of(design, design.lun(lun_id)).has_one_source}
     for vm_id in recovery.paused:

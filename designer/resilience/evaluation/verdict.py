@@ -251,7 +251,7 @@ def _side(design: Design, winner: tuple[str, ...]) -> str:
 
 
 def _worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
-    """Return the VM's present verdict, with an earlier outcome, time, data loss and I/O pause where those were worse."""
+    """Return the VM's present verdict, with the earlier outcome, time, data loss or I/O pause if that was worse."""
     if earlier.io_pause_us > now.io_pause_us:
         now = evolve(now, io_pause_us=earlier.io_pause_us)
     if earlier.outcome is Outcome.N or earlier.never_ran:
@@ -260,7 +260,9 @@ def _worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
         now = evolve(now, data_loss=max(earlier.data_loss, now.data_loss, key=LOSS_RANK.__getitem__))
         if now.rto_us is not None and now.rto_us < (earlier.rto_us or 0):
             now = evolve(now, rto_us=earlier.rto_us, held_us=earlier.held_us)
-        return evolve(now, outcome=earlier.outcome, row=earlier.row) if RANK[earlier.outcome] > RANK[now.outcome] else now
+        return (
+            evolve(now, outcome=earlier.outcome, row=earlier.row) if RANK[earlier.outcome] > RANK[now.outcome] else now
+        )
     if RANK[earlier.outcome] > RANK[now.outcome]:
         return evolve(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)
     return now

@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from designer.base.units import KIB_PER_MIB, MIB_PER_GIB, US_PER_S
 from designer.resilience.cluster.access import running_node
-from designer.resilience.cluster.condition import Case
+from designer.resilience.cluster.condition import Case, at_start
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.durations import notice_us
 from designer.resilience.failover.options import keeps_enabler
@@ -66,13 +66,15 @@ def copied_back_us(
     moving = [lun for lun in moving if case.replicates(lun)]
     if not moving:
         return {}
-    written = write_rates(design, {vm_id for vm_id, node in before.vms if node is not None})
+    start = at_start(design)
+    written = write_rates(design, set(start.vm_ids) - start.idle)
     stopped = _written_until_noticed(case, quorum)
     live = write_rates(design, _still_running(case) - stopped.keys())
     volumes, on_lun = {}, vms_by_lun(design)
     for lun in moving:
         whole_us = case.copied.get(lun.id, 0)
-        lacks = 0 if lun.id in case.copied else written[lun.id] * lun.stale_s * US_PER_S
+        is_updated = start.pair(lun.id).state in COPYING
+        lacks = 0 if is_updated else written[lun.id] * lun.stale_s * US_PER_S
         lacks += live[lun.id] * max((begins_us or {}).get(lun.id, 0) - whole_us, 0)
         for vm in on_lun[lun.id]:
             if vm.id in stopped:

@@ -2,10 +2,11 @@
 
 from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import replace
+from itertools import chain
 
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case
-from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.storage_affinity import Claims
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.durations import fails_over, is_passed_on
@@ -31,10 +32,16 @@ class Failover:
         """Whether the restart action of its resources leaves the group on its running node."""
         self._only = confined_to(case, vm, quorum.living) if quorum.winners else None
         self._design = case.design
+        at_owner = self.choices.by_node.get(case.before.owner_of(vm))
+        self._in_place = at_owner if at_owner is not None and at_owner.effort is FailoverKind.LOCAL else None
 
     def options(self, vm: VirtualMachine) -> Iterator[Option]:
-        """Yield the options in the order in which the cluster tries them for this VM."""
-        return self.choices.in_order(preferred_owners(self._design, vm))
+        """Yield the options in the order in which the cluster tries them for this VM.
+
+        A group stays on its owner if that node can run it: preferred owners apply only to a failover.
+        """
+        ordered, in_place = self.choices.in_order(preferred_owners(self._design, vm)), self._in_place
+        return ordered if in_place is None else chain((in_place,), (way for way in ordered if way is not in_place))
 
     def tiers(self, vm: VirtualMachine) -> tuple[Iterable[Option], ...]:
         """Return the VM's options :meth:`in_tiers`."""

@@ -11,7 +11,7 @@ from designer.model.workload import FurtherKind, FurtherResource, RestartAction
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import events_of, row
-from tests.support.agreement import differences, started
+from tests.support.agreement import differences, rto_bound_us, started
 from tests.support.designs import changed
 from tests.support.scripts import fails, ran, with_share
 
@@ -160,7 +160,10 @@ def test_copies_over_an_ip_line_that_is_slower_than_their_own(state, rate_mbit):
     of = changed(of, "network_links", "link-lan", rate_mbit=rate_mbit)
     home = "array-p" if state is PairState.R1_UPDATING else None
 
-    same_end(started(of, state=state, stale_s=1_000, writable=home))
+    of = started(of, state=state, stale_s=1_000, writable=home)
+
+    for event in events_of(of):  # what is written between two failures is copied back, and spreads the starts
+        assert differences(of, event, bound_us=rto_bound_us(of) if ">" in event else 0) == [], event
 
 
 @pytest.mark.sweep(every=19)

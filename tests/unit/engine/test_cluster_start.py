@@ -54,7 +54,8 @@ def test_from_2012_on_a_vm_without_automatic_start_waits_for_a_person_after_a_fa
 def test_what_is_started_by_hand_is_judged_as_it_is_played():
     of = by_hand(Era.W2016, 1)
 
-    assert {event: found for event in events_of(of) if (found := differences(of, event))} == {}
+    for event in events_of(of):  # after forced quorum, the VM that is started by hand does not queue behind the others
+        assert differences(of, event, bound_us=0 if row(of, event).verdict.quorum.living else 1_000_000) == []
 
 
 def test_a_cluster_that_starts_nothing_by_itself():
