@@ -375,10 +375,12 @@ def repair_resources(context: EventContext, losses: tuple[Loss, ...]) -> None:
 
 
 def move_by_hand(context: EventContext, vm_id: str) -> None:
-    """Mark the recovery as manual, and let the group move beyond its failover threshold. No Auto Start still holds."""
+    """Mark the recovery as manual, and move a group that its threshold or redirected access would keep in place."""
     context.set(quorum=replace(context.state.quorum, by_hand=True))
-    if not is_started_by_hand(context.plan.design, context.plan.vms[vm_id]):
-        context.put_group(replace(context.require_group(vm_id), is_moved_by_hand=True))
+    plan, group = context.plan, context.require_group(vm_id)
+    would_stay = not failovers_left(plan, group, context.now_us) or vm_id in plan.on_shared_volumes
+    if would_stay and not is_started_by_hand(plan.design, plan.vms[vm_id]):
+        context.put_group(replace(group, is_moved_by_hand=True))
 
 
 def _referenced_resources(context: EventContext, losses: tuple[Loss, ...]) -> tuple[tuple[GroupState, str], ...]:

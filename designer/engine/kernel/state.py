@@ -276,7 +276,7 @@ class GroupState:
     resource that was left failed and keeps the group on its node, since ``held_since_us``. ``wandered`` counts
     failovers caused by a resource since the group was last fully online. ``is_away`` means that a group with automatic
     failback has failed over. ``tried`` names the nodes on which a resource exhausted its restarts, with the time at
-    which the group left each. ``is_moved_by_hand`` lets its next move exceed the failover threshold.
+    which the group left each. ``is_moved_by_hand`` means that an administrator makes its next move.
     """
 
     id: str
