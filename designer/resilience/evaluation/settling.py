@@ -1,6 +1,6 @@
 """The cluster's condition once it has settled: placement, pair states and votes."""
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Hashable, Iterator, Mapping
 from dataclasses import replace
 from functools import cache, partial
 
@@ -9,9 +9,9 @@ from designer.resilience.cluster.condition import Case, Condition, per_case, set
 from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.cluster.outcome import AUTOMATIC, VmVerdict
 from designer.resilience.cluster.votes import Quorum, settled_votes
-from designer.resilience.failover.options import failed_over_in_vain, keeps_enabler
+from designer.resilience.failover.options import failed_over_in_vain, keeps_enabler, preferred_owners
 from designer.resilience.failover.pending_timeout import is_left_halfway
-from designer.resilience.failover.representatives import pair_classes
+from designer.resilience.failover.representatives import pair_classes, vm_classes
 from designer.storage.arbitration import remembered
 from designer.storage.lookup import kind_of
 from designer.storage.pair import PairCondition, apply_consistency_groups
@@ -47,12 +47,18 @@ def settle(case: Case, quorum: Quorum, touched: tuple[VmVerdict, ...], failovers
 
 def _failovers(case: Case, quorum: Quorum, moved: Mapping[str, str | None]) -> Iterator[tuple[str, str]]:
     """Yield each affected VM with each new owner of its group, also one on which it did not come online."""
-    for vm in case.design.vms_by_id(moved):
-        owner = case.before.owner_of(vm)
-        if quorum.lives(owner) and (neighbour := failed_over_in_vain(case, vm, quorum.living)) is not None:
-            yield vm.id, (owner := neighbour)
-        if (node_id := moved[vm.id]) is not None and node_id != owner:
-            yield vm.id, node_id
+    design, before, living = case.design, case.before, frozenset(quorum.living)
+    neighbours: dict[Hashable, str | None] = {}
+    for vm_id, node_id in moved.items():
+        owner = before.node_of(vm_id) or before.owner_of(design.vm(vm_id))
+        if owner in living:
+            vm = design.vm(vm_id)
+            if (alike := (vm_classes(case).of[vm_id], preferred_owners(design, vm))) not in neighbours:
+                neighbours[alike] = failed_over_in_vain(case, vm, living)
+            if (neighbour := neighbours[alike]) is not None:
+                yield vm_id, (owner := neighbour)
+        if node_id is not None and node_id != owner:
+            yield vm_id, node_id
 
 
 def with_last_writes(case: Case, quorum: Quorum) -> Case:
