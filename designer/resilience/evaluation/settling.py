@@ -1,6 +1,6 @@
 """The cluster's condition once it has settled: placement, pair states and votes."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Hashable, Iterator, Mapping
 from dataclasses import replace
 from functools import cache, partial
 
@@ -9,9 +9,9 @@ from designer.resilience.cluster.condition import Case, Condition, per_case, set
 from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.cluster.outcome import AUTOMATIC, VmVerdict
 from designer.resilience.cluster.votes import Quorum, settled_votes
-from designer.resilience.failover.options import keeps_enabler
+from designer.resilience.failover.options import failed_over_in_vain, keeps_enabler, preferred_owners
 from designer.resilience.failover.pending_timeout import is_left_halfway
-from designer.resilience.failover.representatives import pair_classes
+from designer.resilience.failover.representatives import pair_classes, vm_classes
 from designer.storage.arbitration import remembered
 from designer.storage.lookup import kind_of
 from designer.storage.pair import PairCondition, apply_consistency_groups
@@ -41,7 +41,24 @@ def settle(case: Case, quorum: Quorum, touched: tuple[VmVerdict, ...], failovers
     down = settled_pool(design, remembered(design, replace(down, vms=frozenset())), quorum.living)
     idle = frozenset(vm_id for vm_id in case.before.idle if running[vm_id] is None)
     again = tuple(vm_id for vm_id in sorted(case.down.vms) if running[vm_id] == case.before.node_of(vm_id))
-    return Condition(down, votes, settled, places, idle, (*case.before.crashes, *again))
+    failed_over = (*case.before.failovers, *_failovers(case, quorum, moved))
+    return Condition(down, votes, settled, places, idle, (*case.before.crashes, *again), failed_over)
+
+
+def _failovers(case: Case, quorum: Quorum, moved: Mapping[str, str | None]) -> Iterator[tuple[str, str]]:
+    """Yield each affected VM with each new owner of its group, also one on which it did not come online."""
+    design, before, living = case.design, case.before, frozenset(quorum.living)
+    neighbours: dict[Hashable, str | None] = {}
+    for vm_id, node_id in moved.items():
+        owner = before.node_of(vm_id) or before.owner_of(design.vm(vm_id))
+        if owner in living:
+            vm = design.vm(vm_id)
+            if (alike := (vm_classes(case).of[vm_id], preferred_owners(design, vm))) not in neighbours:
+                neighbours[alike] = failed_over_in_vain(case, vm, living)
+            if (neighbour := neighbours[alike]) is not None:
+                yield vm_id, (owner := neighbour)
+        if node_id is not None and node_id != owner:
+            yield vm_id, node_id
 
 
 def with_last_writes(case: Case, quorum: Quorum) -> Case:
