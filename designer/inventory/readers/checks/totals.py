@@ -22,6 +22,7 @@ _FIELDS = (Field.MEMORY, Field.ASSIGNED, Field.VCPUS, Field.SOCKETS, Field.CORES
 _CERTAIN = 4
 """The points of evidence from which a match is a total."""
 _ROUNDING, _USUAL_GROWTH, _MOST_GROWTH = 0.06, 1.55, 2.05
+_EQUAL = 0.005
 _SEARCHED = 64
 """The most rows of a run that are compared one by one."""
 _Figures = tuple[float, ...]
@@ -160,11 +161,12 @@ class _Sums:
                     yield _Match(entry, self._run(start), start in self._starts)
 
     def rough(self, entry: _Entry) -> Iterator[_Match]:
-        """Yield the latest sections and the whole list so far, if the entry has about their sums or more."""
+        """Yield the latest sections and the whole list so far, if the entry is about their sums or more, or two are."""
         for start in dict.fromkeys((*self._latest, 0)):
             pairs = self._pairs(entry, start) if len(self._entries) - start > 1 else ()
-            if pairs and all(0 < total <= 2 * figure for figure, total in pairs):
-                yield _Match(entry, self._run(start), True, tuple(figure / total for figure, total in pairs))
+            ratios = tuple(figure / total for figure, total in pairs if total)
+            if ratios and ((len(ratios) == len(pairs) and min(ratios) >= 0.5) or _has_two_sums(ratios)):
+                yield _Match(entry, self._run(start), True, ratios)
 
     def _pairs(self, entry: _Entry, start: int) -> list[tuple[float, float]]:
         triples = zip(entry.figures, self._sums[-1], self._sums[start], strict=True)
@@ -302,6 +304,8 @@ def _is_near(match: _Match, peers: _Peers) -> bool:
     if peers.has_common_size(entry) and not peers.has_gaps(entry) and not names_total(entry.name):
         return False
     is_odd, is_unusual = peers.stands_out(entry), peers.has_unusual_size(entry)
+    if _has_two_sums(match.ratios) and (is_odd or is_unusual):
+        return True
     if _is_rounded(match) or (len(match.ratios) > 1 and least > 1 and most / least < 1 + 2 * _ROUNDING):
         return is_unusual or (most < _MOST_GROWTH and is_odd) or (most < _USUAL_GROWTH and not peers.has_sibling(entry))
     pairs = (pair for other in match.run for pair in zip(entry.figures, other.figures, strict=True))
@@ -309,6 +313,11 @@ def _is_near(match: _Match, peers: _Peers) -> bool:
     if most > _MOST_GROWTH or not is_largest:
         return False
     return (is_odd and is_unusual) or (least > 1 - _ROUNDING and (is_odd or is_unusual))
+
+
+def _has_two_sums(ratios: _Figures) -> bool:
+    """Return whether two figures equal their sums. A third may be in another unit, or count more than the VMs."""
+    return sum(abs(ratio - 1) < _EQUAL for ratio in ratios) > 1
 
 
 def _is_rounded(match: _Match) -> bool:

@@ -107,3 +107,10 @@ def test_a_long_list_of_standard_sizes_loses_no_vm_and_asks_at_most_once(factors
 
     assert len(estate.machines) == 300
     assert len(estate.questions) <= 1
+
+
+@pytest.mark.parametrize("figures", ["16,96,2000", "16,96,75", "16,400,740"])
+def test_a_row_with_two_sums_and_a_third_figure_far_off_is_questioned(figures):
+    (warning,) = (text for text in warnings(estate_of(f"{HEADS}{FIRST}{SECOND}Wszystko,{figures}")) if "sums" in text)
+
+    assert "Wszystko" in warning
