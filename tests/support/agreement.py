@@ -155,8 +155,8 @@ def _administer(design: Design, event: str, verdict: Verdict, steps: Sequence[St
         queued[ready_ms] += bool(lun_ids)
         if steps[-1].state.vm(vm.vm).waits_for not in {Waiting.THRESHOLD, Waiting.START}:  # the cluster swaps for those
             for lun_id in lun_ids:
-                promotions.setdefault(f"promote:{lun_id}/{reached[0]}", turn_ms[vm.vm])
-    actions += [repairs(target, at_ms / 1000) for target, at_ms in promotions.items()]
+                promotions.setdefault(lun_id, repairs(f"promote:{lun_id}/{reached[0]}", turn_ms[vm.vm] / 1000))
+    actions += promotions.values()
     steps = play() if promotions else steps
     for vm_id, at_ms in turn_ms.items():
         if steps[-1].state.vm(vm_id).waits_for in LEFT_OFF:

@@ -177,7 +177,7 @@ def _is_stuck(context: EventContext, procedure: Procedure) -> bool:
     ahead = reversed(procedure.stages[procedure.index + 1 :])
     to_come = {stage.pair: stage.trigger for stage in ahead if stage.pair and stage.trigger}
     changes = role_changes(plan, state, vm_id, procedure.target)
-    if not changes:
+    if not changes or not to_come:
         return not has_storage(plan, state, vm_id, procedure.target)
     down = plan.down(state)
     reached = reachable_arrays(plan.design, down, plan.nodes[procedure.target])

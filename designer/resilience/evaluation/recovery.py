@@ -8,12 +8,13 @@ from itertools import filterfalse
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads
 from designer.resilience.cluster.condition import Case, per_case
-from designer.resilience.cluster.failover_kind import Option
+from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity, storage_affinity_of
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.placement import surviving_nodes
 from designer.resilience.failover.vm_failover import Failovers
+from designer.storage.lookup import kind_of
 
 
 @dataclass
@@ -29,6 +30,9 @@ class Recovery:
     paused: list[str] = field(default_factory=list)
     """The VMs that wait on their nodes while their volumes fail over."""
 
+    resumed: dict[str, str] = field(default_factory=dict)
+    """The array at which an administrator resumes each active-active LUN that has stopped."""
+
     @cached_property
     def ways(self) -> Failovers:
         """The failovers that are open to the stopped VMs."""
@@ -43,6 +47,18 @@ class Recovery:
         self.loads.add(vm, node_id)
         self.claims.add(vm.id, option)
         self.failovers[vm.id] = option
+        if option.effort is FailoverKind.MANUAL_TAKE_OVER:
+            for lun in map(self.case.design.lun, option.changes):
+                if not kind_of(self.case.design, lun).has_one_source:
+                    reached = self.case.arrays_at_paths(node_id)
+                    self.resumed.setdefault(lun.id, next(array for array in reached if array in lun.arrays))
+
+    def at_resumed_sides(self, vm: VirtualMachine, tiers: Iterable[Iterable[Option]]) -> Iterable[Iterable[Option]]:
+        """Keep the options at the arrays that were resumed for earlier VMs. Resuming both would be a split brain."""
+        if not self.resumed:
+            return tiers
+        arrays, reached = {self.resumed[lun] for lun in vm.luns if lun in self.resumed}, self.case.arrays_at_paths
+        return [(option for option in tier if arrays.issubset(reached(option.node))) for tier in tiers]
 
 
 def claims_of(case: Case, verdicts: Iterable[VmVerdict]) -> Claims:

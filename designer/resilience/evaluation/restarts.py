@@ -68,7 +68,7 @@ def restart_stopped(recovery: Recovery) -> list[Start]:
     for vm, option in place_in_start_order(
         case.design,
         stopped,
-        lambda vm: failovers[vm.id].tiers(vm),
+        lambda vm: recovery.at_resumed_sides(vm, failovers[vm.id].tiers(vm)),
         loads=recovery.loads,
         claims=recovery.claims,
         has_quorum=bool(quorum.winners),

@@ -35,6 +35,9 @@ def settle(case: Case, quorum: Quorum, touched: tuple[VmVerdict, ...], failovers
         for lun_id in option.changes
     }
     settled = _settled_pairs(case, running, actors, halfway=halfway)
+    if design.pools and not quorum.living:  # the pools go offline, and their replication stops with them
+        offline = Case(design, case.before, replace(down, pools=frozenset(pool.id for pool in design.pools)))
+        settled = tuple(settle_pair(offline, design.lun(pair.lun), pair, written=False) for pair in settled)
     votes = case.before.votes
     if quorum.living:
         votes = settled_votes(design, quorum.living, down)

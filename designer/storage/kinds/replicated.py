@@ -72,7 +72,9 @@ class Replicated(StorageKind):
         return _interrupted(pair, written=written)
 
     def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
-        return not (replicating and pair.state in REPLICATING_STATES)
+        """A pair that is connected and has missed no write is protected, also while its pools wait for quorum."""
+        is_current = pair.state is PairState.PARTITIONED and pair.copy in {CopyAge.EQUAL, CopyAge.RECENT}
+        return not (replicating and (pair.state in REPLICATING_STATES or is_current))
 
     def _entered_state(self, lun: LunPair) -> PairState:
         """Return the design's state as this kind has it. A healthy asynchronous pair is Consistent."""

@@ -9,6 +9,7 @@ from designer.model.array import PairState, ReplicationMode, ReplicationTechnolo
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from designer.resilience.cluster.outcome import Outcome
@@ -153,3 +154,23 @@ def test_a_backlog_that_was_copied_before_the_second_failure_is_not_copied_again
     design = started(with_share(1, 1, vms=1), state=PairState.R1_UPDATING, writable="array-p", stale_s=1000)
 
     assert agreed(design, "witness>node:p1").rto_us == (1800 + 10 + 66) * SECOND
+
+
+def test_an_administrator_resumes_only_one_side_of_a_stopped_active_active_volume():
+    verdict = agreed(spread_on("snapmirror-active-sync", paths=HostPaths.LOCAL), "link:link-replication+mediator")
+
+    assert ([vm.node for vm in verdict.vms], verdict.rto_us) == (["p1", "p1"], (1800 + 20 + 1 + 66) * SECOND)
+
+
+def test_a_start_in_redirected_access_survives_an_unrelated_failure():
+    """No node can mount the volume anew, but P2 still has it. P1 is given up after 20 + 2 + 240 s."""
+    design = on_csv(Era.W2022, technology=ReplicationTechnology.VPLEX_METRO, state=PairState.INVALID)
+    vm = ran(design, None, fails("node:p1"), fails("path:site-s", 280)).end.vms[0]
+
+    assert (vm.node, vm.through, vm.outage_us) == ("s1", "p2", (262 + 66) * SECOND)
+
+
+def test_pools_without_quorum_stop_replicating():
+    verdict = agreed(spread_on("s2d-stretch", nodes=2), "witness+node:p1+node:s1")
+
+    assert (verdict.after.pair("lun-01").state, verdict.unprotected) == (PairState.PARTITIONED, False)
