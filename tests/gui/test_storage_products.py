@@ -293,7 +293,8 @@ def test_a_product_that_needs_a_later_version_says_so_and_cannot_be_chosen(wizar
 
 def test_only_arrays_of_another_maker_are_described_in_the_inspector(controller, inspector):
     controller.adopt(project_on(ACTIVECLUSTER), None)
-    assert not [row for row in inspector.rows if row.spec.path.startswith("generic_arrays.")]
+    paths = [row.spec.path for row in inspector.rows if row.spec.path.startswith("generic_arrays.")]
+    assert paths == ["generic_arrays.max_rtt_us"]  # its assumed latency limit can be replaced
 
     controller.adopt(project_on(ACTIVE_ACTIVE), None)
     name = inspector.row("generic_arrays.product_name").editor
