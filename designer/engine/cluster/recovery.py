@@ -158,10 +158,12 @@ def _choose(context: EventContext, case: Case, vm: VirtualMachine, living: tuple
 def _in_order(context: EventContext, case: Case, vm: VirtualMachine, fits: tuple[Option, ...]) -> tuple[Option, ...]:
     """Put the group's owner first if it can run the VM: preferred owners apply only to a failover.
 
-    An administrator who has promoted a copy starts the VM at that copy, not in redirected access.
+    An administrator who has promoted a copy starts the VM on its preferred owner at that copy, not in redirected
+    access or wherever the cluster last tried it.
     """
     group = context.require_group(vm.id)
-    if group.is_moved_by_hand and context.vm(vm.id).waits_for is Waiting.PERSON:
+    is_by_hand = group.is_moved_by_hand or context.state.quorum.by_hand
+    if is_by_hand and context.vm(vm.id).waits_for is Waiting.PERSON:
         return tuple(sorted(fits, key=lambda option: not case.reaches_disks(vm, option.node)))
     return tuple(sorted(fits, key=lambda option: (option.node, option.effort) != (group.owner, FailoverKind.LOCAL)))
 
