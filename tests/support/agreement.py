@@ -153,7 +153,7 @@ def _administer(design: Design, event: str, verdict: Verdict, steps: Sequence[St
         ready_ms = max((ready_ms, *(_copied_us(steps, lun_id) // 1000 + 1 for lun_id in lun_ids)))
         turn_ms[vm.vm] = ready_ms + queued[ready_ms] * timings.storage_per_group_ms
         queued[ready_ms] += bool(lun_ids)
-        if steps[-1].state.vm(vm.vm).waits_for not in {Waiting.THRESHOLD, Waiting.START}:  # the cluster swaps for those
+        if steps[-1].state.vm(vm.vm).waits_for in {Waiting.PERSON, Waiting.RESTARTS}:  # the cluster serves the rest
             for lun_id in lun_ids:
                 promotions.setdefault(lun_id, repairs(f"promote:{lun_id}/{reached[0]}", turn_ms[vm.vm] / 1000))
     actions += promotions.values()

@@ -115,10 +115,9 @@ def test_a_source_that_writes_alone_until_quorum_is_lost_loses_those_writes():
 
 
 def test_the_array_that_wins_outside_the_quorum_takes_writes_that_a_promotion_loses():
-    design = spread_on("vplex-metro", mediator=MediatorPlace.THIRD)
-    design = changed(design, "luns", "lun-01", writable="array-s")
+    design = spread_on("vplex-metro", mediator=MediatorPlace.SECONDARY, paths=HostPaths.LOCAL)
 
-    assert agreed(design, "link:link-replication+link:link-lan").data_loss is DataLoss.SECONDS
+    assert agreed(design, "race:site-p+link:link-replication+link:link-lan").data_loss is DataLoss.SECONDS
 
 
 def test_a_sequence_keeps_the_data_loss_and_the_time_of_its_first_failure():
