@@ -245,8 +245,8 @@ def _data_loss(design: Design, timeline: Timeline, failures: Sequence[Step]) -> 
 
 
 def _is_open_to_outsiders(design: Design, state: ClusterState, pair: PairCondition) -> bool:
-    """Whether a running node outside the cluster reaches a side that it could write to without the other."""
+    """Whether a running node outside the cluster can still write to the side that the cluster gives up."""
     down = replace(down_of(state), pools=frozenset())
     outsiders = (node for node in design.nodes if node.id not in state.quorum.living)
     reached = {array for node in outsiders for array in reachable_arrays(design, down, node)}
-    return not replication_up(design, down, design.lun(pair.id)) and not reached.isdisjoint(pair.arrays_writable)
+    return not replication_up(design, down, design.lun(pair.id)) and pair.writable in reached & {*pair.arrays_writable}
