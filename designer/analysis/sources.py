@@ -429,6 +429,26 @@ SOURCES: dict[str, Source] = {
         "Microsoft: Disaggregated iSCSI 6-NIC pattern for Azure Local",
         "learn.microsoft.com/azure/azure-local/plan/iscsi-6-network-adapters-disaggregated-pattern",
     ),
+    "S270": Source(
+        "Microsoft: Hyper-V Replica overview",
+        "learn.microsoft.com/windows-server/virtualization/hyper-v/replication-overview",
+    ),
+    "S271": Source(
+        "Microsoft: Fail over a replicated virtual machine",
+        "learn.microsoft.com/windows-server/virtualization/hyper-v/replication-failover",
+    ),
+    "S272": Source(
+        "Microsoft: Enable Hyper-V Replica on a failover cluster",
+        "learn.microsoft.com/windows-server/virtualization/hyper-v/configure-replication-failover-cluster",
+    ),
+    "S273": Source(
+        "Microsoft: Replicate a virtual machine",
+        "learn.microsoft.com/windows-server/virtualization/hyper-v/replication-virtual-machines",
+    ),
+    "S274": Source(
+        "Hyper-V team blog (2013): Resynchronization of virtual machines in Hyper-V Replica",
+        "github.com/MicrosoftDocs/Virtualization-Documentation",
+    ),
 }
 
 

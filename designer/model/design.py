@@ -23,6 +23,7 @@ from designer.model.node import Node
 from designer.model.note import Note, Waiver
 from designer.model.policy import ClusterSettings
 from designer.model.pool import StoragePool
+from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import BETWEEN_POOLS
 from designer.model.switch import NetworkLayout, Switch
@@ -134,6 +135,21 @@ class Design(Frozen):
     @property
     def mediator(self) -> Mediator | None:
         return self.mediators[0] if self.mediators else None
+
+    @property
+    def replica(self) -> ReplicaSettings | None:
+        """The settings of Hyper-V Replica, with which each site is a cluster of its own."""
+        return self.cluster.replica
+
+    @property
+    def is_single_site(self) -> bool:
+        """Whether there is no secondary site. A third site, for the witness, does not count."""
+        return self.replica is None and self.site_with_role(SiteRole.SECONDARY) is None
+
+    @property
+    def is_stretched(self) -> bool:
+        """Whether one cluster spans two sites or racks."""
+        return self.replica is None and not self.is_single_site
 
     @property
     def uses_iscsi(self) -> bool:

@@ -9,6 +9,7 @@ from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.record import record
 from designer.model.addresses import AddressText
+from designer.model.replica import ReplicaSettings
 
 
 class EnablerProduct(StrEnum):
@@ -288,7 +289,8 @@ class ClusterSettings(Frozen):
     """Cluster-wide settings.
 
     ``metro_witness`` assumes a mediator outside all sites for a design that has none. ``name_services_outside`` means
-    that a domain controller and a DNS server run outside the cluster, which allows a cold start.
+    that a domain controller and a DNS server run outside the cluster, which allows a cold start. With ``replica`` each
+    site is a cluster of its own, and both have these settings.
     """
 
     name: str = Field(default="HVCLUSTER", min_length=1, max_length=80)
@@ -306,6 +308,7 @@ class ClusterSettings(Frozen):
     generic_arrays: GenericArrays = GenericArrays()
     name_services_outside: bool = False
     costs: Costs = Costs()
+    replica: ReplicaSettings | None = None
 
     @property
     def has_default_targets(self) -> bool:

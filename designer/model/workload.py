@@ -16,6 +16,11 @@ from designer.base.texts import msg
 from designer.model.addresses import AddressText
 from designer.model.policy import FailoverPolicy
 
+VOLUME_FILL_PERCENT = 80
+"""How full a new volume is."""
+USUAL_DISK_GIB = 80
+"""The disks of a VM whose size is not known."""
+
 
 class MemoryKind(StrEnum):
     """Static memory or Dynamic Memory."""
@@ -123,6 +128,8 @@ class VirtualMachine(Frozen):
     network_name: str = Field(default="", max_length=63)
     service_name: str = Field(default="", max_length=80)
     start_ms: int | None = Field(default=None, ge=0, le=3_600_000)
+    replicated: bool = True
+    """Whether it has a replica, in a design with Hyper-V Replica."""
 
     @property
     def is_vm(self) -> bool:

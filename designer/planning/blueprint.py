@@ -25,18 +25,12 @@ from designer.model.policy import (
 from designer.model.site import Site, SiteRole
 from designer.model.switch import NetworkLayout
 from designer.model.witness import Witness, WitnessKind
-from designer.model.workload import ResourceGroup, VirtualMachine, VmMemory
+from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine, VmMemory
 from designer.planning.auto_layout import arrange
 from designer.planning.network.layouts import with_network
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.sizing.hardware import NodeSize, hardware_of, node_sizes
-from designer.planning.sizing.packing import (
-    USUAL_DISK_GIB,
-    apportion,
-    local_owners,
-    node_size_for,
-    volume_size_gib,
-)
+from designer.planning.sizing.packing import apportion, local_owners, node_size_for, volume_size_gib
 from designer.planning.sizing.vm_mix import VmMix
 from designer.planning.storage_change import StorageChoice, with_storage
 from designer.planning.storage_plans import plan_for

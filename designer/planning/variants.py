@@ -8,11 +8,10 @@ from designer.model.array import LunPair
 from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.products import product_for
-from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine
 from designer.planning.reshape import Shape, groups_for, reshape
 from designer.planning.sizing.hardware import NodeSize
 from designer.planning.sizing.packing import (
-    USUAL_DISK_GIB,
     apportion,
     balance,
     local_owners,

@@ -10,8 +10,8 @@ from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of, products_of
 from designer.model.storage.product import StorageProduct
-from designer.model.workload import VirtualMachine
-from designer.planning.sizing.packing import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, apportion, deal, volume_size_gib
+from designer.model.workload import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, VirtualMachine
+from designer.planning.sizing.packing import apportion, deal, volume_size_gib
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import free_ids, plan_for
 from designer.storage.capacity.logs import log_volumes

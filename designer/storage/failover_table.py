@@ -26,10 +26,11 @@ class RoleAction(StrEnum):
 
 
 class DataLoss(StrEnum):
-    """The data that an outcome can lose."""
+    """The data that an outcome can lose. ``INTERVAL`` is what Hyper-V Replica has not sent yet."""
 
     NONE = "none"
     SECONDS = "seconds"
+    INTERVAL = "interval"
     SINCE_SUSPEND = "since-suspend"
     POSSIBLE = "possible"
 

@@ -20,6 +20,7 @@ _KINDS: dict[Switching, StorageKind] = {
     Switching.BOTH_ACTIVE: ActiveActive(),
     Switching.POOL: CampusPool(),
     Switching.CLUSTER_POOLS: StretchedPools(),
+    Switching.NONE: _UNREPLICATED,
 }
 _ON_ARRAYS = {Switching.POOL: Switching.EXTERNAL, Switching.CLUSTER_POOLS: Switching.CLUSTER}
 """How a pair of arrays behaves if it is set to a product of pools."""

@@ -15,9 +15,9 @@ from designer.model.node import Node
 from designer.model.pool import StoragePool
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
-from designer.model.workload import VirtualMachine
+from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.platforms import platform_of
-from designer.planning.sizing.packing import USUAL_DISK_GIB, volume_size_gib
+from designer.planning.sizing.packing import volume_size_gib
 from designer.planning.storage_change import (
     main_sites,
     node_counts,

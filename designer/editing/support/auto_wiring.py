@@ -25,10 +25,9 @@ from designer.model.mediator import Mediator
 from designer.model.node import Nic, Node
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness, WitnessKind
-from designer.model.workload import VirtualMachine
+from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.platforms import platform_of, template
-from designer.planning.sizing.packing import USUAL_DISK_GIB
 from designer.planning.storage_change import main_sites
 from designer.planning.storage_choice import MediatorPlace, mediator_places
 from designer.storage.lookup import kind_for

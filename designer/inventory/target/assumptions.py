@@ -6,7 +6,7 @@ from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.inventory.target.proposal import Plan
 from designer.inventory.target_options import Sized
 from designer.model.era import facts
-from designer.planning.sizing.packing import VOLUME_FILL_PERCENT
+from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
 

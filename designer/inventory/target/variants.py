@@ -12,7 +12,7 @@ from designer.inventory.target.proposal import Plan, plan_for
 from designer.inventory.target_options import Sized
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine
 from designer.planning import storage_plans
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import PRIMARY, SECONDARY, build
@@ -20,7 +20,6 @@ from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.sizing.hardware import cpu_family_of
 from designer.planning.sizing.packing import (
     USUAL_CSV_GIB,
-    VOLUME_FILL_PERCENT,
     apportion,
     balance,
     local_owners,

@@ -289,6 +289,23 @@ OTHER_ARRAYS = StorageProduct(
 )
 """Arrays of a family whose replication product is unknown."""
 
+NO_REPLICATION = StorageProduct(
+    id="none",
+    label="No replication",
+    technology=ReplicationTechnology.ARRAY,
+    switching=Switching.NONE,
+    words=Vocabulary(msg("volume"), "", ""),
+    sources=(),
+    array=(ArrayFamily.OTHER, ""),
+    protocol=None,
+)
+"""One array at a single site."""
+
+HYPER_V_REPLICA = replace(
+    NO_REPLICATION, id="hyper-v-replica", label="Hyper-V Replica", sources=("S270",), first_era=Era.W2012
+)
+"""A cluster at each site, each on unreplicated storage. The hosts replicate VMs, so no volume has this product."""
+
 OFFERED: tuple[StorageProduct, ...] = (
     ACTIVECLUSTER,
     PEER_PERSISTENCE,
@@ -303,7 +320,10 @@ OFFERED: tuple[StorageProduct, ...] = (
     SRDF_CE,
     MIRRORVIEW_CE,
 )
-"""The products that a new design can have, in the order of the choice lists."""
+"""The products that a new stretched cluster can have."""
+
+CHOICES: tuple[StorageProduct, ...] = (*OFFERED, HYPER_V_REPLICA, NO_REPLICATION)
+"""All that a new design can have, in the order of the choice lists."""
 
 PRODUCTS: tuple[StorageProduct, ...] = (*OFFERED, RECOVERPOINT, OTHER_ARRAYS)
 

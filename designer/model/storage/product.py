@@ -19,7 +19,7 @@ class Switching(StrEnum):
     ``ENABLER``: a Cluster Enabler resource swaps the arrays' roles. ``CLUSTER``: the nodes replicate, and the direction
     follows the volume's owner. ``BOTH_ACTIVE``: nobody, because both arrays present the volume. ``POOL``: nobody,
     because the copies lie on the nodes' own drives in one pool. ``CLUSTER_POOLS``: as ``CLUSTER``, between a pool at
-    each site. ``EXTERNAL``: a product outside the cluster.
+    each site. ``EXTERNAL``: a product outside the cluster. ``NONE``: nobody, because the volume has one copy.
     """
 
     ENABLER = "enabler"
@@ -28,6 +28,7 @@ class Switching(StrEnum):
     POOL = "pool"
     CLUSTER_POOLS = "cluster-pools"
     EXTERNAL = "external"
+    NONE = "none"
 
 
 class HostPaths(StrEnum):

@@ -10,13 +10,9 @@ from math import ceil
 
 from designer.model.era import Era, facts
 from designer.model.node import root_reserve_mib
-from designer.model.workload import VirtualMachine
+from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
 from designer.planning.sizing.hardware import GIB, NodeSize, hardware_of
 
-VOLUME_FILL_PERCENT = 80
-"""How full a new volume is."""
-USUAL_DISK_GIB = 80
-"""The disks of a VM whose size is not known."""
 USUAL_CSV_GIB = 16_000
 """The size above which the data is divided among more CSVs."""
 _VCPUS_PER_CORE = 4

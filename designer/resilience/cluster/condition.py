@@ -8,6 +8,7 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.array_race import favoured_array
 from designer.resilience.cluster.shared_volumes import carries
 from designer.resilience.cluster.votes import Votes, count_votes, initial_votes
@@ -30,6 +31,9 @@ class Condition:
     ``idle`` names VMs that never ran because they cannot run where the design places them; no failure affects them.
     ``crashes`` lists a VM once for each restart of its guest on the same node. ``failovers`` lists a VM with
     the new owner of its group once for each failover.
+
+    With Hyper-V Replica, ``clusters`` holds the conditions of the primary and the standby, and ``stale`` names the VMs
+    whose replicas have fallen behind.
     """
 
     down: Down
@@ -39,6 +43,8 @@ class Condition:
     idle: frozenset[str] = frozenset()
     crashes: tuple[str, ...] = ()
     failovers: tuple[tuple[str, str], ...] = ()
+    clusters: tuple["Condition", ...] = ()
+    stale: frozenset[str] = frozenset()
 
     def pair(self, lun_id: str) -> PairCondition:
         """The condition of one pair; raises ``KeyError`` for an unknown id."""
@@ -270,6 +276,8 @@ def _keeps_pool(design: Design, before: Down, down: Down) -> bool:
 
 def at_start(design: Design) -> Condition:
     """Return the initial condition: no failures, and pairs and VMs as in the design. VMs that cannot run are off."""
+    if design.replica is not None:
+        return joined_condition(design, Down(), tuple(map(at_start, each_cluster(design))))
     pairs = pairs_at_start(design)
     votes = initial_votes(design)
     living = count_votes(design, votes, Down()).living
@@ -280,6 +288,20 @@ def at_start(design: Design) -> Condition:
         pairs=pairs,
         vms=tuple((vm.id, None if vm.id in idle else vm.node) for vm in design.vms),
         idle=idle,
+    )
+
+
+def joined_condition(design: Design, down: Down, clusters: tuple[Condition, ...]) -> Condition:
+    """Return the condition of a design with two clusters. Its votes are the primary's."""
+    primary, standby = clusters
+    places = dict((*primary.vms, *standby.vms))
+    return replace(
+        primary,
+        down=down,
+        pairs=tuple(pair for pair in (*primary.pairs, *standby.pairs) if pair.lun in design.by_id),
+        vms=tuple((vm.id, places[vm.id]) for vm in design.vms),
+        idle=primary.idle | standby.idle,
+        clusters=clusters,
     )
 
 

@@ -8,7 +8,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from designer.base.errors import DesignerError
 from designer.base.record import record
+from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import QuorumMode
@@ -169,6 +171,9 @@ def settled_votes(design: Design, members: tuple[str, ...], down: Down) -> Votes
 
 
 def _configured(design: Design) -> tuple[tuple[str, int], ...]:
+    if design.replica is not None:
+        text = msg("{design} has a cluster at each site, and each counts its own votes.", design=design.label)
+        raise DesignerError("two-clusters", text, subjects=(design.id,))
     if design.cluster.quorum.mode is QuorumMode.DISK_ONLY:
         return tuple((node.id, 0) for node in design.nodes)
     return tuple((node.id, node.votes) for node in design.nodes)

@@ -7,6 +7,7 @@ from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.products import mediator_of
 from designer.model.site import SiteRole
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, describe, parse_target
 from designer.resilience.evaluation.single_failures import route_losses
@@ -27,11 +28,13 @@ class Row:
 def events_of(design: Design) -> tuple[str, ...]:
     """Return the fault expressions of all standard events that apply to the design, in their fixed order.
 
-    Empty unless the design has both a primary and a secondary site.
+    Empty without a primary site.
     """
     primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
-    if primary is None or secondary is None:
+    if primary is None:
         return ()
+    if secondary is None or design.replica is not None:
+        return tuple(dict.fromkeys((*_unstretched_events(design, primary.id), *_switch_events(design))))
     return (
         *_events(design, primary.id, secondary.id),
         *_pool_events(design, primary.id, secondary.id),
@@ -85,6 +88,28 @@ def _events(design: Design, primary: str, secondary: str) -> Iterator[str]:
     if replication:
         yield f"{replication}>site:{primary}"
     yield from _mediator_events(design, replication)
+
+
+def _unstretched_events(design: Design, primary: str) -> Iterator[str]:
+    """Yield the events of a single site, or of two clusters with Hyper-V Replica."""
+    ours = design.nodes_in(primary)
+    if not ours:
+        return
+    yield from (f"node:{node.id}" for node in design.nodes)
+    if len(ours) > 2:
+        yield from (f"node:{ours[0].id}{joint}node:{ours[1].id}" for joint in "+>")
+    yield from (f"array:{array.id}" for array in design.arrays)
+    for site in design.sites:
+        if design.arrays_in(site.id):
+            yield from (f"path:{site.id}", f"fabric:{site.id}")
+    yield from (f"site:{site.id}" for site in design.sites)
+    if any(cluster.witness is not None for cluster in each_cluster(design)):
+        yield from ("witness", f"witness>node:{ours[0].id}")
+    if lan := _together(link.id for link in design.network_links):
+        yield lan
+    if design.replica is not None:
+        yield from (f"{earlier}>site:{primary}" for earlier in (lan, len(ours) > 1 and f"node:{ours[0].id}") if earlier)
+    yield from map(str, route_losses(design))
 
 
 def _mediator_events(design: Design, replication: str) -> Iterator[str]:

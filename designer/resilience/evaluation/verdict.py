@@ -24,6 +24,7 @@ from designer.resilience.evaluation.restarts import fail_over_faulty_groups, res
 from designer.resilience.evaluation.settling import settle, with_last_writes
 from designer.resilience.evaluation.start_times import time_starts
 from designer.resilience.evaluation.staying import continue_paused, keep_running
+from designer.resilience.evaluation.two_clusters import join_verdicts
 from designer.resilience.failover.options import has_lossy_option
 from designer.resilience.failover.placement import Prospect, prospect_of, surviving_nodes
 from designer.resilience.failover.resync_wait import copied_us
@@ -43,7 +44,8 @@ class Verdict:
     ``rto_us`` is the recovery time of the last VM, including the wait for failed nodes: 0 for N, and None for O or if
     no affected VM fits into memory. For a race (``R``) the other fields describe the default branch, and ``branches``
     maps ``primary`` and ``secondary`` to the verdict if that side wins. ``arbitration`` is the part of the reason that
-    explains what active-active arrays do, and ``pool`` the part about the storage pool.
+    explains what active-active arrays do, and ``pool`` the part about the storage pool. ``resync_due`` names the
+    VMs that Hyper-V Replica must resynchronize.
     """
 
     outcome: Outcome
@@ -59,6 +61,7 @@ class Verdict:
     default: str | None = None
     arbitration: Message | None = None
     pool: Message | None = None
+    resync_due: tuple[str, ...] = ()
 
     @property
     def io_pause_us(self) -> int:
@@ -112,6 +115,8 @@ def evaluate_vms(
     design: Design, before: Condition, instant: Instant, earlier: tuple[VmVerdict, ...] = ()
 ) -> tuple[VmVerdict, ...]:
     """Return only the VMs' verdicts, which needs no settling, no explanation and no other ending of a race."""
+    if design.replica is not None:
+        return _evaluate_from(design, before, (instant,), earlier).vms
     case, quorum = apply_instant(design, before, instant)
     _, vms = _recover(case, replace(quorum, winners=quorum.winners[:1]))
     return tuple(map(_worst_of, earlier, vms)) if earlier else vms
@@ -119,6 +124,8 @@ def evaluate_vms(
 
 def can_lose_data(design: Design, before: Condition, instant: Instant) -> bool:
     """Bound the data loss without placing the VMs: if False, no VM loses data, whichever partition goes on."""
+    if design.replica is not None:
+        return True
     case, quorum = apply_instant(design, before, instant)
     if case.down.enablers or is_data_lost(design, case.down, design.classes.luns.members):
         return True
@@ -136,6 +143,9 @@ def _evaluate_from(
     design: Design, before: Condition, instants: tuple[Instant, ...], earlier: tuple[VmVerdict, ...]
 ) -> Verdict:
     """Find the partition with quorum, and evaluate each ending if there is a race for the witness."""
+    if design.replica is not None:
+        joined = join_verdicts(design, before, instants[0], earlier, evaluate=evaluate, worst_of=_worst_of)
+        return _evaluate_from(design, joined.after, instants[1:], joined.vms) if instants[1:] else joined
     case, quorum = apply_instant(design, before, instants[0])  # 1. Quorum
     if not quorum.is_race or case.down.first:
         return _evaluate_case(case, replace(quorum, winners=quorum.winners[:1]), instants[1:], earlier)

@@ -1,0 +1,1 @@
+"""Hyper-V Replica: the two clusters of a design, and what replication between them needs."""

@@ -1,0 +1,254 @@
+"""Derive the two single-site designs of a design with Hyper-V Replica. Elements keep their ids.
+
+The design's witness stands for one of its kind in each cluster. A site with one node is a single host, without cluster
+roles or a witness. The standby's volumes follow from the replicated VMs, and are not stored.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from math import ceil
+
+from designer.base.ids import next_id
+from designer.base.memoize import memoize_recent
+from designer.model.array import LunCopy, LunPair
+from designer.model.design import Design
+from designer.model.layout import Layout
+from designer.model.link import Network, WitnessPath
+from designer.model.node import NETBIOS_LENGTH
+from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
+from designer.model.replica import ReplicaSettings
+from designer.model.site import Site, SiteRole
+from designer.model.witness import Witness, WitnessKind
+from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine
+from designer.replica.sizing import disks_gib, history_share, replica_links, replicated_vms
+
+_BROKER_SUFFIX = "-BRK"
+
+
+@dataclass(frozen=True)
+class Clusters:
+    """The clusters of ``design``. In each, its own site has the primary role."""
+
+    design: Design
+    settings: ReplicaSettings
+
+    @cached_property
+    def primary(self) -> Design:
+        """The production cluster, with whatever is not at the standby site."""
+        sites = tuple(site for site in self.design.sites if site.role is not SiteRole.SECONDARY)
+        return _Site(self.design, sites, self.design.cluster.name, is_standby=False).design()
+
+    @cached_property
+    def standby(self) -> Design:
+        """The standby cluster in normal operation: the VMs that run there, and the volumes of the replicas."""
+        sites = tuple(site for site in self.design.sites if site.role is SiteRole.SECONDARY)
+        own = _Site(self.design, sites, self.settings.standby_name, is_standby=True).design()
+        return own.evolve(luns=(*own.luns, *self._volumes(own).values()))
+
+    @cached_property
+    def failed_over(self) -> Design:
+        """The standby cluster with the replicas as VMs of its own, spread by memory whether they fit or not."""
+        standby = self.standby
+        if not standby.nodes:
+            return standby
+        volumes, homes = self._volumes(standby), _homes(standby, self.replicated)
+        vms = tuple(
+            vm.evolve(node=homes[vm.id], luns=tuple(volumes[key].id for key in vm.luns or ("",) if key in volumes))
+            for vm in self.replicated
+        )
+        groups = (_on_nodes(group, standby.node_ids) for group in self.design.groups if group.vm in homes)
+        clustered = () if is_single_host(standby) else tuple(groups)
+        return standby.evolve(vms=(*standby.vms, *vms), groups=(*standby.groups, *clustered))
+
+    @cached_property
+    def replicated(self) -> tuple[VirtualMachine, ...]:
+        return replicated_vms(self.design)
+
+    def cluster_of(self, node_id: str) -> Design:
+        return self.standby if node_id in self.standby.node_ids else self.primary
+
+    def _volumes(self, standby: Design) -> dict[str, LunPair]:
+        """Return the standby's volume for each volume of the primary; the empty key stands for a host's own disks."""
+        if not standby.arrays:
+            return {}
+        disks, used = disks_gib(self.design), Counter[str]()
+        for vm in self.replicated:
+            for key in vm.luns or ("",):
+                used[key] += ceil(disks[vm.id] / max(len(vm.luns), 1))
+        factor = (1 + history_share(self.settings)) * 100 / VOLUME_FILL_PERCENT
+        volumes, taken = {}, set(self.design.by_id)
+        for key in (key for key in (*(lun.id for lun in self.design.luns), "") if key in used):
+            size_gib = min(max(ceil(used[key] * factor / 10), 1) * 10, 1 << 30)
+            wanted = f"{key[:50] or 'lun'}-replica"
+            taken.add(lun_id := next_id(f"{wanted}-", taken) if wanted in taken else wanted)
+            volumes[key] = LunPair(
+                id=lun_id,
+                name=f"{self.design.lun(key).name[:110]}-Replica" if key else "Replica",
+                r1=LunCopy(array=standby.arrays[0].id, size_gib=size_gib),
+                csv=not is_single_host(standby),
+            )
+        return volumes
+
+
+_clusters = memoize_recent(Clusters)
+
+
+def clusters_of(design: Design) -> Clusters:
+    """Return the two clusters of a design with Hyper-V Replica."""
+    return _clusters(design, design.replica or ReplicaSettings())
+
+
+def each_cluster(design: Design) -> tuple[Design, ...]:
+    """Return the design itself if it is one cluster; otherwise the primary and the standby."""
+    if design.replica is None:
+        return (design,)
+    clusters = clusters_of(design)
+    return clusters.primary, clusters.standby
+
+
+def is_single_host(cluster: Design) -> bool:
+    """Whether one of the two derived designs is a host without a cluster."""
+    return len(cluster.nodes) == 1
+
+
+def broker_name(cluster: Design) -> str:
+    """Return the name of the cluster's Hyper-V Replica Broker, or that of a single host, which needs none (S272)."""
+    if is_single_host(cluster):
+        return cluster.nodes[0].name
+    return cluster.cluster.name[: NETBIOS_LENGTH - len(_BROKER_SUFFIX)] + _BROKER_SUFFIX
+
+
+def _homes(standby: Design, replicas: Iterable[VirtualMachine]) -> Mapping[str, str]:
+    """Give each replica, largest first, the node that is then least full."""
+    held = {node.id: sum(vm.memory.startup_mib for vm in standby.vms_on(node.id)) for node in standby.nodes}
+    homes = {}
+    for vm in sorted(replicas, key=lambda vm: -vm.memory.startup_mib):
+        fill = {node.id: (held[node.id] + vm.memory.startup_mib) / max(node.available_mib, 1) for node in standby.nodes}
+        homes[vm.id] = min(fill, key=fill.__getitem__)
+        held[homes[vm.id]] += vm.memory.startup_mib
+    return homes
+
+
+def _on_nodes(group: ResourceGroup, node_ids: frozenset[str]) -> ResourceGroup:
+    def local(owners: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(owner for owner in owners if owner in node_ids)
+
+    return group.with_hosts(local).evolve(
+        preferred_owners=local(group.preferred_owners),
+        possible_owners=local(group.possible_owners) or tuple(sorted(node_ids)),
+        cluster_enabler_resource=False,
+        disk_depends_on_enabler=False,
+        policy=None,
+    )
+
+
+class _Site:
+    """Cuts the elements of one site out of the whole design."""
+
+    def __init__(self, whole: Design, sites: tuple[Site, ...], name: str, *, is_standby: bool) -> None:
+        self._whole, self._sites, self._name, self._is_standby = whole, sites, name, is_standby
+        self._site_ids = {site.id for site in sites}
+        self._home = next((site.id for site in sites if site.role is not SiteRole.THIRD), None)
+        self._nodes = tuple(node for node in whole.nodes if node.site in self._site_ids)
+        self._arrays = tuple(array for array in whole.arrays if array.site in self._site_ids)
+        self._node_ids = frozenset(node.id for node in self._nodes)
+        self._is_host = len(self._nodes) == 1
+
+    def design(self) -> Design:
+        whole, arrays = self._whole, {array.id for array in self._arrays}
+        luns = {lun.id: self._lun(lun) for lun in whole.luns if lun.r1.array in arrays}
+        vms = tuple(
+            vm if all(key in luns for key in vm.luns) else vm.evolve(luns=tuple(filter(luns.__contains__, vm.luns)))
+            for vm in whole.vms
+            if vm.node in self._node_ids
+        )
+        own = {vm.id for vm in vms}
+        witness = self._witness(own)
+        switches = {switch.id: switch for switch in whole.switches if switch.site in self._site_ids}
+        groups = () if self._is_host else (group for group in whole.groups if group.vm in own)
+        return Design(
+            id=whole.id,
+            label=whole.label,
+            sites=self._own_sites(witness),
+            nodes=tuple(
+                node
+                if all(port.switch is None or port.switch in switches for port in node.ports)
+                else node.evolve(ports=tuple(port for port in node.ports if port.switch in switches))
+                for node in self._nodes
+            ),
+            arrays=self._arrays,
+            luns=tuple(luns.values()),
+            vms=vms,
+            groups=tuple(_on_nodes(group, self._node_ids) for group in groups),
+            networks=tuple(map(self._network, whole.networks)),
+            switches=tuple(one if one.peer in switches else one.evolve(peer=None) for one in switches.values()),
+            san_links=tuple(
+                link.evolve(carried_by=None)
+                for link in whole.san_links
+                if link.node in self._node_ids and link.array in arrays
+            ),
+            witness=witness,
+            witness_paths=self._witness_paths(witness),
+            cluster=self._cluster(witness),
+            layout=Layout(),
+            network_layout=whole.network_layout,
+            san=whole.san,
+        )
+
+    def _lun(self, lun: LunPair) -> LunPair:
+        return lun.evolve(r2=None, writable=None, consistency_group=None, csv=lun.csv and not self._is_host)
+
+    def _network(self, network: Network) -> Network:
+        has_second_subnet = self._is_standby and not network.stretched
+        subnet = network.secondary_subnet if has_second_subnet else network.subnet
+        return network.evolve(subnet=subnet, secondary_subnet="", stretched=True)
+
+    def _witness(self, vm_ids: set[str]) -> Witness | None:
+        """Keep a disk on the cluster's own array. The standby's share is never at the site that it stands in for."""
+        whole, witness = self._whole, self._whole.witness
+        if witness is None or self._is_host or self._home is None:
+            return None
+        if witness.hosted_by not in self._node_ids | vm_ids:
+            witness = witness.evolve(hosted_by=None)
+        if witness.kind is WitnessKind.DISK:
+            arrays = [array.id for array in self._arrays]
+            array = witness.array if witness.array in arrays else next(iter(arrays), None)
+            return witness.evolve(array=array, site=None, mirrored=False)
+        witness = witness.evolve(array=None)
+        if self._is_standby and witness.site is not None and whole.site(witness.site).role is not SiteRole.THIRD:
+            return witness.evolve(site=self._home, address="")
+        return witness.evolve(address="") if self._is_standby else witness
+
+    def _own_sites(self, witness: Witness | None) -> tuple[Site, ...]:
+        """The site of a file share is a third site to this cluster, even if it is the other cluster's."""
+        own = (site.evolve(role=SiteRole.PRIMARY) if site.id == self._home else site for site in self._sites)
+        if witness is None or witness.site is None or witness.site in self._site_ids:
+            return tuple(own)
+        return (*own, self._whole.site(witness.site).evolve(role=SiteRole.THIRD))
+
+    def _witness_paths(self, witness: Witness | None) -> tuple[WitnessPath, ...]:
+        """A share at the other cluster's site is reached over the links between the two."""
+        whole = self._whole
+        if witness is None or self._home is None or witness.kind is WitnessKind.DISK or witness.site == self._home:
+            return ()
+        if witness.site is not None and whole.site(witness.site).role is not SiteRole.THIRD:
+            return tuple(
+                WitnessPath(id=link.id, name=link.name, site=self._home, rtt_us=link.rtt_us)
+                for link in replica_links(whole)
+            )
+        return tuple(path for path in whole.witness_paths if path.site == self._home)
+
+    def _cluster(self, witness: Witness | None) -> ClusterSettings:
+        cluster = self._whole.cluster
+        mode = QuorumMode.NODE_MAJORITY if witness is None else cluster.quorum.mode
+        addresses = cluster.access_point.address.split(", ")
+        return cluster.evolve(
+            name=self._name,
+            replica=None,
+            enabler=cluster.enabler.evolve(product=EnablerProduct.NONE),
+            quorum=cluster.quorum.evolve(mode=mode, preferred_site=None, core_group_site=None),
+            access_point=cluster.access_point.evolve(address=[*addresses, ""][self._is_standby]),
+            metro_witness=False,
+        )

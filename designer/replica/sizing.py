@@ -1,0 +1,143 @@
+"""The link, the space and the times that Hyper-V Replica needs (docs/storage/hyper-v-replica.md).
+
+Microsoft asks for each VM's change rate but gives no formula, so these are derived. Compression is not counted, because
+no ratio is published.
+"""
+
+from collections import Counter
+from math import ceil, inf
+
+from designer.base.record import record
+from designer.model.design import Design
+from designer.model.link import NetworkLink
+from designer.model.replica import ReplicaSettings
+from designer.model.site import SiteRole
+from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
+
+USUAL_CHANGE_PERCENT = 5.0
+PEAK_FACTOR = 3
+PEAK_S = 3600
+GROWTH_PERCENT = 30
+USABLE_PERCENT = 80
+"""Assumptions: the daily change, the peak's height and length, growth, and the link's usable share."""
+
+LOG_LIMIT_PERCENT = 50
+"""A VM must be resynchronized once its log passes this share of its disks (S274)."""
+
+GB_PER_GIB = 2**30 / 1e9
+_MBIT_PER_GB = 8000
+_DAY_S = 86_400
+
+
+@record
+class ReplicaLoad:
+    """``data_gb`` of replicated disks, of which ``change_percent`` changes in a day, on a link of ``link_mbit``."""
+
+    data_gb: float
+    change_percent: float
+    link_mbit: float
+    interval_s: int = 300
+
+    @property
+    def mean_mbit(self) -> float:
+        return self.data_gb * self.change_percent / 100 * _MBIT_PER_GB / _DAY_S
+
+    @property
+    def peak_mbit(self) -> float:
+        return self.mean_mbit * PEAK_FACTOR
+
+    @property
+    def needed_mbit(self) -> int:
+        """The link that carries the peak after growth."""
+        return ceil(self.peak_mbit * (100 + GROWTH_PERCENT) / USABLE_PERCENT)
+
+    @property
+    def usable_mbit(self) -> float:
+        return self.link_mbit * USABLE_PERCENT / 100
+
+    @property
+    def keeps_up(self) -> bool:
+        """Whether the link ever clears a backlog."""
+        return self.usable_mbit > self.mean_mbit
+
+    @property
+    def first_copy_s(self) -> float:
+        return self._clearing_s(self.data_gb * _MBIT_PER_GB)
+
+    def catch_up_s(self, outage_s: float) -> float:
+        """Return the time to send what was logged during an outage, while the VMs go on writing."""
+        return self._clearing_s(outage_s * self.mean_mbit)
+
+    def backlog_gb(self, outage_s: float) -> float:
+        return outage_s * self.mean_mbit / _MBIT_PER_GB
+
+    @property
+    def log_limit_s(self) -> float:
+        """How long the link can be down before the VMs must be resynchronized."""
+        return LOG_LIMIT_PERCENT / self.change_percent * _DAY_S
+
+    @property
+    def log_space_gb(self) -> float:
+        """The most that the logs take beside the disks at the primary."""
+        return self.data_gb * LOG_LIMIT_PERCENT / 100
+
+    @property
+    def rpo_s(self) -> float:
+        """The interval, the time to send its log at the peak, and the backlog of a peak that exceeds the link."""
+        if not self.keeps_up:
+            return inf
+        pressure = self.peak_mbit / self.usable_mbit
+        backlog_s = PEAK_S * (1 - 1 / pressure) if pressure > 1 else 0
+        return ceil(self.interval_s * (1 + pressure) + backlog_s)
+
+    def _clearing_s(self, mbit: float) -> float:
+        return mbit / (self.usable_mbit - self.mean_mbit) if self.keeps_up else inf
+
+
+def replica_load(design: Design) -> ReplicaLoad:
+    """Return the load of a design with Hyper-V Replica on its fastest link between the two sites."""
+    settings = design.replica or ReplicaSettings()
+    disks = disks_gib(design)
+    return ReplicaLoad(
+        sum(disks[vm.id] for vm in replicated_vms(design)) * GB_PER_GIB,
+        change_percent(settings),
+        max((link.rate_mbit for link in replica_links(design)), default=0),
+        settings.interval_s,
+    )
+
+
+def change_percent(settings: ReplicaSettings) -> float:
+    return settings.change_percent or USUAL_CHANGE_PERCENT
+
+
+def history_share(settings: ReplicaSettings) -> float:
+    """Return the space of the recovery points as a share of the disks: the changes of their hours, by assumption."""
+    return settings.history_h / 24 * change_percent(settings) / 100
+
+
+def production_vms(design: Design) -> tuple[VirtualMachine, ...]:
+    """Return the VMs and other roles that do not run at the standby site."""
+    standby = design.site_with_role(SiteRole.SECONDARY)
+    away = {node.id for node in design.nodes_in(standby.id)} if standby else set()
+    return tuple(vm for vm in design.vms if vm.node not in away)
+
+
+def replicated_vms(design: Design) -> tuple[VirtualMachine, ...]:
+    """Return the VMs that have a replica. A role that is no VM cannot have one."""
+    return tuple(vm for vm in production_vms(design) if vm.replicated and vm.is_vm) if design.replica else ()
+
+
+def replica_links(design: Design) -> tuple[NetworkLink, ...]:
+    """Return the IP links between the primary and the standby site."""
+    ends = {site.id for site in design.sites if site.role is not SiteRole.THIRD}
+    return tuple(link for link in design.network_links if {link.a, link.b} == ends)
+
+
+def disks_gib(design: Design) -> dict[str, float]:
+    """Return the size of each VM's disks: as entered, else its share of its LUNs, else a usual size."""
+    users = Counter(lun_id for vm in design.vms for lun_id in vm.luns)
+
+    def share(vm: VirtualMachine) -> float:
+        return sum(design.lun(lun_id).r1.size_gib / users[lun_id] for lun_id in vm.luns) or USUAL_DISK_GIB
+
+    return {vm.id: share(vm) if vm.disk_gib is None else vm.disk_gib for vm in design.vms}

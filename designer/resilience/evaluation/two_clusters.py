@@ -1,0 +1,177 @@
+"""Join the verdicts of the two clusters of a design with Hyper-V Replica (docs/storage/hyper-v-replica.md).
+
+Each cluster is evaluated alone. What stays down at the primary is then failed over by an administrator.
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import US_PER_MS
+from designer.model.design import Design
+from designer.replica.clusters import Clusters, clusters_of, is_single_host
+from designer.resilience.cluster.condition import Condition, joined_condition
+from designer.resilience.cluster.fault_syntax import Instant, newly_down
+from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected, worst_outcome
+from designer.resilience.evaluation.reasons import reason
+from designer.resilience.failover.replica_failover import failover_starts, in_cluster, protected_vms, replica_hosts
+from designer.storage.failover_table import LOSS_RANK, DataLoss
+from designer.topology.reach import reach_in
+
+if TYPE_CHECKING:
+    from designer.resilience.evaluation.verdict import Verdict
+
+_Evaluate = Callable[[Design, tuple[Instant, ...], Condition], "Verdict"]
+_WorstOf = Callable[[VmVerdict, VmVerdict], VmVerdict]
+
+
+def join_verdicts(
+    design: Design,
+    before: Condition,
+    instant: Instant,
+    earlier: tuple[VmVerdict, ...],
+    *,
+    evaluate: _Evaluate,
+    worst_of: _WorstOf,
+) -> "Verdict":
+    """Evaluate one instant with the evaluator of a single cluster. A race within a site takes its default ending."""
+    clusters = clusters_of(design)
+    primary, standby = (
+        evaluate(cluster, (in_cluster(cluster, instant),), condition)
+        for cluster, condition in zip((clusters.primary, clusters.standby), before.clusters, strict=True)
+    )
+    down = before.down.plus(newly_down(design, before.down, instant))
+    local = {vm.vm: vm for vm in (*primary.vms, *standby.vms)}
+    moved = _failed_over(clusters, before, local, primary, standby)
+    vms = tuple(local[vm.id] for vm in design.vms)
+    vms = tuple(moved.get(vm.vm, vm) for vm in (map(worst_of, earlier, vms) if earlier else vms))
+
+    crashed = {vm.id for vm in clusters.replicated if _restarts_after_crash(local[vm.id], before, primary.after)}
+    crashed -= moved.keys()
+    after = joined_condition(design, down, (primary.after, standby.after))
+    running = {vm.id for vm in clusters.replicated if vm.id not in moved and primary.after.node_of(vm.id)}
+    behind = running - protected_vms(clusters, after)
+    after = replace(
+        after,
+        vms=after.places_after({vm_id: verdict.node for vm_id, verdict in moved.items()}),
+        stale=before.stale | crashed | behind,
+    )
+    resync_due = tuple(vm.id for vm in clusters.replicated if vm.id in crashed)
+    outcome, touched = worst_outcome(vms), affected(vms)
+    times = [vm.rto_us for vm in touched if vm.started and vm.rto_us is not None]
+    return replace(
+        primary,
+        outcome=outcome,
+        unprotected=bool(after.stale or moved),
+        data_loss=max((vm.data_loss for vm in touched), key=LOSS_RANK.__getitem__, default=DataLoss.NONE),
+        rto_us=None if outcome is Outcome.O or (touched and not times) else max(times, default=0),
+        not_started=tuple(vm.vm for vm in touched if vm.has_no_room),
+        reason=sentences(
+            _cluster_text(clusters.primary, primary, moved, is_struck=bool(in_cluster(clusters.primary, instant))),
+            _cluster_text(clusters.standby, standby, {}, is_struck=bool(in_cluster(clusters.standby, instant))),
+            *_failover_texts(clusters, moved, local),
+            _protection_text(len(behind), len(resync_due)),
+            msg("Replication continues.") if running and not (after.stale or moved) else None,
+        ),
+        vms=vms,
+        quorum=primary.quorum if primary.quorum.standings else standby.quorum,
+        after=after,
+        branches=(),
+        default=None,
+        resync_due=resync_due,
+    )
+
+
+def _failed_over(
+    clusters: Clusters, before: Condition, local: Mapping[str, VmVerdict], primary: "Verdict", standby: "Verdict"
+) -> dict[str, VmVerdict]:
+    """Return the verdicts of the replicated VMs that cannot start at the primary, if the standby can be used."""
+    connected = reach_in(clusters.primary, primary.after.down).connected
+    lost = [vm.id for vm in clusters.replicated if _stays_down(local[vm.id], connected)]
+    hosts = replica_hosts(clusters, standby.after, standby.quorum) if lost else {}
+    outcome = Outcome.M_T if standby.quorum.living else Outcome.QT
+    decided_us = clusters.design.cluster.timings.manual_decision_ms * US_PER_MS
+    return {
+        start.vm: VmVerdict(
+            start.vm,
+            outcome,
+            start.node,
+            DataLoss.SINCE_SUSPEND if start.vm in before.stale else DataLoss.INTERVAL,
+            None if start.node is None else decided_us + start.reachable_us,
+            started=start.node is not None,
+        )
+        for start in failover_starts(clusters, lost, hosts, standby.after)
+        if start.node is not None or local[start.vm].outcome is Outcome.O
+    }
+
+
+def _stays_down(vm: VmVerdict, connected: Mapping[str, bool]) -> bool:
+    """Forcing quorum on a node without any network helps nobody."""
+    return vm.outcome is not Outcome.N and not vm.never_ran and not (vm.started and vm.node and connected[vm.node])
+
+
+def _restarts_after_crash(vm: VmVerdict, before: Condition, after: Condition) -> bool:
+    """Whether the VM runs again after its host or its storage failed under it, which breaks its log (S274)."""
+    has_rebooted = vm.outcome is not Outcome.N and vm.started and not (vm.paused or vm.disconnected)
+    return has_rebooted and before.node_of(vm.vm) is not None and after.crashes == before.clusters[0].crashes
+
+
+def _cluster_text(
+    cluster: Design, verdict: "Verdict", moved: Mapping[str, VmVerdict], *, is_struck: bool
+) -> Message | None:
+    """Say what happens within one cluster, apart from the VMs that are failed over."""
+    vms = tuple(vm for vm in verdict.vms if vm.vm not in moved)
+    if not is_struck or not cluster.sites:
+        return None
+    site = cluster.sites[0].name
+    if affected(vms):
+        quorum = None if is_single_host(cluster) or not verdict.quorum.standings else verdict.quorum
+        return reason(cluster, quorum, vms, unprotected=False)
+    if is_single_host(cluster) or not verdict.quorum.standings:
+        return None
+    if verdict.quorum.living:
+        return msg("The cluster at {site} keeps quorum.", site=site)
+    return msg("The cluster at {site} loses quorum.", site=site)
+
+
+def _failover_texts(
+    clusters: Clusters, moved: Mapping[str, VmVerdict], local: Mapping[str, VmVerdict]
+) -> tuple[Message | None, ...]:
+    started = [vm for vm in moved.values() if vm.started]
+    off, replicated = len(moved) - len(started), {vm.id for vm in clusters.replicated}
+    left = [vm for vm in clusters.primary.vms if vm.id not in moved and local[vm.id].outcome is Outcome.O]
+    left = [vm for vm in left if not local[vm.id].never_ran]
+    bare = sum(vm.id not in replicated for vm in left)
+    return (
+        msg("Quorum must first be forced at the standby site.")
+        if any(vm.outcome is Outcome.QT for vm in started)
+        else None,
+        msg_n(
+            "An administrator fails over {n} VM to its replica at {site}.",
+            "An administrator fails over {n} VMs to their replicas at {site}.",
+            len(started),
+            site=clusters.standby.sites[0].name,
+        )
+        if started
+        else None,
+        msg_n("{n} replica finds no memory there.", "{n} replicas find no memory there.", off) if off else None,
+        msg_n("{n} VM has no replica.", "{n} VMs have no replica.", bare) if bare else None,
+        msg("The replicas cannot be started.") if len(left) > bare else None,
+    )
+
+
+def _protection_text(behind: int, crashed: int) -> Message | None:
+    if behind:
+        return msg_n(
+            "{n} VM keeps running and logs its changes, but its replica falls behind.",
+            "{n} VMs keep running and log their changes, but their replicas fall behind.",
+            behind,
+        )
+    if not crashed:
+        return None
+    return msg_n(
+        "{n} restarted VM is unprotected until it has been resynchronized.",
+        "{n} restarted VMs are unprotected until they have been resynchronized.",
+        crashed,
+    )

@@ -1,0 +1,134 @@
+"""Failover with Hyper-V Replica: which VMs are protected, and where and when their replicas start.
+
+The evaluator and the engine both ask here. Each cluster's condition comes from its own evaluation.
+"""
+
+from collections.abc import Iterable, Mapping
+
+from designer.base.record import record
+from designer.base.units import US_PER_MS, microseconds
+from designer.model.design import Design
+from designer.model.replica import ReplicaSettings
+from designer.replica.clusters import Clusters
+from designer.replica.sizing import GB_PER_GIB, disks_gib, replica_load
+from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
+from designer.resilience.cluster.condition import Condition
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
+from designer.resilience.cluster.votes import Quorum, count_votes
+from designer.resilience.failover.durations import start_ms, stop_us
+from designer.topology.reach import partitions, reach_in
+
+
+@record
+class ReplicaStart:
+    """One VM's failover, in microseconds since the administrator began. ``node`` is None if no memory is left."""
+
+    vm: str
+    node: str | None
+    failed_over_us: int = 0
+    booted_us: int = 0
+    reachable_us: int = 0
+
+
+@record
+class PlannedFailover:
+    """The stages of one VM's planned failover, in their order. It is down for all of them, and loses no data (S271)."""
+
+    shutdown_us: int
+    last_changes_us: int
+    reversal_us: int
+    boot_us: int
+    readdress_us: int
+
+    @property
+    def downtime_us(self) -> int:
+        return self.shutdown_us + self.last_changes_us + self.reversal_us + self.boot_us + self.readdress_us
+
+
+def planned_failovers(clusters: Clusters) -> dict[str, PlannedFailover]:
+    """Return the stages by replicated VM; none if the link never catches up. The last log covers one interval."""
+    design, settings, load = clusters.design, clusters.settings, replica_load(clusters.design)
+    if not load.keeps_up:
+        return {}
+    disks = disks_gib(design)
+    return {
+        vm.id: PlannedFailover(
+            stop_us(design, vm),
+            microseconds(load.catch_up_s(settings.interval_s) * disks[vm.id] * GB_PER_GIB / (load.data_gb or 1)),
+            settings.failover_ms * US_PER_MS,
+            start_ms(design, vm) * US_PER_MS,
+            _readdress_us(settings),
+        )
+        for vm in clusters.replicated
+    }
+
+
+def _readdress_us(settings: ReplicaSettings) -> int:
+    return settings.readdress_ms * US_PER_MS if settings.changes_addresses else 0
+
+
+def in_cluster(cluster: Design, instant: Instant) -> Instant:
+    """Return the faults that concern the elements of one of the two clusters."""
+
+    def concerns(loss: Loss) -> bool:
+        return cluster.witness is not None if loss.kind is LossKind.WITNESS else loss.element in cluster.by_id
+
+    return tuple(filter(concerns, instant))
+
+
+def replica_hosts(clusters: Clusters, standby: Condition, quorum: Quorum) -> dict[str, tuple[str, ...]]:
+    """Return, by replicated VM, the standby's nodes that could start it, its own first. Memory is not considered.
+
+    Without quorum they are those of the partition on which an administrator would force it.
+    """
+    design, strongest = clusters.failed_over, quorum.strongest
+    if strongest is None:
+        return {}
+    case, connected = standby.as_case(clusters.standby), reach_in(clusters.standby, standby.down).connected
+    nodes = [node_id for node_id in strongest.nodes if connected[node_id]]
+    by_disks: dict[tuple[tuple[str, ...], str], tuple[str, ...]] = {}
+    hosts = {}
+    for vm in design.vms_by_id(vm.id for vm in clusters.replicated):
+        if (vm.luns, vm.node) not in by_disks:
+            luns = tuple(map(design.lun, vm.luns))
+            able = [
+                node_id
+                for node_id in (nodes if luns else {vm.node}.intersection(nodes))
+                if all(case.reaches_volume(lun, node_id) for lun in luns) or case.carrier_of_volumes(luns, node_id)
+            ]
+            by_disks[vm.luns, vm.node] = tuple(sorted(able, key=vm.node.__ne__))
+        hosts[vm.id] = by_disks[vm.luns, vm.node]
+    return hosts
+
+
+def failover_starts(
+    clusters: Clusters, vm_ids: Iterable[str], hosts: Mapping[str, tuple[str, ...]], standby: Condition
+) -> tuple[ReplicaStart, ...]:
+    """Fail over the VMs that have ``hosts`` one after another, in start order; each boots while the next follows."""
+    design, settings = clusters.failed_over, clusters.settings
+    loads = Loads(design, ((node_id, (vm_id,)) for vm_id, node_id in standby.vms if node_id is not None))
+    starts, now_us = [], 0
+    for vm in in_start_order(design, design.vms_by_id(vm_id for vm_id in vm_ids if hosts.get(vm_id))):
+        node_id = next((host for host in hosts[vm.id] if loads.has_room(host, needed_mib(vm))), None)
+        if node_id is None:
+            starts.append(ReplicaStart(vm.id, None))
+            continue
+        loads.add(vm, node_id)
+        now_us += settings.failover_ms * US_PER_MS
+        booted_us = now_us + start_ms(design, vm) * US_PER_MS
+        starts.append(ReplicaStart(vm.id, node_id, now_us, booted_us, booted_us + _readdress_us(settings)))
+    return tuple(starts)
+
+
+def protected_vms(clusters: Clusters, condition: Condition) -> frozenset[str]:
+    """Return the VMs that run at the primary and reach a node of the standby that can write their replica."""
+    primary, standby = condition.clusters
+    quorum = count_votes(clusters.standby, standby.votes, standby.down)
+    hosts = replica_hosts(clusters, standby, quorum) if quorum.living else {}
+    partition = {node: at for at, nodes in enumerate(partitions(clusters.design, condition.down)) for node in nodes}
+    return frozenset(
+        vm_id
+        for vm_id, receivers in hosts.items()
+        if (sender := primary.node_of(vm_id)) in partition
+        and any(partition.get(node_id) == partition[sender] for node_id in receivers)
+    )
