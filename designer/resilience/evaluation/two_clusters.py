@@ -43,7 +43,7 @@ def join_verdicts(
     )
     down = before.down.plus(newly_down(design, before.down, instant))
     local = {vm.vm: vm for vm in (*primary.vms, *standby.vms)}
-    moved = _failed_over(clusters, before, local, primary, standby)
+    moved = _failed_over(clusters, before, primary, standby)
     vms = tuple(local[vm.id] for vm in design.vms)
     vms = tuple(moved.get(vm.vm, vm) for vm in (map(worst_of, earlier, vms) if earlier else vms))
 
@@ -83,10 +83,9 @@ def join_verdicts(
     )
 
 
-def _failed_over(
-    clusters: Clusters, before: Condition, local: Mapping[str, VmVerdict], primary: "Verdict", standby: "Verdict"
-) -> dict[str, VmVerdict]:
+def _failed_over(clusters: Clusters, before: Condition, primary: "Verdict", standby: "Verdict") -> dict[str, VmVerdict]:
     """Return the verdicts of the replicated VMs that cannot start at the primary, if the standby can be used."""
+    local = {vm.vm: vm for vm in primary.vms}
     connected = reach_in(clusters.primary, primary.after.down).connected
     lost = [vm.id for vm in clusters.replicated if _stays_down(local[vm.id], connected)]
     hosts = replica_hosts(clusters, standby.after, standby.quorum) if lost else {}
