@@ -36,6 +36,7 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.site import Site, SiteRole
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import share_out
 from designer.resilience.cluster.votes import (
     initial_votes,
@@ -261,7 +262,13 @@ class _SceneBuilder:
     @cached_property
     def _witness_vote(self) -> int:
         """The vote that the witness has or holds in reserve; none if no node reaches it."""
-        return 0 if is_witness_unreachable(self.design) else witness_vote_configured(self.design)
+        return 0 if is_witness_unreachable(self._witnessed) else witness_vote_configured(self._witnessed)
+
+    @cached_property
+    def _witnessed(self) -> Design:
+        """The cluster whose witness the card shows: of two, the first that has one."""
+        clusters = each_cluster(self.design)
+        return next((cluster for cluster in clusters if cluster.witness), clusters[0])
 
     @cached_property
     def _boxed(self) -> tuple[str, ...]:
@@ -308,15 +315,17 @@ class _SceneBuilder:
         """The current votes of every voter: from the condition, else those of the healthy cluster."""
         if self.condition.votes:
             return self.configured
-        votes, witness = initial_votes(self.design), self.design.witness
-        return dict(votes.nodes) | ({} if witness is None else {witness.id: reachable_witness_vote(self.design)})
+        votes, witness = dict(self.configured), self.design.witness
+        for cluster in each_cluster(self.design):
+            votes.update(initial_votes(cluster).nodes)
+        return votes | ({} if witness is None else {witness.id: reachable_witness_vote(self._witnessed)})
 
     @cached_property
     def configured(self) -> Mapping[str, int]:
         """The configured votes of every voter; in a simulation, the current votes."""
         given, witness = {node.id: node.votes for node in self.design.nodes}, self.design.witness
         if witness is not None:
-            given[witness.id] = witness_vote_configured(self.design)
+            given[witness.id] = witness_vote_configured(self._witnessed)
         return {**given, **self.condition.votes}
 
     def _votes_at(self, site: Site, votes: Mapping[str, int]) -> int:

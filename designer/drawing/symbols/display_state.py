@@ -104,6 +104,18 @@ class PairLook:
         return self.state in _REPLICATING
 
 
+@record
+class ReplicaArrow:
+    """The arrow of Hyper-V Replica. It is cut while its link is DOWN, and dashed while it or a site sends nothing.
+
+    ``note`` replaces the interval on the arrow: a backlog, say, or the data lost.
+    """
+
+    is_flowing: bool = True
+    is_reversed: bool = False
+    note: Message | None = None
+
+
 _look = lru_cache(maxsize=256)(PairLook)
 """Interned, since hundreds of pairs share a state."""
 
@@ -117,6 +129,11 @@ class Condition:
     and ``votes`` the current votes. ``targets`` gives each migrating VM's target node, ``flows`` the transfers in
     progress. ``failed_drives`` counts each node's failed pool drives; a pool's ``progress`` is that of its repair.
     ``paused`` are the LUNs whose I/O stands.
+
+    With Hyper-V Replica, a VM has one entry in ``vms``. While that is at a primary node, its replica is drawn as off at
+    its home in ``clusters_of(design).failed_over``. To start the replica, put the VM on a standby node, PENDING and
+    then RUNNING; its copy at the primary is then drawn as off. ``replica`` is the arrow. The witness's id stands for
+    the primary's witness, and ``standby_key(witness.id)`` for the standby's, in ``health`` and in ``votes``.
     """
 
     vms: Mapping[str, VmCondition] = field(default_factory=dict)
@@ -129,6 +146,7 @@ class Condition:
     flows: tuple[Flow, ...] = ()
     failed_drives: Mapping[str, int] = field(default_factory=dict)
     paused: frozenset[str] = frozenset()
+    replica: ReplicaArrow = field(default_factory=ReplicaArrow)
 
     def health_of(self, element_id: str) -> Health:
         """Return the element's health; UP by default."""
@@ -140,3 +158,8 @@ class Condition:
 
 
 AS_DESIGNED = Condition()
+
+
+def standby_key(witness_id: str) -> str:
+    """Return the key of the standby cluster's witness, which is no element of the design."""
+    return f"{witness_id}@standby"
