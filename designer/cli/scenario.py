@@ -34,6 +34,8 @@ def add_scenario_options(options: Options) -> None:
     options.once("--to", metavar="NODE", about=msg("destination node"))
     options.once("--drain", metavar="NODE", about=msg("drain all VMs from a node"))
     options.option("--failback", action="store_true", about=msg("fail VMs back to their preferred nodes"))
+    about_planned = msg("Hyper-V Replica: shut the VMs down, send the last changes, reverse replication and boot")
+    options.option("--planned-failover", action="store_true", about=about_planned)
     about_fail = msg(
         "what fails or degrades (link:ID~loss=2,latency=50), and after how many seconds; repeatable; “then” separates "
         "consecutive events; pair:LUN suspends a pair manually, split:LUN splits it, swap:LUN makes its R1/R2 swap "
@@ -42,7 +44,7 @@ def add_scenario_options(options: Options) -> None:
     options.option("--fail", metavar="TARGET[@SECONDS]", action="append", default=[], about=about_fail)
     about_repair = msg(
         "what is repaired; repeatable; pair:LUN resumes replication, promote:LUN/ARRAY promotes the copy on that "
-        "array, update:LUN updates R1, quorum:NODE forces quorum"
+        "array, update:LUN updates R1, quorum:NODE forces quorum, failover starts the Hyper-V replicas"
     )
     options.option("--repair", metavar="TARGET[@SECONDS]", action="append", default=[], about=about_repair)
     about_cancel = msg("cancel the migration of a VM, or all migrations; repeatable")
@@ -70,7 +72,7 @@ def _has_events(arguments: Namespace) -> bool:
 def _chosen_movements(arguments: Namespace) -> list[str]:
     values = vars(arguments)
     chosen = [name for name in (*_MOVEMENTS, "drain") if values.get(name.replace("-", "_")) is not None]
-    return [*chosen, "failback"] if arguments.failback else chosen
+    return chosen + [name for name in ("failback", "planned-failover") if values.get(name.replace("-", "_"))]
 
 
 def scenario_from(arguments: Namespace, project: Project, design: Design) -> Scenario:
@@ -141,8 +143,8 @@ def _movement(arguments: Namespace, design: Design) -> Movement | None:
         raise UsageError("to-alone", msg("--to requires --migrate, --quick, --move or --move-volume."))
     if name is None:
         return None
-    if name == "failback":
-        return Movement(kind=MovementKind.FAILBACK)
+    if name in {MovementKind.FAILBACK, MovementKind.PLANNED_FAILOVER}:
+        return Movement(kind=MovementKind(name))
     if name == "drain":
         return Movement(kind=MovementKind.DRAIN, node=find_node(design, arguments.drain).id)
     if arguments.to is None:

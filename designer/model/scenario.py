@@ -17,12 +17,14 @@ class MovementKind(StrEnum):
     DRAIN = "drain"
     FAILBACK = "failback"
     MOVE_VOLUME = "move-volume"
+    PLANNED_FAILOVER = "planned-failover"
 
 
 class Movement(Frozen):
     """A migration or move of ``vm`` to the node ``to``. A drain uses ``node``; a failback needs no argument.
 
-    A volume move makes ``to`` the owner of the Cluster Shared Volume ``lun``.
+    A volume move makes ``to`` the owner of the Cluster Shared Volume ``lun``. A planned failover needs no argument: it
+    takes every VM with a Hyper-V replica to the standby site.
     """
 
     kind: MovementKind

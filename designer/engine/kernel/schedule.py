@@ -18,7 +18,14 @@ from designer.engine.kernel.events import Advance, CancelMovement, Event, Fail, 
 from designer.engine.kernel.state import ClusterState, Procedure, ProcedureKind
 from designer.engine.kernel.state_key import pending_events
 from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind, MovementKind, Scenario
-from designer.resilience.cluster.fault_syntax import ONLY_FAULTS, ONLY_REPAIRS, Instant, LossKind, parse_target
+from designer.resilience.cluster.fault_syntax import (
+    ONLY_FAULTS,
+    ONLY_REPAIRS,
+    Instant,
+    LossKind,
+    parse_target,
+    replica_needed,
+)
 
 _MANUAL_REPAIRS = ONLY_REPAIRS | {LossKind.PAIR}
 
@@ -57,6 +64,8 @@ class Schedule:
         if movement.kind is MovementKind.FAILBACK:
             self._failback = RequestMovement(movement)
             return
+        if movement.kind is MovementKind.PLANNED_FAILOVER:
+            raise replica_needed(plan.design)
         if movement.kind is MovementKind.DRAIN:
             plan.design.node(movement.node or "")
         elif movement.kind is MovementKind.MOVE_VOLUME:

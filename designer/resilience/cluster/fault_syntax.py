@@ -44,6 +44,7 @@ class LossKind(StrEnum):
     nothing: if two sides can win the witness, that site locks it first.
 
     ``drive`` fails one pool drive of a node, or replaces it as a repair. ``route`` cuts every link in a cable route.
+    ``failover``, an administrator's action, starts the Hyper-V replicas of the VMs that are down.
     """
 
     NODE = "node"
@@ -71,14 +72,17 @@ class LossKind(StrEnum):
     DRIVE = "drive"
     SWITCH = "switch"
     ROUTE = "route"
+    FAILOVER = "failover"
 
 
 _RESERVED = re.compile(r"[+>~@%]|\s(?=then\b)|^\s|\s$")
 """What has a meaning in an expression, and is percent-encoded in the name of a route."""
 
-_WITHOUT_ID = frozenset({LossKind.WITNESS, LossKind.MEDIATOR})
+_WITHOUT_ID = frozenset({LossKind.WITNESS, LossKind.MEDIATOR, LossKind.FAILOVER})
 
-ONLY_REPAIRS = frozenset({LossKind.QUORUM, LossKind.PREVENT_QUORUM, LossKind.PROMOTE, LossKind.UPDATE})
+ONLY_REPAIRS = frozenset(
+    {LossKind.QUORUM, LossKind.PREVENT_QUORUM, LossKind.PROMOTE, LossKind.UPDATE, LossKind.FAILOVER}
+)
 """Administrator actions, which are valid only as repairs."""
 
 ONLY_FAULTS = frozenset({LossKind.SPLIT})
@@ -188,7 +192,7 @@ def _parse_fault(part: str, design: Design) -> Loss:
         return _parse_degraded_link(part, degraded, design)
     word, _, element_id = part.partition(":")
     if part in _WITHOUT_ID:
-        return _parse_arbiter(LossKind(part), design)
+        return _parse_without_id(LossKind(part), design)
     if word not in set(LossKind) - _WITHOUT_ID or not element_id:
         raise UnknownElement(
             "target-unreadable",
@@ -230,12 +234,18 @@ def _known_ids(design: Design, kind: LossKind) -> tuple[tuple[str, ...], Message
     return tuple(ids), msg("“{target}”: the design {design} has no such element; it has {known}.")
 
 
-def _parse_arbiter(kind: LossKind, design: Design) -> Loss:
+def _parse_without_id(kind: LossKind, design: Design) -> Loss:
     if kind is LossKind.WITNESS and design.witness is None:
         raise UnknownElement("witness-none", msg("The design {design} has no witness.", design=design.label))
     if kind is LossKind.MEDIATOR and mediator_of(design) is None:
         raise UnknownElement("mediator-none", msg("The design {design} has no mediator.", design=design.label))
+    if kind is LossKind.FAILOVER and design.replica is None:
+        raise replica_needed(design)
     return Loss(kind)
+
+
+def replica_needed(design: Design) -> UnknownElement:
+    return UnknownElement("replica-none", msg("The design {design} does not use Hyper-V Replica.", design=design.label))
 
 
 def _parse_degraded_link(part: str, text: str, design: Design) -> Loss:
@@ -493,6 +503,8 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
             return msg("witness")
         case LossKind.MEDIATOR:
             return msg("mediator")
+        case LossKind.FAILOVER:
+            return msg("failover to the replicas")
         case LossKind.LINK:
             is_path = any(path.id == loss.id for path in design.witness_paths)
             line = msg("witness link “{name}”", name=name) if is_path else link_text(name)

@@ -277,4 +277,5 @@ _ICONS = {
     LossKind.UPDATE: "refresh",
     LossKind.SWAP: "arrows-right-left",
     LossKind.RACE: "scale",
+    LossKind.FAILOVER: "switch-horizontal",
 }

@@ -112,6 +112,7 @@ def movement_kind_name(kind: MovementKind) -> Message:
         MovementKind.DRAIN: msg("Drain roles"),
         MovementKind.FAILBACK: msg("Failback"),
         MovementKind.MOVE_VOLUME: msg("Move volume"),
+        MovementKind.PLANNED_FAILOVER: msg("Planned failover"),
     }[kind]
 
 
