@@ -12,10 +12,11 @@ from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.array_ports import array_ports
 from designer.planning.network.routing import TRANSITS, Router, management_network, planned_networks, router_of
+from designer.replica.clusters import broker_name, each_cluster, is_single_host
 from designer.topology.address_plan import claims_of
 
-_CLUSTER, _FIRST_HOST, _FIRST_DEVICE = 10, 11, 201
-"""Where the addresses of the cluster name, of nodes, and of other devices begin. Lower ones are left to routers."""
+_CLUSTER, _FIRST_HOST, _BROKER, _FIRST_DEVICE = 10, 11, 200, 201
+"""Where the addresses of the cluster name, nodes, the broker and other devices begin. Routers have the lower ones."""
 
 
 @record
@@ -42,7 +43,8 @@ class DeviceAddress:
     """An address of something that is no node's adapter. ``owner`` is an element's id, or None for the cluster name.
 
     ``port`` names a port of an array; it is empty for the address by which the owner is managed or reached.
-    ``network`` is None at a third site, which has no network of the design.
+    ``network`` is None at a third site, which has no network of the design. With Hyper-V Replica, the cluster at
+    ``site`` also has the address of its broker.
     """
 
     owner: str | None
@@ -51,6 +53,7 @@ class DeviceAddress:
     site: str
     subnet: Subnet
     planned: PlannedAddress
+    is_broker: bool = False
 
 
 @record
@@ -58,7 +61,7 @@ class AddressPlan:
     """``subnets`` and ``routers`` by (network, site), ``addresses`` by (network, node); see ``planned_networks``.
 
     A router's address is the subnet's first free one. ``next_hops`` are, by (transit network, site), the addresses
-    that the site's switches share. Only a design with switches has ``devices``.
+    that the site's switches share. Only a design with switches or with Hyper-V Replica has ``devices``.
     """
 
     subnets: dict[tuple[str, str], PlannedSubnet]
@@ -81,8 +84,32 @@ def address_plan(design: Design) -> AddressPlan:
         for nic in node.nics
     }
     next_hops = {key: _take_address(subnets[key].subnet, taken, _FIRST_HOST) for key in subnets if key[0] in TRANSITS}
-    devices = tuple(_devices(design, subnets, taken)) if design.switches else ()
+    devices = tuple(_devices(design, subnets, taken)) if design.switches or design.replica else ()
     return AddressPlan(subnets, addresses, routers, next_hops, devices)
+
+
+def addressed_clusters(design: Design) -> tuple[Design, ...]:
+    """Return ``each_cluster`` with the whole design's subnets entered, so that both plans propose the same."""
+    if design.replica is None:
+        return (design,)
+    subnets = address_plan(design).subnets
+
+    def addressed(cluster: Design, network: Network) -> Network:
+        planned = subnets.get((network.id, cluster.nodes[0].site)) if cluster.nodes else None
+        return network if planned is None else network.evolve(subnet=str(planned.subnet))
+
+    return tuple(
+        cluster.evolve(networks=tuple(addressed(cluster, network) for network in cluster.networks))
+        for cluster in each_cluster(design)
+    )
+
+
+def device_name(design: Design, device: DeviceAddress) -> str:
+    """Return the name of the element, the cluster or the broker that has the address."""
+    if device.owner is not None:
+        return design.name_of(device.owner)
+    cluster = next(cluster for cluster in each_cluster(design) if cluster.nodes_in(device.site))
+    return broker_name(cluster) if device.is_broker else cluster.cluster.name
 
 
 def _devices(design: Design, subnets: _Subnets, taken: set[Address]) -> Iterator[DeviceAddress]:
@@ -106,10 +133,19 @@ def _devices(design: Design, subnets: _Subnets, taken: set[Address]) -> Iterator
             subnet = _subnet_of(arbiter.address) or _free_subnet(management, [own.subnet for own in subnets.values()])
             planned = _planned(arbiter.address, subnet, taken, _FIRST_HOST)
             yield DeviceAddress(arbiter.id, "", None, site, subnet, planned)
+    if management is not None and design.replica is not None:
+        for site in _cluster_addresses(design, management, subnets):
+            subnet = subnets[management.id, site].subnet
+            yield DeviceAddress(
+                None, "", management, site, subnet, _planned("", subnet, taken, _BROKER), is_broker=True
+            )
 
 
 def _cluster_addresses(design: Design, management: Network, subnets: _Subnets) -> dict[str, str]:
     """Return what was entered for the cluster name in each subnet that has nodes, by the subnet's first site."""
+    if design.replica is not None:
+        clusters = (cluster for cluster in each_cluster(design) if cluster.nodes and not is_single_host(cluster))
+        return {cluster.nodes[0].site: cluster.cluster.access_point.address for cluster in clusters}
     entered, sites = design.cluster.access_point.address, dict[Subnet, str]()
     for node in design.nodes:
         sites.setdefault(subnets[management.id, node.site].subnet, node.site)
@@ -123,8 +159,12 @@ def _cluster_addresses(design: Design, management: Network, subnets: _Subnets) -
 
 def _arbiters(design: Design) -> Iterator[tuple[Witness | Mediator, str]]:
     """Yield the file share and the mediator with their sites, unless they run in the cloud or in this cluster."""
-    share = design.witness if design.witness and design.witness.kind is WitnessKind.FILE_SHARE else None
-    for arbiter in (share, design.mediator):
+    witnesses = (cluster.witness for cluster in each_cluster(design))
+    shares: dict[str | None, Witness] = {}
+    for witness in witnesses:
+        if witness is not None and witness.kind is WitnessKind.FILE_SHARE:
+            shares.setdefault(witness.site, witness)
+    for arbiter in (*shares.values(), design.mediator):
         if arbiter is not None and arbiter.site is not None and arbiter.hosted_by is None:
             yield arbiter, arbiter.site
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.link import Network
-from designer.planning.network.addresses import AddressPlan, address_plan
+from designer.planning.network.addresses import AddressPlan, address_plan, device_name
 from designer.planning.network.routing import TRANSITS, planned_networks
 from designer.report.content import Align, Column, Row, Table, Text
 
@@ -50,7 +50,7 @@ def _devices(design: Design, plan: AddressPlan) -> Iterator[Row]:
         planned, network = device.planned, device.network
         entered = design.cluster.access_point.address if device.owner is None else ""
         yield (
-            design.cluster.name if device.owner is None else design.name_of(device.owner),
+            device_name(design, device),
             device.port,
             str(planned.address or "") or (msg("subnet is full") if planned.is_proposed else entered),
             _PROPOSED if planned.is_proposed else "",
@@ -76,7 +76,7 @@ def _routers(design: Design, plan: AddressPlan) -> Iterator[Row]:
 def _access_points(design: Design, plan: AddressPlan) -> Iterator[Row]:
     """The cluster and the other roles need an address to be built; a VM is listed only if it has one."""
     points = [(vm.network_name or vm.name, vm.address) for vm in design.vms if vm.address or not vm.is_vm]
-    if all(device.owner is not None for device in plan.devices):
+    if design.replica is None and all(device.owner is not None for device in plan.devices):
         points.insert(0, (design.cluster.name, design.cluster.access_point.address))
     for name, addresses in points:
         for address in addresses.split(", "):

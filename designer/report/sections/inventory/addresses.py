@@ -9,7 +9,7 @@ from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.node import Node
-from designer.planning.network.addresses import AddressPlan, DeviceAddress, address_plan
+from designer.planning.network.addresses import AddressPlan, DeviceAddress, address_plan, device_name
 from designer.planning.network.routing import TRANSIT, TRANSITS, Router, planned_networks, router_of
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
@@ -70,7 +70,9 @@ def _subnets(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table:
     networks = planned_networks(design)
     rows = tuple(row for network in networks for row in _subnet_rows(design, plan, network, by_hand=by_hand))
     note: Text = ""
-    if len(rows) > len(networks) and any(network.is_routed for network in networks):
+    if design.replica is not None:
+        note = msg("Each site has its own subnets. Only those with a gateway are routed between the sites.")
+    elif len(rows) > len(networks) and any(network.is_routed for network in networks):
         note = msg("A subnet for one site needs a route to its counterpart at the other.")
     return Table(msg("VLANs and subnets") if has_vlans(design) else msg("Subnets"), columns, rows, note)
 
@@ -151,17 +153,18 @@ def _range(plan: AddressPlan, network: str, nodes: Sequence[Node]) -> Text:
 
 def _devices(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table:
     """One row for each device and network. An array's ports on a network take its addresses in order."""
-    alike: defaultdict[tuple[str | None, str, str], list[DeviceAddress]] = defaultdict(list)
+    alike: defaultdict[tuple[str, str, str], list[DeviceAddress]] = defaultdict(list)
     for device in plan.devices:
-        alike[device.owner, device.site, device.network.name if device.network else str(device.subnet)].append(device)
+        network = device.network.name if device.network else str(device.subnet)
+        alike[device_name(design, device), device.site, network].append(device)
     rows: list[Row] = [
         (
-            Cell(design.cluster.name if owner is None else design.name_of(owner), strong=True),
+            Cell(name, strong=True),
             ", ".join(device.port or "VIP" for device in devices) if any(device.port for device in devices) else "–",
             network,
             _device_addresses(design, devices, by_hand=by_hand),
         )
-        for (owner, _, network), devices in alike.items()
+        for (name, _, network), devices in alike.items()
     ]
     for (transit, site), address in plan.next_hops.items():
         switches = Cell(", ".join(switch.name for switch in design.switches_in(site)), strong=True)
@@ -190,7 +193,7 @@ def _access_points(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table
     """The cluster and the other roles need an address to be built; a VM is listed only if it has one."""
     gap = "" if by_hand else msg("to be assigned")
     named = [(design.cluster.name, msg("Cluster"), design.cluster.access_point.address or gap)]
-    if any(device.owner is None for device in plan.devices):
+    if design.replica or any(device.owner is None for device in plan.devices):
         named.clear()
     named += [(vm.name, msg("VM"), vm.address) for vm in design.vms if vm.is_vm and (vm.address or by_hand)]
     named += [
