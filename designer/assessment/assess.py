@@ -25,6 +25,7 @@ from designer.assessment.purchase import Purchase, purchase_of
 from designer.assessment.risks import Risk, remaining_risks
 from designer.assessment.sequences import site_then_node
 from designer.assessment.settings import ChangedSetting, changed_settings
+from designer.assessment.site_link import LinkNeed, SiteSwitch, link_need, site_switch
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.texts import Message
@@ -159,6 +160,14 @@ class Assessment:
     @cached_property
     def demand(self) -> Demand:
         return demand_of(self.design)
+
+    @cached_property
+    def site_switch(self) -> SiteSwitch | None:
+        return site_switch(self.design)
+
+    @cached_property
+    def link_need(self) -> LinkNeed | None:
+        return link_need(self.design, self.demand)
 
     @cached_property
     def settings(self) -> tuple[ChangedSetting, ...]:

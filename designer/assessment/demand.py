@@ -6,6 +6,7 @@ from designer.analysis.bom.materials import needed_gib
 from designer.analysis.figures.replication_link import LinkLoad, link_loads, rack_loads
 from designer.base.record import record
 from designer.model.design import Design
+from designer.replica.clusters import each_cluster
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.writes import WriteRate, write_rates_by_lun
@@ -39,7 +40,8 @@ class Demand:
 
 
 def demand_of(design: Design) -> Demand:
-    return Demand(_mirrored_writes(design), (*link_loads(design), *rack_loads(design)), _storage(design))
+    storage = tuple(demand for cluster in each_cluster(design) for demand in _storage(cluster))
+    return Demand(_mirrored_writes(design), (*link_loads(design), *rack_loads(design)), storage)
 
 
 def _mirrored_writes(design: Design) -> WriteRate:

@@ -29,6 +29,7 @@ from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.replica.sizing import replica_load
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing, format_target, subjects
 from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, affected
@@ -139,7 +140,7 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         case=_case(design, instants),
         rto_s=inf if any(ending.not_started for ending in endings) else outage_s,
         outage_s=outage_s,
-        rpo_s=max(_recovery_point_s(design, instants, ending) for ending in endings),
+        rpo_s=recovery_point_s(design, instants, verdict),
         io_pause_s=seconds(worse.io_pause_us),
         data_loss=worse.data_loss,
         stopped_count=len(stopped),
@@ -157,6 +158,11 @@ def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -
         changes_site=moves,
         splits_brain=any(vm.outcome is Outcome.T_SPLIT for vm in stopped),
     )
+
+
+def recovery_point_s(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> float:
+    """Return the age of the newest write that is sure to survive, in any ending of a race."""
+    return max(_recovery_point_s(design, instants, ending) for ending in _endings(verdict))
 
 
 @cached_per_design
@@ -199,6 +205,8 @@ def _recovery_point_s(design: Design, instants: tuple[Instant, ...], ending: Ver
         loses_storage = any(loss.kind in {LossKind.SITE, LossKind.ARRAY} for instant in instants for loss in instant)
         stranded = (design.vm(vm.vm) for vm in left_down(ending) if vm.outcome is Outcome.O)
         return inf if loses_storage and any(_has_lost_disks(design, vm, ending.after) for vm in stranded) else 0.0
+    if ending.data_loss is DataLoss.INTERVAL:
+        return replica_load(design).rpo_s
     cycle_s = max((lun.cycle_s for lun in design.luns if lun.mode is ReplicationMode.ASYNC), default=0)
     return limits.ASYNC_CYCLES.value * cycle_s if ending.data_loss is DataLoss.SECONDS and cycle_s else inf
 

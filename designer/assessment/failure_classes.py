@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import groupby
+from math import inf
 
 from designer.analysis.outage_causes import Cause, cause_of
 from designer.assessment.effect import Effect, WorstCase
@@ -103,9 +104,14 @@ def _by_element(design: Design, instant: Instant) -> Iterator[Loss]:
         yield from failing(design.nodes_in(loss.id)) if loss.kind is LossKind.NODES else (loss,)
 
 
+def _loss_grade(design: Design, effect: Effect) -> int:
+    """Return 0 without loss of data. A replica that has fallen behind loses more than its interval."""
+    return effect.loses_data + (design.replica is not None and effect.rpo_s == inf and effect.loses_data)
+
+
 def _minimal(design: Design, effects: Mapping[Event, Effect]) -> Iterator[Event]:
     """Leave out an event if a part of it is a risk already, unless the whole adds data loss."""
-    smaller: list[tuple[frozenset[Loss], bool]] = []
+    smaller: list[tuple[frozenset[Loss], int]] = []
     routes = {
         Loss(LossKind.ROUTE, name): {Loss(LossKind.LINK, link) for link in links}
         for name, links in cable_routes(design).items()
@@ -115,7 +121,7 @@ def _minimal(design: Design, effects: Mapping[Event, Effect]) -> Iterator[Event]
         return losses.union(route for route, links in routes.items() if links <= losses)
 
     for _, of_one_size in groupby(sorted(effects, key=_size), key=_size):
-        found = {event: (with_routes(_losses(event)), effects[event].loses_data) for event in of_one_size}
+        found = {event: (with_routes(_losses(event)), _loss_grade(design, effects[event])) for event in of_one_size}
         kept = {
             event: (whole, whole_loses)
             for event, (whole, whole_loses) in found.items()

@@ -65,6 +65,10 @@ _NAMES: dict[Part, Message | SiteText] = {
     Part.FABRIC: msg_in("what fails", "a site's storage network"),
     Part.ARRAYS: msg_in("what fails", "both arrays"),
 }
+_UNSTRETCHED_NAMES = {
+    Part.ROUTE: msg_in("what fails", "a switch"),
+    Part.LAN: msg_in("what fails", "the link between the sites"),
+}
 _SITES = {
     SiteRole.PRIMARY: msg_in("what fails", "the primary site"),
     SiteRole.SECONDARY: msg_in("what fails", "the secondary site"),
@@ -129,10 +133,13 @@ def _names(design: Design, parts: Sequence[Part], instants: Sequence[Instant]) -
     if len(sites) == 1:
         lost = design.site(sites.pop())
         site = msg("{name}", name=lost.name) if spans_racks(design) else _SITES[lost.role]
+        site = msg_in("what fails", "the site") if design.is_single_site else site
     return tuple(site if part is Part.SITE else _name(design, part) for part in parts)
 
 
 def _name(design: Design, part: Part) -> Message:
+    if part in _UNSTRETCHED_NAMES and not design.is_stretched and len(design.network_links) < 2:
+        return _UNSTRETCHED_NAMES[part]
     if part is not Part.ARBITER:
         return worded_for(_NAMES[part], design)
     if design.site_with_role(SiteRole.THIRD) is not None:

@@ -2,14 +2,16 @@
 
 from collections.abc import Mapping
 from enum import StrEnum
+from math import inf
 
 from designer.analysis.caveats import has_synchronous_replica
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
-from designer.base.units import duration_text
+from designer.base.units import duration_text, microseconds
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
+from designer.replica.sizing import replica_load
 from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.verdict import Verdict
 from designer.storage.failover_table import DataLoss
@@ -115,10 +117,17 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
         label = msg_in("outcome", "Unreachable until migrated")
     elif verdict.outcome is Outcome.L:
         label = _AUTOMATIC_FAILOVER if changes_site(design, verdict) else worded_for(_RESTARTS_ON_SITE, design)
-    elif verdict.outcome is Outcome.Q and changes_site(design, verdict):
+    elif (verdict.outcome is Outcome.Q and changes_site(design, verdict)) or (
+        verdict.outcome is Outcome.O and fails_over_in_part(design, verdict)
+    ):
         label = _MANUAL_FAILOVER
-    notes = () if verdict.outcome is Outcome.O else _notes(design, verdict)
+    notes = () if verdict.outcome is Outcome.O and label is words.label else _notes(design, verdict)
     return Impact(label, Judgement.BAD if verdict.not_started else words.tone, notes)
+
+
+def fails_over_in_part(design: Design, verdict: Verdict) -> bool:
+    """Whether replicas start, although VMs without one stay off."""
+    return design.replica is not None and verdict.outcome is Outcome.O and changes_site(design, verdict)
 
 
 def changes_site(design: Design, verdict: Verdict) -> bool:
@@ -152,7 +161,18 @@ def protection_note(design: Design, verdict: Verdict) -> Message | None:
     """Say that the data has fewer copies after the failure; None if it has as many."""
     if not verdict.unprotected:
         return None
+    if design.replica is not None:
+        if verdict.resync_due:
+            return msg("unprotected until resynchronized")
+        return None if changes_site(design, verdict) else msg("replicas fall behind")
     return msg("replication stops") if any(kind.has_replica for kind in kinds_of(design)) else msg("redundancy reduced")
+
+
+def lost_data_note(rpo_s: float) -> Message:
+    """Say how much Hyper-V Replica has not sent when the primary fails."""
+    if rpo_s == inf:
+        return _DATA_LOSS_NOTES[DataLoss.SINCE_SUSPEND]
+    return msg("{time} of data lost", time=duration_text(microseconds(rpo_s)))
 
 
 def joined(*parts: Message | None) -> Message | None:
@@ -186,7 +206,12 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
             if has_only_vms(design)
             else msg_n("{n} role stays off", "{n} roles stay off", off)
         )
-    if verdict.data_loss is not DataLoss.NONE:
+    if fails_over_in_part(design, verdict):
+        off = sum(vm.outcome is Outcome.O and not vm.never_ran for vm in verdict.vms)
+        found.append(msg_n("{n} VM without a replica stays off", "{n} VMs without a replica stay off", off))
+    if verdict.data_loss is DataLoss.INTERVAL:
+        found.append(lost_data_note(replica_load(design).rpo_s))
+    elif verdict.data_loss is not DataLoss.NONE:
         found.append(ASSUMED_LOSS if is_loss_assumed(design, verdict) else _DATA_LOSS_NOTES[verdict.data_loss])
     if verdict.outcome in {Outcome.Q, Outcome.QX, Outcome.QT}:
         found.append(msg_in("outcome note", "quorum lost"))

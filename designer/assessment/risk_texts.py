@@ -20,6 +20,7 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import witness_place
 from designer.planning.storage_choice import MediatorPlace, mediator_place
 from designer.resilience.cluster.fault_syntax import LossKind
+from designer.resilience.cluster.outcome import Outcome
 from designer.storage.failover_table import DataLoss
 
 _MECHANISMS = {
@@ -73,7 +74,9 @@ def what_happens(design: Design, failure: FailureClass) -> Message:
         )
         return paused if effect.is_only_pause else moved
     if count:
-        return worded_for(_restart(count, is_on_site=effect.recovery is Recovery.ON_SITE), design)
+        restart = worded_for(_restart(count, is_on_site=effect.recovery is Recovery.ON_SITE), design)
+        is_exposed = design.replica is not None and effect.protection_note is not None
+        return sentences(restart, msg("They are unprotected until resynchronized.") if is_exposed else None)
     pause = duration_text(microseconds(worst.io_pause_s))
     notes = dict.fromkeys(effect.protection_note for effect in worst.effects if effect.protection_note)
     return sentences(
@@ -111,11 +114,29 @@ def remedy(design: Design, failure: FailureClass) -> Message:
     if failure.worst.gravest.event.startswith(f"{LossKind.ROUTE}:"):
         return msg("Run the links between the sites over separate routes.")
     cause = failure.cause or Cause.NO_STORAGE
+    if not design.is_stretched:
+        return _unstretched_remedy(design, failure, cause)
     addition = _addition(design, cause, is_single=failure.is_single)
     if addition is not None:
         return worded_for(addition, design)
     has_redundancy = not failure.is_single or cause in {Cause.QUORUM, Cause.SUSPENDED}
     return _REMEDIES[cause] if has_redundancy and cause in _REMEDIES else remedy_for(cause)
+
+
+def _unstretched_remedy(design: Design, failure: FailureClass, cause: Cause) -> Message:
+    """Votes and routes between sites are no remedy for one site or for two clusters."""
+    effect = failure.worst.gravest
+    if effect.outcome is Outcome.O and failure.worst.rpo_s:
+        return msg("Keep backups at another location, and test the restore.")
+    if effect.not_started:
+        return msg("Add memory or a server.")
+    if cause is Cause.QUORUM and design.witness is None:
+        return msg("Add a witness.")
+    if effect.data_loss is DataLoss.SINCE_SUSPEND:
+        return msg("Raise an alarm on the replication health, and resynchronize at once.")
+    if effect.data_loss is DataLoss.INTERVAL:
+        return _REMEDIES[Cause.MANUAL_FAILOVER]
+    return _REMEDIES.get(cause) or remedy_for(cause)
 
 
 def _addition(design: Design, cause: Cause, *, is_single: bool) -> Message | SiteText | None:

@@ -10,6 +10,7 @@ from designer.help.choice_labels import name_of_choice
 from designer.model.defaults.heartbeat import default_heartbeat, delay_ms, is_published_default, tolerance_ms
 from designer.model.design import Design
 from designer.model.policy import HeartbeatSettings, Isolation, MigrationSettings, ResiliencySettings
+from designer.replica.clusters import each_cluster, is_single_host
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.network.migration_options import cluster_facts, parallel_migrations, transport_of
@@ -27,15 +28,16 @@ class ChangedSetting:
 
 
 def changed_settings(design: Design) -> tuple[ChangedSetting, ...]:
-    """Return the changed settings that the cluster's Windows version has; none without nodes."""
-    if not design.nodes:
-        return ()
-    return (*_resiliency(design), *_heartbeats(design), *_quorum(design), *_migration(design))
+    """Return the changed settings that the cluster's Windows version has; none without nodes or for single hosts."""
+    clusters = (one for one in each_cluster(design) if one.nodes and not (design.replica and is_single_host(one)))
+    readers = _resiliency, _heartbeats, _quorum, _migration
+    return tuple(dict.fromkeys(setting for cluster in clusters for read in readers for setting in read(cluster)))
 
 
 def is_site_aware(design: Design) -> bool:
-    """Whether the preferred site and the cross-site heartbeat apply: from 2016 on, and not to racks."""
-    return bool(design.nodes) and not spans_racks(design) and cluster_facts(design).preferred_site
+    """Whether the preferred site and the cross-site heartbeat apply: from 2016 on, to a cluster over two sites."""
+    spans_sites = design.is_stretched and not spans_racks(design)
+    return bool(design.nodes) and spans_sites and cluster_facts(design).preferred_site
 
 
 def _resiliency(design: Design) -> Iterator[ChangedSetting]:

@@ -62,7 +62,7 @@ def check_targets(
     ``stated_only`` saves the migration run and the availability model where they have no target.
     """
     targets = design.cluster.targets
-    skips_blackout = stated_only and targets.blackout_ms is None
+    skips_blackout = (stated_only or not design.is_stretched) and targets.blackout_ms is None
     skips_downtime = stated_only and targets.availability_percent is None
     return (
         *recovery_checks(design, single_effects(design)),

@@ -67,7 +67,7 @@ class FailoverAdvice:
 def failover_advice(design: Design) -> FailoverAdvice | None:
     """Return the smallest change; None if failover is already automatic or no witness and votes would help."""
     sites = _main_sites(design)
-    if len(sites) < 2 or _without_failover(design, sites) is None:
+    if not design.is_stretched or len(sites) < 2 or _without_failover(design, sites) is None:
         return None
     try:
         present = shape_of(design)

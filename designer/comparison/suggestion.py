@@ -21,10 +21,12 @@ from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project import Project
+from designer.model.site import SiteRole
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import shape_of, with_quorum, witness_place
 from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
 from designer.planning.storage_choice import MediatorPlace, mediator_place
+from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.lookup import kinds_of
@@ -119,6 +121,8 @@ def _with_mediator(draft: _Draft) -> Iterator[_Draft]:
 def _with_quorum(draft: _Draft) -> Iterator[_Draft]:
     yield draft
     design = draft.design
+    if not design.is_stretched:
+        return
     try:
         present = shape_of(design)
     except DesignerError:
@@ -153,10 +157,12 @@ def _with_memory(draft: _Draft) -> Iterator[_Draft]:
     design, targets = draft.design, draft.design.cluster.targets
     grown: dict[str, int] = {}
     for nodes in filter(None, (design.nodes_in(site.id) for site in design.sites)):
-        needed = memory_for_vms_mib(list(map(memory_need_mib, design.vms)), len(nodes), targets.headroom_percent or 0)
+        vms = clusters_of(design).failed_over.vms if _is_standby(design, nodes[0].site) else design.vms
+        needed = memory_for_vms_mib(list(map(memory_need_mib, vms)), len(nodes), targets.headroom_percent or 0)
         if targets.restart_on_site and len(nodes) > 1:
             own = [memory_need_mib(vm) for node in nodes for vm in design.vms_on(node.id)]
-            needed = max(needed, memory_for_vms_mib(own, len(nodes) - 1, 0))
+            headroom = 0 if design.is_stretched else targets.headroom_percent or 0
+            needed = max(needed, memory_for_vms_mib(own, len(nodes) - 1, headroom))
         mib, short = memory_step_mib(needed), (node for node in nodes if node.available_mib < needed)
         grown |= {node.id: mib for node in short if node.memory_mib < mib <= facts(node.os).max_host_memory_mib}
     if grown:
@@ -171,3 +177,7 @@ def _with_memory(draft: _Draft) -> Iterator[_Draft]:
         )
         more = msg_in("variant with", "more memory")
         yield draft.then(design.evolve(nodes=nodes), *((more, change) for change in changes))
+
+
+def _is_standby(design: Design, site_id: str) -> bool:
+    return design.replica is not None and design.site(site_id).role is SiteRole.SECONDARY

@@ -75,6 +75,7 @@ def data_loss_text(loss: DataLoss) -> Message:
     return {
         DataLoss.NONE: msg("no data lost"),
         DataLoss.SECONDS: msg("the last few seconds of writes are lost"),
+        DataLoss.INTERVAL: msg("the changes of the last interval are lost"),
         DataLoss.SINCE_SUSPEND: msg("writes since the pair was suspended are lost"),
         DataLoss.POSSIBLE: msg("data may be lost"),
     }[loss]

@@ -1,16 +1,21 @@
 """``geocluster failures``: the failure-mode matrix of a design."""
 
 from argparse import Namespace
+from math import inf
 
 from designer.analysis.caveats import Result, caveats, caveats_note
 from designer.analysis.rules.products import figures_note
-from designer.assessment.outcome_words import impact_of
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.assessment.effects import recovery_point_s
+from designer.assessment.outcome_words import impact_of, lost_data_note
+from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import duration_text
 from designer.cli.console import Console, in_seconds
 from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options
 from designer.model.design import Design
+from designer.replica.clusters import each_cluster
+from designer.replica.sizing import replica_load
+from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import RANK
 from designer.resilience.cluster.votes import initial_quorum, initial_votes, reachable_witness_vote, uses_dynamic_votes
 from designer.resilience.evaluation.matrix import Row, matrix
@@ -37,42 +42,51 @@ def run(arguments: Namespace, console: Console) -> int:
 
 
 def _document(design: Design, rows: tuple[Row, ...], console: Console) -> dict[str, object]:
-    votes = initial_votes(design)
-    shown: dict[str, object] = dict(votes.nodes)
-    if design.witness is not None:
-        shown[design.witness.id] = reachable_witness_vote(design)
+    primary, *standby = each_cluster(design)
     return {
         "format": FORMAT,
         "design": design.id,
         "policy": design.cluster.enabler.policy.value,
-        "votes": shown,
-        "votes_kind": "dynamic" if uses_dynamic_votes(design) else "static",
-        "need": votes.need,
-        "events": [_event(row, console) for row in rows],
+        **_vote_facts(primary),
+        **({"standby": _vote_facts(standby[0])} if standby else {}),
+        "events": [_event(design, row, console) for row in rows],
         "caveats": [
             {"id": caveat.id, "text": console.text(caveat.text)} for caveat in caveats(design, Result.RECOVERY)
         ],
     }
 
 
-def _event(row: Row, console: Console) -> dict[str, object]:
-    verdict = row.verdict
-    facts = _facts(verdict, console)
+def _vote_facts(cluster: Design) -> dict[str, object]:
+    votes = initial_votes(cluster)
+    shown: dict[str, object] = dict(votes.nodes)
+    if cluster.witness is not None:
+        shown[cluster.witness.id] = reachable_witness_vote(cluster)
+    return {"votes": shown, "votes_kind": "dynamic" if uses_dynamic_votes(cluster) else "static", "need": votes.need}
+
+
+def _event(design: Design, row: Row, console: Console) -> dict[str, object]:
+    verdict, instants = row.verdict, parse_target(row.event, design)
+
+    def facts_of(ending: Verdict) -> dict[str, object]:
+        return _facts(ending, recovery_point_s(design, instants, ending), console)
+
+    facts = facts_of(verdict)
     reason = facts.pop("reason")
-    branches = {side: _facts(branch, console) for side, branch in verdict.branches} or None
+    branches = {side: facts_of(branch) for side, branch in verdict.branches} or None
     event = {"id": row.event, **facts, "branches": branches}
     if verdict.default is not None:
         event["default"] = verdict.default
     return {**event, "title": console.text(row.title), "reason": reason}
 
 
-def _facts(verdict: Verdict, console: Console) -> dict[str, object]:
+def _facts(verdict: Verdict, rpo_s: float, console: Console) -> dict[str, object]:
     return {
         "outcome": verdict.outcome.value,
         "unprotected": verdict.unprotected,
         "manual": verdict.is_manual,
         "data_loss": verdict.data_loss.value,
         "rto_s": in_seconds(verdict.rto_us),
+        "rpo_s": None if rpo_s == inf else rpo_s,
         "held_s": in_seconds(verdict.held_us),
         "io_pause_s": in_seconds(verdict.io_pause_us),
         "not_started": list(verdict.not_started),
@@ -89,11 +103,12 @@ def _print_matrix(design: Design, rows: tuple[Row, ...], console: Console) -> No
             )
         )
         return
-    console.say(sentences(_votes(design), msg("“u”: replication is down afterwards."), figures_note(design)))
+    unprotected = None if design.is_single_site else msg("“u”: replication is down afterwards.")
+    console.say(sentences(*_votes_by_cluster(design), unprotected, figures_note(design)))
     console.line("")
     console.table(
         (msg("event"), msg("outcome"), msg("RTO"), msg("reason")),
-        [(row.event, outcome_text(row.verdict), _time(row.verdict), _reason(row.verdict)) for row in rows],
+        [(row.event, outcome_text(row.verdict), _time(row.verdict), _reason(design, row.verdict)) for row in rows],
         right=(2,),
     )
     console.line("")
@@ -104,16 +119,22 @@ def _print_matrix(design: Design, rows: tuple[Row, ...], console: Console) -> No
         console.say(note)
 
 
-def _votes(design: Design) -> Message:
+def _votes_by_cluster(design: Design) -> list[Message]:
+    if design.replica is None:
+        return [_votes(design, design.label)]
+    return [_votes(cluster, cluster.sites[0].name) for cluster in each_cluster(design) if len(cluster.nodes) > 1]
+
+
+def _votes(design: Design, name: str) -> Message:
     """Describe the current votes of the healthy cluster and the number needed for quorum."""
     quorum = initial_quorum(design)
     if not quorum.total:
-        return msg("{design}: there are no votes.", design=design.label)
+        return msg("{design}: there are no votes.", design=name)
     return msg_n(
         "{design}: {n} current vote, {need} needed for quorum.",
         "{design}: {n} current votes, {need} needed for quorum.",
         quorum.gathered,
-        design=design.label,
+        design=name,
         need=quorum.need,
     )
 
@@ -126,8 +147,12 @@ def outcome_text(verdict: Verdict) -> str:
     return f"{letter} u" if verdict.unprotected else letter
 
 
-def _reason(verdict: Verdict) -> Message:
+def _reason(design: Design, verdict: Verdict) -> Message:
     """Return the reason, followed by the data loss if there is any."""
+    if verdict.data_loss is DataLoss.INTERVAL:
+        return sentences(verdict.reason, msg("{title}.", title=capitalised(lost_data_note(replica_load(design).rpo_s))))
+    if verdict.data_loss is DataLoss.SINCE_SUSPEND and design.replica:
+        return sentences(verdict.reason, msg("Writes since replication stopped are lost."))
     return sentences(verdict.reason, _DATA_LOSS_TEXTS.get(verdict.data_loss))
 
 

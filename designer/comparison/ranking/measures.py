@@ -26,6 +26,8 @@ class Topic(StrEnum):
     SITE = "site"
     LINK = "link"
     SITE_THEN_NODE = "site-then-node"
+    SITE_SWITCH = "site-switch"
+    LINK_NEED = "link-need"
     HEADROOM = "headroom"
     DOWNTIME = "downtime"
     WARNINGS = "warnings"
@@ -156,6 +158,12 @@ def _loss_claim(when: Message, rpo_s: float) -> Message:
     return msg("loses less data {when}", when=when) if rpo_s else msg("loses no data {when}", when=when)
 
 
+def _site_then_node(variant: Assessment) -> WorstCase | None:
+    """A single site has no node left to fail, so its loss alone counts."""
+    effect = variant.site_then_node
+    return variant.singles.worst_case(FailureKind.SITE) if effect is None else WorstCase((effect,))
+
+
 _NODE = _FailureRow(Topic.NODE, lambda variant: variant.singles.worst_case(FailureKind.NODE), msg("when a node fails"))
 _SITE = _FailureRow(
     Topic.SITE,
@@ -167,7 +175,7 @@ _LINK = _FailureRow(
 )
 _SITE_THEN_NODE = _FailureRow(
     Topic.SITE_THEN_NODE,
-    lambda variant: None if variant.site_then_node is None else WorstCase((variant.site_then_node,)),
+    _site_then_node,
     SiteText(msg("when a site and then a node fail"), msg("when a rack and then a node fail")),
 )
 

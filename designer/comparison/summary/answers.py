@@ -12,19 +12,21 @@ from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
 from designer.assessment.memory_left import Fit
-from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined
+from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, lost_data_note
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.target_texts import target_name
 from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import percent_text
+from designer.base.units import milliseconds_text, percent_text, rate_text, two_digits
 from designer.comparison import metrics
 from designer.comparison.ranking.measures import downtime_s, free_percent, has_third_site, memory_fit, time_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.model.reference.limits import Standing
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.reasons import never_running_text
+from designer.storage.failover_table import DataLoss
 
 _CASES: dict[FailureCase, Message | SiteText] = {
     FailureCase.COMPONENT: msg("if a component fails"),
@@ -69,9 +71,22 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
     if effect.recovery is Recovery.UNAFFECTED and worst.io_pause_s:
         text, time = msg("No restart"), msg("I/O pauses for {time}", time=time_text(worst.io_pause_s))
     is_late = any(exceeds_rto(design, each) for each in worst.effects)
-    loss = ASSUMED_LOSS if worst.lossiest.is_loss_assumed else msg("data may be lost") if worst.rpo_s else None
+    loss = _loss_note(design, worst)
     note = joined(count, time, loss, msg("misses the RTO") if is_late else None)
     return Answer(text, effect.explanation, note, _tone(design, kind, worst), effect.event)
+
+
+def _loss_note(design: Design, worst: WorstCase) -> Message | None:
+    """Say which data is lost, or with Hyper-V Replica, how the failure puts it at risk."""
+    lossiest = worst.lossiest
+    if lossiest.data_loss is DataLoss.INTERVAL:
+        return lost_data_note(lossiest.rpo_s)
+    if lossiest.is_loss_assumed:
+        return ASSUMED_LOSS
+    if worst.rpo_s:
+        return msg("restore from backup") if worst.off_count and not design.is_stretched else msg("data may be lost")
+    notes = (effect.protection_note for effect in (worst.gravest, *worst.effects))
+    return next(filter(None, notes), None) if design.replica else None
 
 
 def _tone(design: Design, kind: FailureKind, worst: WorstCase) -> Judgement:
@@ -130,6 +145,33 @@ def site_then_node(variant: Assessment) -> Answer:
         return Answer(_off_text(len(effect.left_off)), effect.explanation, by_hand, Judgement.DOUBTFUL, effect.event)
     note = None if effect.is_automatic else msg("manual intervention")
     return Answer(msg("All VMs run again"), effect.explanation, note, None, effect.event)
+
+
+def site_switch(variant: Assessment) -> Answer:
+    switch = variant.site_switch
+    if switch is None:
+        return _blank(msg("The design has one site."))
+    if switch.downtime_s is None:
+        return Answer(msg("Not possible"), switch.reason, None, Judgement.DOUBTFUL)
+    text = msg("Live migration") if switch.is_live else msg("Shutdown and boot")
+    return Answer(text, switch.reason, msg("{time} for each VM", time=time_text(switch.downtime_s)))
+
+
+def link_need(variant: Assessment) -> Answer:
+    need = variant.link_need
+    if need is None:
+        return _blank(msg("Nothing is replicated."))
+    rate, limit = rate_text(int(two_digits(need.mbit).value)), need.max_rtt_us
+    latency = msg("no latency limit")
+    if limit is not None:
+        latency = msg("latency up to {time}", time=milliseconds_text(limit.value))
+        if limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}:
+            latency = msg("{value} ({origin})", value=latency, origin=msg("assumed"))
+    reason = sentences(
+        msg("Replication needs {rate} at its peak, with a margin for growth.", rate=rate),
+        msg("The VMs' write rate is assumed, not measured.") if need.is_assumed else None,
+    )
+    return Answer(rate, reason, latency if limit is not None or variant.design.replica else None)
 
 
 def headroom(variant: Assessment) -> Answer:

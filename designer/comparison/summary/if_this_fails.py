@@ -26,7 +26,7 @@ def if_this_fails(design: Design) -> tuple[Answer, ...]:
         return _unrated(msg("No VM can run yet"), msg("The VMs need storage and a cluster with quorum."))
     singles = single_effects(design)
     answers = {kind: failure_answer(design, kind, singles.worst_case(kind)) for kind in _KINDS}
-    if not design.network_links:
+    if not design.network_links and not (design.is_single_site and (design.switches or not missing_steps(design))):
         answers[FailureKind.LINK] = Answer(msg("No link yet"), msg("Link two sites to see what a link failure does."))
     missing = next((step for step in missing_steps(design) if step.id != "witness"), None)
     if missing is None:

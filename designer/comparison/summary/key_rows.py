@@ -1,8 +1,9 @@
-"""The rows of the overview. They show the figures that rank the variants, and no others."""
+"""The rows of the overview. They show the figures that rank the variants, and where their architectures differ."""
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from functools import partial
+from math import inf
 
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
@@ -11,7 +12,7 @@ from designer.assessment.outcome_words import Judgement
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.base.units import memory_text
+from designer.base.units import memory_text, rounded_s, two_digits
 from designer.comparison.compare import Comparison
 from designer.comparison.ranking.measures import MEMORY, Topic, licence_measure
 from designer.comparison.ranking.order import row_figures, standing
@@ -32,6 +33,10 @@ __all__ = [
 ]
 
 
+_BETWEEN_SITES = frozenset({Topic.LINK, Topic.SITE_THEN_NODE, Topic.SITE_SWITCH, Topic.LINK_NEED, Topic.HEADROOM})
+"""The rows that a single site would win only because it has no second site to fail over to."""
+
+
 @record
 class KeyRow:
     """``scope`` says in lower case what exactly is measured; ``answers`` are in column order, or none if pending."""
@@ -45,7 +50,8 @@ class KeyRow:
 def key_rows(comparison: Comparison, *, with_suggestion: bool = False) -> tuple[KeyRow, ...]:
     """Summarise a comparison; ``with_suggestion`` adds a last column for its suggestion, if it has one.
 
-    The cost is left out until a price is entered, and the errors unless they decide between variants.
+    The cost is left out until a price is entered, and the errors unless they decide between variants. The planned site
+    switch and the link are shown where stretched, replicated or single-site variants stand side by side.
     """
     suggested = (comparison.suggestion.assessment,) if with_suggestion and comparison.suggestion else ()
     return _rows((*comparison.assessments, *suggested))
@@ -104,11 +110,15 @@ def unequal_vms_note(designs: Sequence[Design]) -> Message | None:
 
 
 def _rows(variants: Sequence[Assessment], pending: Collection[Topic] = ()) -> tuple[KeyRow, ...]:
+    designs = [variant.design for variant in variants]
+    are_alike = len({(design.is_stretched, design.is_single_site) for design in designs}) < 2
     omitted = {
+        Topic.SITE_SWITCH: are_alike,
+        Topic.LINK_NEED: are_alike,
+        Topic.SITE_THEN_NODE: bool(designs) and all(design.is_single_site for design in designs),
         Topic.COST: all(variant.cost is None for variant in variants),
         Topic.WARNINGS: Topic.TARGETS in pending or not _errors_decide(variants),
     }
-    designs = [variant.design for variant in variants]
     rows = _row_table(variants)
     return tuple(
         KeyRow(
@@ -139,6 +149,8 @@ def _with_best(topic: Topic, variants: Sequence[Assessment], cells: Sequence[Ans
 
 def _can_be_best(topic: Topic, variant: Assessment) -> bool:
     """Failures flatter a variant whose VMs do not run."""
+    if variant.design.is_single_site and topic in _BETWEEN_SITES:
+        return False
     return bool(variant.design.nodes) and (topic in {Topic.HARDWARE, Topic.COST} or not variant.idle_count)
 
 
@@ -148,6 +160,13 @@ def _sort_keys(topic: Topic, variants: Sequence[Assessment]) -> Sequence[tuple[f
     if topic is Topic.COST:
         is_known = all(variant.purchase.is_comparable(variants[0].purchase) for variant in variants)
         return [(variant.purchase.total * is_known,) for variant in variants]
+    if topic is Topic.SITE_SWITCH:
+        times = (None if variant.site_switch is None else variant.site_switch.downtime_s for variant in variants)
+        return [(inf if time_s is None else rounded_s(time_s),) for time_s in times]
+    if topic is Topic.LINK_NEED:
+        return [
+            (inf if variant.link_need is None else two_digits(variant.link_need.mbit).value,) for variant in variants
+        ]
     return [row_figures(topic, variant) for variant in variants]
 
 
@@ -161,12 +180,12 @@ def _row_table(
     variants: Sequence[Assessment],
 ) -> dict[Topic, tuple[Message | SiteText, Message | SiteText, Callable[[Assessment], Answer]]]:
     """Return the title, the scope and the cell of each row."""
-    worst = msg("worst case")
+    worst, has_one_site = msg("worst case"), any(variant.design.is_single_site for variant in variants)
     return {
         Topic.TARGETS: (msg("Targets"), msg("any single failure"), answers.targets),
         Topic.HARDWARE: (
             msg("Hardware"),
-            SiteText(msg("both sites"), msg("both racks")),
+            msg("all servers") if has_one_site else SiteText(msg("both sites"), msg("both racks")),
             partial(answers.hardware, variants=variants),
         ),
         Topic.COST: (msg("Cost"), msg("as entered"), partial(answers.cost, variants=variants)),
@@ -182,6 +201,8 @@ def _row_table(
             worst,
             answers.site_then_node,
         ),
+        Topic.SITE_SWITCH: (msg("Planned site switch"), msg("estimated"), answers.site_switch),
+        Topic.LINK_NEED: (msg("Link needed"), msg("for replication"), answers.link_need),
         Topic.HEADROOM: (msg("Memory headroom"), msg("after the worst failure"), answers.headroom),
         Topic.DOWNTIME: (msg("Downtime per VM"), msg("estimated"), answers.downtime),
         Topic.WARNINGS: (msg("Design errors"), msg("not waived"), answers.errors),

@@ -25,6 +25,7 @@ LOCAL = msg_n(
     "{who} restart on {where}; no storage failover is needed.",
     0,
 )
+RESTART = msg_n("{who} restarts on {where}.", "{who} restart on {where}.", 0)
 AT_OPEN_SIDE = msg_n(
     "{who} restarts on {where}, where its storage is already writable.",
     "{who} restart on {where}, where their storage is already writable.",

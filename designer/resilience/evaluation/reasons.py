@@ -114,6 +114,8 @@ def _outcomes_text(design: Design, touched: tuple[VmVerdict, ...], *, roles: boo
 def _wording(design: Design, vm: VmVerdict) -> tuple[Message, str, Message | None]:
     """Return the verdict's sentence, the faulty resource that it names, and a warning of split brain."""
     sentence = _sentence_for(design, vm)
+    if sentence is say.LOCAL and design.is_single_site:
+        sentence = say.RESTART
     splits = vm.outcome is Outcome.T_SPLIT and sentence in {say.STORAGE_FAILOVER, say.DESTINATION_ONLINE}
     return sentence, vm.broken, _split_brain_text(design, vm) if splits else None
 

@@ -51,7 +51,11 @@ _CARD_WIDTH, _LOWEST_RESULTS = 336, 200
 _GAP = 8
 _DIFFERENCES_SHARE, _PLAYBACK_SHARE = 0.4, 0.68
 """The fraction of the height that the diagrams take."""
-_CRITERION_OF = {Topic.TARGETS: "rto-site-s", Topic.SITE_THEN_NODE: "not-started-after-site-and-node"}
+_CRITERION_OF = {
+    Topic.SITE_SWITCH: "blackout-s",
+    Topic.TARGETS: "rto-site-s",
+    Topic.SITE_THEN_NODE: "not-started-after-site-and-node",
+}
 _MANY_VMS = 150
 """Above this many VMs the comparison runs in a worker process, to keep the window responsive."""
 
@@ -291,6 +295,7 @@ class ComparePage(QWidget):
         figures = {
             Topic.HARDWARE: self.cost,
             Topic.COST: self.cost,
+            Topic.LINK_NEED: self.cost,
             Topic.DOWNTIME: self.year,
             Topic.HEADROOM: self.memory,
         }
