@@ -5,7 +5,7 @@ happens to restart on, which an administrator can change by live migration.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 
 from designer.analysis.design_cache import cached_per_design
@@ -16,6 +16,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.admission import demand_mib, floor_mib, target_mib
 from designer.resilience.evaluation.name_lists import named
 
@@ -59,16 +60,28 @@ class Headroom:
 @cached_per_design
 def worst_headroom(design: Design) -> Headroom | None:
     """The headroom after the worst loss of one node or site; None where no VM could run after any loss."""
+    found = _of_two_clusters(design) if design.replica else _of_one_cluster(design)
+    return min(found, key=lambda room: (room.percent, -len(room.not_started), room.lost), default=None)
+
+
+def _of_two_clusters(design: Design) -> Iterator[Headroom]:
+    """Only losses at the primary count: the standby need not survive a node."""
+    primary = clusters_of(design).primary
+    for placement in after_losses(design):
+        vms = chain(*(load for _, load in placement.loads), placement.left_out)
+        if placement.lost in primary.by_id and (pool := tightest_pool(design, ids(placement.survivors), vms)):
+            yield Headroom(placement.lost, pool, ids(placement.left_out))
+
+
+def _of_one_cluster(design: Design) -> Iterator[Headroom]:
     everything = _demands(design, design.vms)
-    found = []
     for placement in after_losses(design):
         loads = (*(load for _, load in placement.loads), placement.left_out)
         is_complete = sum(map(len, loads)) == len(design.vms)
         demands = everything if is_complete else _demands(design, chain(*loads))
         pool = _tightest(design, ids(placement.survivors), demands)
         if pool is not None:
-            found.append(Headroom(placement.lost or "", pool, ids(placement.left_out)))
-    return min(found, key=lambda room: (room.percent, -len(room.not_started), room.lost), default=None)
+            yield Headroom(placement.lost or "", pool, ids(placement.left_out))
 
 
 def missed_headroom(design: Design) -> Headroom | None:
@@ -79,7 +92,14 @@ def missed_headroom(design: Design) -> Headroom | None:
 
 
 def tightest_pool(design: Design, survivors: Iterable[str], vms: Iterable[VirtualMachine]) -> Pool | None:
-    """All survivors that may host these VMs, or the fuller subset to which possible owners confine some of them."""
+    """All survivors that may host these VMs, or the fuller subset to which possible owners confine some of them.
+
+    Of two clusters it is the primary while one of its nodes survives, and then the standby with the replicas.
+    """
+    if design.replica is not None:
+        clusters, survivors = clusters_of(design), frozenset(survivors)
+        design = clusters.primary if survivors & clusters.primary.node_ids else clusters.failed_over
+        vms = design.vms_by_id(vm.id for vm in vms if vm.id in design.by_id)
     return _tightest(design, survivors, _demands(design, vms))
 
 

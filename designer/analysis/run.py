@@ -1,10 +1,11 @@
 """The rule registry and the cached runner that checks a design and applies waivers."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from designer.analysis.design_cache import cached_ignoring, cached_per_design, is_same_to_rules
 from designer.analysis.finding import Finding
+from designer.analysis.joined_findings import is_of_whole_design, joined_findings
 from designer.analysis.rule import FIGURES, Rule
 from designer.analysis.rules import (
     active_active,
@@ -82,16 +83,17 @@ class _RuleResults:
     by_rule: tuple[tuple[Rule, tuple[Finding, ...]], ...]
 
 
-def _cached_runner(heeds: frozenset[str]) -> Callable[[Design], tuple[Finding, ...]]:
+def _cached_runner(heeds: frozenset[str], *, of_whole: bool) -> Callable[[Design], tuple[Finding, ...]]:
     """Build a runner for the rules that read exactly these fields; it re-runs them only when their input changes.
 
     After a rename, rules that passed are skipped unless they check names.
     """
-    rules, ignored = tuple(rule for rule in RULES if rule.heeds == heeds), FIGURES - heeds
+    rules = tuple(rule for rule in RULES if (rule.heeds, is_of_whole_design(rule)) == (heeds, of_whole))
+    ignored = FIGURES - heeds
 
     @cached_ignoring(*ignored, "name")
     def results(design: Design) -> _RuleResults:
-        passed = _passed_rules(design.reduced)
+        passed = frozenset() if design.replica else _passed_rules(design.reduced)
         return _RuleResults(
             design, tuple((rule, () if rule.id in passed else tuple(rule.findings(design))) for rule in rules)
         )
@@ -113,12 +115,20 @@ def _passed_rules(reduced: Design) -> frozenset[str]:
     return frozenset(rule.id for rule in RULES if rule.by_make and next(rule.findings(reduced), None) is None)
 
 
-_RUNNERS = tuple(_cached_runner(heeds) for heeds in dict.fromkeys(rule.heeds for rule in RULES))
+_RUNNERS = tuple(
+    (of_whole, _cached_runner(heeds, of_whole=of_whole))
+    for heeds, of_whole in dict.fromkeys((rule.heeds, is_of_whole_design(rule)) for rule in RULES)
+)
+
+
+def _findings(design: Design, *, of_whole: bool = False) -> Iterator[Finding]:
+    return (finding for scope, runner in _RUNNERS if scope is of_whole for finding in runner(design))
 
 
 @cached_per_design
 def _sorted_findings(design: Design) -> tuple[Finding, ...]:
-    found = (finding for runner in _RUNNERS for finding in runner(design))
+    of_clusters = joined_findings(design, _findings) if design.replica else _findings(design)
+    found = (*of_clusters, *_findings(design, of_whole=True))
     return tuple(sorted(found, key=lambda finding: (finding.severity.rank, finding.rule, finding.subjects)))
 
 

@@ -27,6 +27,13 @@ def approximations(availability: Availability) -> tuple[Approximation, ...]:
     lived, found = availability.study.lived, list[Approximation]()
     if not lived.judge.vms:
         return ()
+    if availability.study.standby is not None:
+        text = msg(
+            "The downtime is an approximation for the primary site's VMs. An outage ends with a manual failover if "
+            "that is faster than the repair and the standby site is available. Failback and resynchronization are not "
+            "counted, so it errs low."
+        )
+        found.append(Approximation("replica-failover", text, msg("approximation"), None))
     if lived.takes_limits_lightly:
         text = msg(
             "The downtime leaves out VMs that stay off for lack of memory, so it errs low, by an unknown amount."

@@ -16,9 +16,11 @@ from designer.analysis.availability.logic.structure import Structure, derive_str
 from designer.analysis.availability.logic.symmetry import is_negligible, most_down
 from designer.analysis.availability.outages import ALL_YEAR, Minutes, Outages, Verdicts, asymmetric_nodes
 from designer.analysis.availability.patching import Patching
+from designer.analysis.availability.standby import NO_RESCUE, Standby
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.project_data.reliability import PartKind, Reliability
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.votes import uses_dynamic_votes
 
 MOST_PAIRS = 12
@@ -78,7 +80,7 @@ def assess_downtime(design: Design, reliability: Reliability, assumptions: Assum
     found = Availability(
         design=design.id,
         solution=study.solve(with_exact=False),
-        single_points=single_points(study.lived, study.probabilities(), design),
+        single_points=study.explained(single_points(study.lived, study.probabilities(), each_cluster(design)[0])),
         pairs=(),
         assumptions=study.assumptions,
         study=study,
@@ -101,6 +103,8 @@ class Study:
 
     Large clusters are ``abridged``: states with very many failed nodes are not told apart. Values that make those
     states matter are solved by :attr:`unabridged`.
+
+    With Hyper-V Replica the structure is that of the primary cluster, while ``wiring`` has the parts of both sites.
     """
 
     def __init__(
@@ -115,9 +119,14 @@ class Study:
         self.reliability = reliability
         self.assumptions = assumptions or assumptions_of(reliability)
         self.tries = tries
-        self.wiring: Wiring = wire(design, reliability, self.assumptions, tries=tries)
-        self.structure: Structure = derive_structure(design, self.wiring, abridged=abridged)
-        self._design = design
+        self.design = design
+        self._design = each_cluster(design)[0]
+        own = wire(self._design, reliability, self.assumptions, tries=tries)
+        self.structure: Structure = derive_structure(self._design, own, abridged=abridged)
+        self.standby = (
+            Standby(design, own, wire(design, reliability, self.assumptions, tries=tries)) if design.replica else None
+        )
+        self.wiring: Wiring = self.standby.wiring if self.standby else own
         self._abridged = abridged
         self._base = {part.id: (part.mttf_h.base, part.mttr_h.base) for part in self.wiring.parts}
         self._outages_by: dict[tuple[frozenset[str], int], Outages] = {}
@@ -127,7 +136,7 @@ class Study:
         """The study whose structure function is exact in every state."""
         if self.structure.fewest_ignored is None and self.lived.fewest_ignored is None:
             return self
-        return Study(self._design, self.reliability, self.assumptions, tries=self.tries, abridged=False)
+        return Study(self.design, self.reliability, self.assumptions, tries=self.tries, abridged=False)
 
     def _holds_for(self, structure: Structure, rates: list[Rates]) -> bool:
         """Whether the states that the structure ignores are negligible at these rates."""
@@ -163,7 +172,11 @@ class Study:
     def likeliest_pairs(self, most: int) -> tuple[Cause, ...]:
         """Return the most probable minimal cut sets of order two."""
         follows = self._design if uses_dynamic_votes(self._design) else None
-        return pairs(self.lived, self.probabilities(), most, follows)
+        return self.explained(pairs(self.lived, self.probabilities(), most, follows))
+
+    def explained(self, causes: tuple[Cause, ...]) -> tuple[Cause, ...]:
+        """Complete cut sets of the structure with what the standby does about them."""
+        return tuple(map(self.standby.explained, causes)) if self.standby else causes
 
     def exact(self, changed: Figures | None = None) -> tuple[float, dict[str, float]]:
         """Return the exact unavailability and every component's Birnbaum importance; faster than :meth:`solve`."""
@@ -238,7 +251,7 @@ class Study:
         design = with_current_votes(self._design)
         if design == self.structure.judge.design:
             return self.structure
-        return derive_structure(design, self.wiring, abridged=self._abridged)
+        return derive_structure(design, self.structure.wiring, abridged=self._abridged)
 
     def _yearly(self, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> tuple[Minutes, list[float]]:
         """Return the annual downtime and each variable's contribution to it, excluding patching."""
@@ -247,7 +260,8 @@ class Study:
         if not self._holds_for(self.lived, rates):
             return self.unabridged._yearly(rates, assumed, quick=quick)  # noqa: SLF001 - of this class
         whole, shares = self._outages(rates).minutes(rates, assumed, quick=quick)
-        return replace(whole, planned=self._patching.minutes(rates, assumed)), shares
+        rescue = self.standby.rescue((vm.id for vm in self.lived.judge.vms), rates) if self.standby else NO_RESCUE
+        return replace(whole, planned=self._patching.minutes(rates, assumed, rescue)), shares
 
     @property
     def size(self) -> int:
@@ -269,4 +283,4 @@ class Study:
 
     @cached_property
     def _verdicts(self) -> Verdicts:
-        return Verdicts(self.lived)
+        return Verdicts(self.lived, self.standby)

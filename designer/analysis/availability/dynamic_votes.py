@@ -17,7 +17,9 @@ from designer.analysis.availability.logic.frequencies import Change, rates_by
 from designer.analysis.availability.logic.states import STOPPED, UNTIL_REPAIR, Level, instants_of, level_of, skeleton_of
 from designer.analysis.availability.markov import explore, stationary
 from designer.analysis.availability.outages import ALL_YEAR, Minutes
+from designer.base.errors import DesignerError
 from designer.base.record import record
+from designer.base.texts import msg
 from designer.model.design import Design
 from designer.resilience.cluster.condition import Condition, at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, down_by
@@ -61,6 +63,8 @@ def solve_markov(
     Given the studied ``design``, votes follow its dynamic quorum settings, and a witness serves only nodes of the last
     membership. Without it votes stay as configured, which reproduces the BDD result.
     """
+    if study.standby is not None:
+        raise DesignerError("two-clusters", msg("The Markov cross-check does not cover Hyper-V Replica."))
     if study.nothing_runs:
         return MarkovResult(1.0, 1.0, ALL_YEAR, 0)
     course = _Transitions(study, design, changed, most_down)
@@ -75,8 +79,8 @@ def solve_markov(
 
 
 def is_tractable(study: Study) -> bool:
-    """Whether the chain is small enough to solve in a few seconds."""
-    return len(study.wiring.variables) <= _MOST_VARIABLES
+    """Whether the chain covers the design, which must be one cluster, and can be solved in a few seconds."""
+    return study.standby is None and len(study.wiring.variables) <= _MOST_VARIABLES
 
 
 def _minutes(course: "_Transitions") -> Minutes:

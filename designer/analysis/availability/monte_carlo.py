@@ -71,11 +71,11 @@ class _Simulation:
         import numpy as np  # noqa: PLC0415 - numpy is slow to import and few commands need it
 
         self._study = study
-        self._names = tuple(part.id for part in study.wiring.parts)
+        self._names = tuple(part.id for part in study.structure.wiring.parts)
         self._hours = [figures[name] for name in self._names]
         structure = study.structure
         is_even = all(row.block is not None for row in structure.rows)
-        self._alias = Canonicalizer(structure.blocks if is_even else (), study.wiring)
+        self._alias = Canonicalizer(structure.blocks if is_even else (), structure.wiring)
         self._judge = StateEvaluator(structure.reduced(structure.judge.design))
         self._by_losses: dict[tuple[Loss, ...], bool] = {}
         self._deep: dict[int, bool] = {}
@@ -183,7 +183,7 @@ class _Simulation:
                 down.add(self._names[part])
             seen.add(part)
             at -= 1
-        losses = self._study.wiring.losses(self._alias.of(down))
+        losses = self._study.structure.wiring.losses(self._alias.of(down))
         if losses not in self._by_losses:
             self._by_losses[losses] = self._judge.is_stopped(losses)
         return self._by_losses[losses]

@@ -23,6 +23,7 @@ from designer.analysis.availability.logic.frequencies import (
 from designer.analysis.availability.logic.states import Level
 from designer.analysis.availability.logic.structure import BEYOND, Row, Structure
 from designer.analysis.availability.logic.symmetry import Block
+from designer.analysis.availability.standby import NO_RESCUE, Rescue, Standby
 from designer.base.record import record
 from designer.resilience.cluster.fault_syntax import Loss
 from designer.resilience.cluster.outcome import VmVerdict
@@ -198,9 +199,10 @@ def _sum(first: Minutes, second: Minutes, weight: float) -> Minutes:
 
 
 class Verdicts:
-    """The evaluator's verdicts by failed variables."""
+    """The evaluator's verdicts by failed variables, and with Hyper-V Replica the ``standby`` that VMs fail over to."""
 
-    def __init__(self, structure: Structure) -> None:
+    def __init__(self, structure: Structure, standby: Standby | None = None) -> None:
+        self.standby = standby
         self._structure = structure
         self._outcomes = cache(structure.judge.outcomes)
         self._place = {vm.id: at for at, vm in enumerate(structure.judge.design.vms)}
@@ -299,6 +301,8 @@ class _Group:
     ) -> tuple[Minutes, list[float]]:
         """:meth:`minutes` with the durations ``known``, which may be those of other, equivalent VMs."""
         shares, sums, approximated = [0.0] * len(rates), dict.fromkeys(Change, 0.0), 0.0
+        standby = self.year.verdicts.standby if Change.OUT in self.changes else None
+        rescue = standby.rescue(self.vms, rates) if standby else NO_RESCUE
         for change, doers in self._all_triggers.items():
             (share, chances), movers = probabilities[change], self._triggers[change]
             often = [HOURS_PER_YEAR * rates[at].per_hour * chances[place] for at, place in doers]
@@ -312,7 +316,8 @@ class _Group:
             stretch = _quotient(lasting, sum(times * length for times, length in zip(often, lengths, strict=True)))
             for (at, place), times, length in zip(doers, often, lengths, strict=True):
                 key = (movers[place], change)
-                for into, hours in self._downtime_of(change, known.get(key), stretch * length, assumed.coverage):
+                stay = stretch * length
+                for into, hours in self._downtime_of(change, known.get(key), stay, assumed.coverage, rescue=rescue):
                     cost = 60.0 * times * hours
                     sums[into] = sums[into] + cost
                     shares[at] = shares[at] + cost
@@ -344,11 +349,12 @@ class _Group:
         }
 
     def _downtime_of(
-        self, change: Change, hours: float | None, stay: float, covered: float
+        self, change: Change, hours: float | None, stay: float, covered: float, *, rescue: Rescue
     ) -> list[tuple[Change, float]]:
         """Return the downtime of one transition in hours, by cause. A failed failover is repeated manually."""
         if change is Change.OUT:
-            return [(change, stay)]
+            both = (Change.OUT, Change.MANUAL)
+            return [(change, stay)] if rescue is NO_RESCUE else list(zip(both, rescue.split(stay), strict=True))
         if hours is None:
             return []
         if change is Change.MANUAL:

@@ -15,6 +15,7 @@ from designer.analysis.availability.logic.assumptions import Assumptions
 from designer.analysis.availability.logic.frequencies import Rates
 from designer.analysis.availability.logic.states import UNTIL_REPAIR, Level, instants_of, level_of
 from designer.analysis.availability.logic.structure import Structure
+from designer.analysis.availability.standby import NO_RESCUE, Rescue
 from designer.analysis.figures.migration_estimate import Moves
 from designer.base.record import record
 from designer.model.design import Design
@@ -64,8 +65,11 @@ class Patching:
         nodes = [node.id for node in design.nodes if node.id in self._names] if self._vms else []
         self._windows = tuple(self._window(node_id) for node_id in nodes)
 
-    def minutes(self, rates: Sequence[Rates], assumed: Assumptions) -> float:
-        """Return the mean annual planned downtime per VM; ``rates`` are those of the variables."""
+    def minutes(self, rates: Sequence[Rates], assumed: Assumptions, rescue: Rescue = NO_RESCUE) -> float:
+        """Return the mean annual planned downtime per VM; ``rates`` are those of the variables.
+
+        ``rescue`` shortens the outage from a further failure. No VM is failed over for the patching itself.
+        """
         hours, count = 0.0, max(1, len(self._vms))
         for window in self._windows:
             hours = hours + window.blackout_h + window.alone.lasting * assumed.window_h
@@ -75,7 +79,8 @@ class Patching:
             stay = down / (often + (often == 0.0))
             # Manual recovery or the repair ends it: the mean of the minimum of two exponential times.
             manual = sum(vms * wait / (wait + stay) for wait, vms in waits.items() if wait) / count
-            hours = hours + assumed.window_h * down * (lasting + manual)
+            left = 1.0 if rescue is NO_RESCUE else sum(rescue.split(stay)) / (stay + (stay == 0.0))
+            hours = hours + assumed.window_h * down * (lasting * left + manual)
         return 60.0 * assumed.windows_per_year * hours
 
     @cached_property

@@ -252,7 +252,7 @@ def assumption_texts(availability: Availability) -> tuple[Message, ...]:
         *(() if causes else (independent,)),
         _votes_text(availability),
         msg("VMs fail back without downtime after a repair. A year has 525,600 minutes."),
-        *(caveat.text for caveat in caveats(availability.study.structure.judge.design, Result.AVAILABILITY)),
+        *(caveat.text for caveat in caveats(availability.study.design, Result.AVAILABILITY)),
     )
 
 

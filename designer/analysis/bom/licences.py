@@ -22,6 +22,7 @@ from designer.model.reference import limits
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import clusters_of
 from designer.storage.lookup import kind_for
 
 LICENCE_LABELS: dict[ReplicationLicence, str] = {
@@ -134,17 +135,48 @@ def unit_name(metric: Metric) -> Message:
     }[metric]
 
 
+def recovery_rights_text(design: Design) -> Message | None:
+    """Say how the standby site is licensed, and who must confirm it; None without Hyper-V Replica."""
+    if design.replica is None:
+        return None
+    if design.replica.has_recovery_rights:
+        return msg(
+            "Disaster-recovery rights are stated, so standby hosts without VMs of their own have no Windows Server "
+            "licence here. A licensing partner must confirm this."
+        )
+    return msg(
+        "Both sites are licensed. Disaster-recovery rights may exempt the standby hosts; a licensing partner must "
+        "confirm this."
+    )
+
+
+def _licensed_hosts(design: Design) -> dict[str, tuple[Design, Node]]:
+    """Return each node that needs a licence, with the cluster whose VMs or replicas it may have to run."""
+    if design.replica is None:
+        return {node.id: (design, node) for node in design.nodes}
+    clusters = clusters_of(design)
+    standby = clusters.standby if design.replica.has_recovery_rights else clusters.failed_over
+    return {node.id: (clusters.primary, node) for node in clusters.primary.nodes} | {
+        node.id: (standby, node)
+        for node in standby.nodes
+        if standby.vms_on(node.id) or not design.replica.has_recovery_rights
+    }
+
+
 def _windows(design: Design) -> Iterator[LicenceCount]:
-    sold = {node.id: (node.os, edition_in(node.os, node.edition)) for node in design.nodes}
+    hosts = _licensed_hosts(design)
+    sold = {node_id: (node.os, edition_in(node.os, node.edition)) for node_id, (_, node) in hosts.items()}
     for era, edition in dict.fromkeys(kind for kind in sold.values() if kind[1] is not Edition.HYPERV):
-        nodes = [node for node in design.nodes if sold[node.id] == (era, edition)]
+        nodes = [node for node in design.nodes if sold.get(node.id) == (era, edition)]
         metric = _windows_metric(era, edition)
         units, reason = [_units(metric, node) for node in nodes], _count_reason(metric, len(nodes))
         if (covered := _covered_guests(era, edition)) is not None:
-            guests = [_most_guests(design, node) for node in nodes]
+            guests = [_most_guests(*hosts[node.id]) for node in nodes]
             units = [once * max(1, -(-count // covered)) for once, count in zip(units, guests, strict=True)]
             if max(guests) > covered:
                 reason = sentences(reason, _stacking_reason(covered, max(guests)))
+        if len(hosts) < len(design.nodes):
+            reason = sentences(reason, recovery_rights_text(design))
         yield LicenceCount(f"{facts(era).label} {edition.value.capitalize()}", metric, sum(units), reason)
 
 

@@ -16,6 +16,7 @@ from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, Cable, CableUse, cables_of
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
+from designer.replica.clusters import each_cluster
 from designer.topology.carriers import carriers_of
 
 _Part = TypeVar("_Part", Node, Array, Switch, ReplicationLink | NetworkLink)
@@ -159,8 +160,9 @@ def mediator_host(design: Design) -> Message | None:
 
 
 def needed_gib(design: Design, array: Array) -> int:
-    """Return the total size of the LUN copies on the array."""
-    return sum(copy.size_gib for lun in design.luns for copy in lun.copies if copy.array == array.id)
+    """Return the total size of the LUN copies on the array, with the volumes of replicas and their history."""
+    luns = (lun for cluster in each_cluster(design) for lun in cluster.luns)
+    return sum(copy.size_gib for lun in luns for copy in lun.copies if copy.array == array.id)
 
 
 def _lots(parts: Iterable[_Part], alike: Callable[[_Part], Hashable]) -> tuple[Lot[_Part], ...]:

@@ -11,6 +11,8 @@ from designer.resilience.cluster.admission import Share, share_out
 def lost_site(design: Design, node: Node) -> str | None:
     """Return the opposite site (primary or secondary), whose VMs the node would host; None if it has no nodes."""
     home = design.site(node.site).role
+    if design.replica is not None and home is not SiteRole.SECONDARY:
+        return None  # nothing fails over from the standby
     other = SiteRole.SECONDARY if home is SiteRole.PRIMARY else SiteRole.PRIMARY
     site = design.site_with_role(other)
     return None if site is None or not design.nodes_in(site.id) else site.id

@@ -12,6 +12,7 @@ from designer.analysis.design_cache import cached_ignoring, cached_per_design
 from designer.analysis.figures.fast_placement import FirstChoices
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import MEMORY
+from designer.analysis.single_verdicts import verdicts_of
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.node import Node
@@ -182,6 +183,8 @@ def _after_losses(design: Design) -> tuple[_PlacementIds, ...]:
 
 
 def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) -> _PlacementIds:
+    if design.replica is not None:
+        return _of_places(lost, rest, _evaluated(design, instant))
     known = _placement_cache(design)
     if lost not in known:
         ahead, has_quorum = _candidates(design.reduced).after(instant, design.classes.vms.counts)
@@ -191,6 +194,15 @@ def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Ins
 
 _Places = tuple[Mapping[str, tuple[str, ...]], tuple[str, ...]]
 """The ids of the running VMs by node, in design order, and of the VMs that lack memory to start."""
+
+
+def _evaluated(design: Design, instant: Instant) -> _Places:
+    """Read the places from the evaluator's verdict, which includes the failover to the replicas."""
+    verdict, running = verdicts_of(design)(instant), dict[str, list[str]]()
+    for vm_id, node_id in verdict.after.vms:
+        if node_id is not None:
+            running.setdefault(node_id, []).append(vm_id)
+    return _in_order(design, running), verdict.not_started
 
 
 def _placed(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) -> _Places:

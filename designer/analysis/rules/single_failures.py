@@ -20,6 +20,7 @@ from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.node import Node
 from designer.model.reference.limits import Standing
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import VmVerdict, affected
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
@@ -159,7 +160,8 @@ def _harms(
 
 def _reported_subjects(design: Design, cause: Cause, severity: Severity) -> frozenset[str]:
     """Return the subjects of the specific findings about this cause that are at least this severe."""
-    findings = (found for rule in _SPECIFIC_RULES.get(cause, ()) for found in _RULE_BY_ID[rule].findings(design))
+    rules = (_RULE_BY_ID[rule] for rule in _SPECIFIC_RULES.get(cause, ()))
+    findings = (found for rule in rules for found in rule.findings(each_cluster(design)[0]))
     return frozenset(
         subject for found in findings if found.severity.rank <= severity.rank for subject in found.subjects
     )

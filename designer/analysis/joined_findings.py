@@ -1,0 +1,41 @@
+"""Which rules apply to which cluster of a design with Hyper-V Replica, and how their findings are joined."""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+
+from designer.analysis.finding import Finding
+from designer.analysis.rule import Rule
+from designer.model.design import Design
+from designer.replica.clusters import clusters_of, is_single_host
+
+_OF_WHOLE_DESIGN = ("HR", "SF", "CL21", "CL22", "ME11", "NE03", "NE05", "ST49", "ST51")
+"""Rule ids or their beginnings: what is compared across both sites, or depends on a failover between them."""
+
+_OF_CLUSTERS = ("QU", "MG", "CL01", "CL03", "CL05", "CL06", "CL16", "CL19", "CL24", "NE02")
+"""What a single host is not checked for."""
+
+_OF_LOST_NODES = ("ME01", "ME02", "ME03", "ME04", "ME07", "MG10")
+"""The standby need not survive a node. Only its findings about normal operation would be wanted from these."""
+
+
+def is_of_whole_design(rule: Rule) -> bool:
+    return rule.id.startswith(_OF_WHOLE_DESIGN)
+
+
+def joined_findings(design: Design, findings_of: Callable[[Design], Iterable[Finding]]) -> Iterator[Finding]:
+    """Check each cluster, and yield a finding that both have only once, with the subjects of both."""
+    clusters, alike = clusters_of(design), dict[tuple[str, str], list[Finding]]()
+    for cluster, skipped in ((clusters.primary, ()), (clusters.standby, _OF_LOST_NODES)):
+        ignored = (*skipped, *(_OF_CLUSTERS if is_single_host(cluster) else ()))
+        for finding in findings_of(cluster) if cluster.nodes else ():
+            if not finding.rule.startswith(ignored):
+                own = replace(finding, subjects=_in_whole(design, cluster, finding.subjects))
+                alike.setdefault((finding.rule, str(finding.message)), []).append(own)
+    for first, *others in alike.values():
+        subjects = (subject for finding in (first, *others) for subject in finding.subjects)
+        yield replace(first, subjects=tuple(dict.fromkeys(subjects)))
+
+
+def _in_whole(design: Design, cluster: Design, subjects: tuple[str, ...]) -> tuple[str, ...]:
+    """Replace each volume of the replicas, which the design does not store, with its array."""
+    return tuple(subject if subject in design.by_id else cluster.lun(subject).r1.array for subject in subjects)
