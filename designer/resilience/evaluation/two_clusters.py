@@ -17,7 +17,6 @@ from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected, wo
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.failover.replica_failover import failover_starts, in_cluster, protected_vms, replica_hosts
 from designer.storage.failover_table import LOSS_RANK, DataLoss
-from designer.topology.reach import reach_in
 
 if TYPE_CHECKING:
     from designer.resilience.evaluation.verdict import Verdict
@@ -86,8 +85,7 @@ def join_verdicts(
 def _failed_over(clusters: Clusters, before: Condition, primary: "Verdict", standby: "Verdict") -> dict[str, VmVerdict]:
     """Return the verdicts of the replicated VMs that cannot start at the primary, if the standby can be used."""
     local = {vm.vm: vm for vm in primary.vms}
-    connected = reach_in(clusters.primary, primary.after.down).connected
-    lost = [vm.id for vm in clusters.replicated if _stays_down(local[vm.id], connected)]
+    lost = [vm.id for vm in clusters.replicated if _stays_down(local[vm.id])]
     hosts = replica_hosts(clusters, standby.after, standby.quorum) if lost else {}
     outcome = Outcome.M_T if standby.quorum.living else Outcome.QT
     decided_us = clusters.design.cluster.timings.manual_decision_ms * US_PER_MS
@@ -105,9 +103,8 @@ def _failed_over(clusters: Clusters, before: Condition, primary: "Verdict", stan
     }
 
 
-def _stays_down(vm: VmVerdict, connected: Mapping[str, bool]) -> bool:
-    """Forcing quorum on a node without any network helps nobody."""
-    return vm.outcome is not Outcome.N and not vm.never_ran and not (vm.started and vm.node and connected[vm.node])
+def _stays_down(vm: VmVerdict) -> bool:
+    return not vm.never_ran and (vm.outcome is Outcome.O or vm.has_no_room)
 
 
 def _restarts_after_crash(vm: VmVerdict, before: Condition, after: Condition) -> bool:

@@ -1,0 +1,57 @@
+"""The sizing formulas against cases worked by hand (docs/storage/hyper-v-replica.md)."""
+
+from math import inf
+
+import pytest
+
+from designer.model.replica import ReplicaSettings
+from designer.replica.sizing import ReplicaLoad, replica_load
+from tests.support.unstretched import replicated
+
+TEN_TB = ReplicaLoad(data_gb=10_000, change_percent=5, link_mbit=300)
+
+
+def test_the_mean_rate():
+    assert TEN_TB.mean_mbit == pytest.approx(46.3, abs=0.05)
+
+
+def test_the_link_with_peak_growth_and_usable_share():
+    assert TEN_TB.needed_mbit == 226
+
+
+def test_the_first_copy():
+    assert TEN_TB.first_copy_s / 86_400 == pytest.approx(4.8, abs=0.05)
+
+
+def test_catching_up_after_four_hours():
+    assert TEN_TB.catch_up_s(4 * 3600) / 60 == pytest.approx(57, abs=0.5)
+
+
+def test_the_log_limit_of_a_vm_of_100_gb_that_writes_2_mb_a_second():
+    daily_gb = 0.002 * 86_400
+
+    assert ReplicaLoad(100, daily_gb, link_mbit=0).log_limit_s / 3600 == pytest.approx(6.9, abs=0.05)
+
+
+def test_the_rpo_is_the_interval_and_the_transfer_of_its_log_at_the_peak():
+    # 138.9 Mbit/s for 300 s take 174 s at 240 Mbit/s.
+    assert TEN_TB.rpo_s == 474
+
+
+def test_a_link_below_the_peak_adds_a_backlog():
+    # At half the peak, the log takes two intervals, and an hour's peak leaves half an hour unsent.
+    assert ReplicaLoad(10_000, 5, link_mbit=138.89 / 2 / 0.8).rpo_s == pytest.approx(300 + 600 + 1800, abs=1)
+
+
+def test_a_link_below_the_mean_never_catches_up():
+    load = ReplicaLoad(10_000, 5, link_mbit=57)  # 45.6 Mbit/s are usable
+
+    assert (load.keeps_up, load.rpo_s, load.first_copy_s) == (False, inf, inf)
+
+
+def test_only_replicated_vms_load_the_link():
+    design = replicated(vms=12, settings=ReplicaSettings(change_percent=10))
+    vms = tuple(vm.evolve(disk_gib=100, replicated=number < 4) for number, vm in enumerate(design.vms))
+    load = replica_load(design.evolve(vms=vms))
+
+    assert (load.data_gb, load.change_percent) == (pytest.approx(400 * 1.073741824), 10)
