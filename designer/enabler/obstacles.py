@@ -12,6 +12,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.connections import Connect
 from designer.editing.fixes import fix_for
+from designer.editing.support.unstretched import is_unstretched
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.enabler.configure import configured, managed_arrays, releases_for
@@ -111,12 +112,21 @@ def _unselected(design: Design, choices: EnablerChoices) -> set[str]:
     return luns | {vm.id for vm in others} | {group.id for group in design.groups if group.vm not in selected}
 
 
-def _unsuitable_cluster(design: Design) -> Obstacle | None:
+def _why_needless(design: Design) -> Message | None:
+    if design.replica is not None:
+        return msg("This design needs no Cluster Enabler: Hyper-V Replica copies its VMs.")
+    if is_unstretched(design):
+        return msg("This design needs no Cluster Enabler: it has a single site.")
     products = tuple(product.label for product in products_of(design))
-    if products and not any(is_managed(lun) for lun in pairs(design)):
-        message = msg(
-            "This design needs no Cluster Enabler: failover of its storage is handled by {products}.", products=products
-        )
+    if not products or any(is_managed(lun) for lun in pairs(design)):
+        return None
+    return msg(
+        "This design needs no Cluster Enabler: failover of its storage is handled by {products}.", products=products
+    )
+
+
+def _unsuitable_cluster(design: Design) -> Obstacle | None:
+    if (message := _why_needless(design)) is not None:
         remedy = msg("There is nothing to configure.")
         return Obstacle("not-needed", Stage.CHOOSE_CLUSTER, (), message, remedy, (), Standing.JUDGEMENT)
     if not is_stretched(design):

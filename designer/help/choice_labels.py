@@ -26,6 +26,7 @@ from designer.model.policy import (
 )
 from designer.model.pool import PoolPlatform
 from designer.model.reference.limits import PORTS
+from designer.model.replica import ReplicaAuthentication
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import HostPaths
@@ -148,6 +149,8 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (MigrationTransport.TCP, "TCP/IP"),
     (MigrationTransport.COMPRESSION, msg_in("migration transport", "Compression")),
     (MigrationTransport.SMB, "SMB"),
+    (ReplicaAuthentication.KERBEROS, "Kerberos (HTTP)"),
+    (ReplicaAuthentication.CERTIFICATE, msg("Certificates (HTTPS)")),
     (PrecopyLaw.SATURATING, msg("Saturating")),
     (PrecopyLaw.LINEAR, msg("Linear")),
 )

@@ -34,6 +34,32 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         ("S28", "S36"),
         JUDGEMENT,
     ),
+    "ReplicaSettings.standby_name": Meaning(msg("The name of the cluster at the standby site."), standing=JUDGEMENT),
+    "ReplicaSettings.interval_s": Meaning(
+        msg("How often each VM's changes are sent. A failover loses the changes that have not arrived."), ("S270",)
+    ),
+    "ReplicaSettings.history_h": Meaning(
+        msg("Hourly recovery points kept besides the latest one. They take space at the standby site."), ("S270",)
+    ),
+    "ReplicaSettings.change_percent": Meaning(
+        msg("The share of the replicated disks that changes in a day. It sizes the link. Empty: a value is assumed.")
+    ),
+    "ReplicaSettings.changes_addresses": Meaning(
+        msg("Whether the VMs get other IP addresses at the standby site. Keeping them needs the same subnets there.")
+    ),
+    "ReplicaSettings.authentication": Meaning(
+        msg("Kerberos uses TCP 80, needs a domain and does not encrypt. Certificates use TCP 443 and encrypt."),
+        ("S272",),
+    ),
+    "ReplicaSettings.has_recovery_rights": Meaning(
+        msg("Software Assurance covers the standby hosts' Windows licences. A licensing partner must confirm this.")
+    ),
+    "ReplicaSettings.failover_ms": Meaning(
+        msg("The time to fail over one VM to its replica, before it boots."), standing=JUDGEMENT
+    ),
+    "ReplicaSettings.readdress_ms": Meaning(
+        msg("The time until clients reach a VM at its new IP address."), standing=JUDGEMENT
+    ),
     "Targets.data_loss_s": Meaning(
         msg("Recovery point objective: the most data that may be lost, as a time. Zero: none. Empty: not checked.")
     ),

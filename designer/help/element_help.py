@@ -304,6 +304,9 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "VirtualMachine.time_sensitive": Meaning(
         msg("Even a short pause is an outage, as for a member of a guest cluster."), ("S18",), JUDGEMENT
     ),
+    "VirtualMachine.replicated": Meaning(
+        msg("The VM has a replica at the standby site. Without one, it must be restored from a backup."), ("S273",)
+    ),
     "VirtualMachine.kind": Meaning(
         msg("What the group makes highly available. Only a VM can be live-migrated; other roles are moved offline.")
     ),

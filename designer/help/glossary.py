@@ -99,6 +99,16 @@ TERMS: tuple[Term, ...] = (
         ("S47",),
     ),
     Term(
+        "Hyper-V Replica",
+        msg("Asynchronous replication of VMs to another cluster or host. An administrator starts each failover."),
+        ("S270",),
+    ),
+    Term(
+        "Hyper-V Replica Broker",
+        msg("The clustered role that tells the sender which node holds a replica. A single host needs none."),
+        ("S272",),
+    ),
+    Term(
         "Link limbo",
         msg("How long a replication link may be down before the pair is suspended. Writes are held during this time."),
         ("S32",),
@@ -136,6 +146,11 @@ TERMS: tuple[Term, ...] = (
             "runs slower."
         ),
         ("S54",),
+    ),
+    Term(
+        "Planned failover",
+        msg("A move to the replica without data loss: the VM shuts down, sends its last changes and boots there."),
+        ("S271",),
     ),
     Term(
         "Prevent quorum",

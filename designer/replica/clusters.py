@@ -113,6 +113,12 @@ def is_single_host(cluster: Design) -> bool:
     return len(cluster.nodes) == 1
 
 
+def voting_clusters(design: Design) -> tuple[Design, ...]:
+    """Return the clusters that have a quorum to count: those with nodes, except single hosts."""
+    least = 1 if design.replica is None else 2
+    return tuple(cluster for cluster in each_cluster(design) if len(cluster.nodes) >= least)
+
+
 def broker_name(cluster: Design) -> str:
     """Return the name of the cluster's Hyper-V Replica Broker, or that of a single host, which needs none (S272)."""
     if is_single_host(cluster):

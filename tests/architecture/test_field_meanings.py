@@ -11,6 +11,7 @@ from designer.model.workload import MemoryKind, WorkloadKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_change import StorageChoice
 from tests.support.builders import full_project
+from tests.support.unstretched import replicated
 
 pytest.importorskip("PySide6.QtWidgets", exc_type=ImportError)
 
@@ -34,11 +35,11 @@ def _fields():
             (S2D_STRETCH, WitnessPlace.THIRD),
         )
     )
-    for design in (*full_project().designs, *current):
+    for design in (*full_project().designs, *current, replicated()):
         dynamic = [vm.evolve(memory=vm.memory.evolve(kind=MemoryKind.DYNAMIC)) for vm in design.vms]
         roles = [vm.evolve(kind=WorkloadKind.SQL_SERVER) for vm in design.vms]
         owners = [(element, sections_of(design, element)) for element in (*design.elements(), *dynamic, *roles)]
-        for owner, sections in (*owners, (design.cluster, cluster_sections())):
+        for owner, sections in (*owners, (design.cluster, (*cluster_sections(), *cluster_sections(design)))):
             for section in sections:
                 yield from ((owner, spec.path) for spec in section.fields if spec.look is not EditorKind.COMPUTED)
 

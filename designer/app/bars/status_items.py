@@ -16,6 +16,8 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import percent_text
 from designer.drawing.graphics.ink import Role
 from designer.editing.layout import bounds
+from designer.model.design import Design
+from designer.replica.clusters import voting_clusters
 from designer.resilience.cluster.votes import initial_quorum
 
 _ZOOMS = (25, 50, 75, 100, 150, 200, 400)
@@ -73,12 +75,10 @@ class StatusItems(QStatusBar):
         self.saved.setText(self._context.text(self._saved_text()))
         self.saved.setToolTip(str(self._controller.path or ""))
         self._count_findings()
-        has_votes = design is not None and bool(design.nodes)  # an empty variant has not lost its quorum
+        has_votes = design is not None and bool(voting_clusters(design))
         self.votes.setVisible(has_votes and mode is not Mode.SIMULATE)
-        if design is not None:
-            quorum = initial_quorum(design)
-            votes = msg("current votes {present}, {need} needed", present=quorum.gathered, need=quorum.need)
-            _retitle(self.votes, self._text(votes), "" if quorum.winners else "failed")
+        if design is not None and has_votes:
+            self._count_votes(design)
 
     def show_zoom(self, scale: float) -> None:
         self.zoom.setText(self._text(percent_text(scale * 100)))
@@ -86,6 +86,15 @@ class StatusItems(QStatusBar):
     def show_saved(self, time: str) -> None:
         """Show the time of the last autosave in the tooltip of the saved state."""
         self.saved.setToolTip(self._text(msg("recovery copy saved {time}", time=time)))
+
+    def _count_votes(self, design: Design) -> None:
+        parts, tone = [], ""
+        for cluster in voting_clusters(design):
+            quorum = initial_quorum(cluster)
+            votes = msg("current votes {present}, {need} needed", present=quorum.gathered, need=quorum.need)
+            parts.append(votes if cluster is design else msg("{name}: {value}", name=cluster.cluster.name, value=votes))
+            tone = tone if quorum.winners else "failed"
+        _retitle(self.votes, " · ".join(map(self._text, parts)), tone)
 
     def _count_findings(self) -> None:
         judgement = self._controller.judgement

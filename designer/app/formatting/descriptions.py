@@ -36,8 +36,8 @@ def kind_of(element: Element) -> Message:
     """Return the name of the element's type."""
     if isinstance(element, VirtualMachine):
         return role_kind_name(element.kind)
-    if isinstance(element, LunPair) and element.csv:
-        return msg_in("kind", "CSV")
+    if isinstance(element, LunPair) and (element.csv or element.r2 is None):
+        return msg_in("kind", "CSV") if element.csv else msg("LUN")
     return _SITE_KINDS[element.role] if isinstance(element, Site) else _KINDS[type(element)]
 
 
@@ -46,6 +46,8 @@ def count_of(elements: Sequence[Element]) -> Message:
     if roles := [element for element in elements if isinstance(element, VirtualMachine)]:
         return role_counts(roles, spelled_out=True)
     n = len(elements)
+    if all(isinstance(element, LunPair) and element.r2 is None for element in elements):
+        return msg_n("{n} LUN", "{n} LUNs", n)
     counts: dict[type, Message] = {
         Site: msg_n("{n} site", "{n} sites", n),
         Node: msg_n("{n} node", "{n} nodes", n),

@@ -2,6 +2,7 @@
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, milliseconds_text, rate_text
+from designer.editing.support.unstretched import is_unstretched
 from designer.help.choice_labels import name_of_choice
 from designer.help.role_texts import role_counts
 from designer.model.array import Array, LunPair, model_name
@@ -14,6 +15,7 @@ from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.replica.sizing import replicated_vms
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import pool_of
 from designer.topology.carriers import as_carried
@@ -35,16 +37,18 @@ def key_facts(design: Design, element: Element) -> _Facts:
         case Array():
             return _of_array(design, element)
         case VirtualMachine():
-            return _of_role(element)
+            return _of_role(design, element)
         case LunPair():
             return _of_lun(design, element)
         case StoragePool():
             volumes = msg_n("{n} volume", "{n} volumes", len(design.luns_on(element.id)))
             return name_of_choice(element.platform), _copies(element), volumes
         case _:
-            return (
-                (name_of_choice(element.kind),) if isinstance(element, Witness) else _of_connectivity(design, element)
-            )
+            return _of_witness(design, element) if isinstance(element, Witness) else _of_connectivity(design, element)
+
+
+def _of_witness(design: Design, witness: Witness) -> _Facts:
+    return name_of_choice(witness.kind), *((msg("one in each cluster"),) if design.replica else ())
 
 
 def _copies(pool: StoragePool) -> Message:
@@ -58,16 +62,18 @@ def _of_lun(design: Design, lun: LunPair) -> _Facts:
     if lun.r2 is None and (pool := pool_of(design, lun)) is not None:
         return size, _copies(pool)
     if lun.r2 is None:
-        return size, msg("not replicated")
+        return (size,) if is_unstretched(design) else (size, msg("not replicated"))
     state = dict(words_of(design, lun).states).get(lun.state) or name_of_choice(lun.state)
     return size, name_of_choice(lun.mode), state
 
 
-def _of_role(role: VirtualMachine) -> _Facts:
-    luns = msg_n("{n} LUN", "{n} LUNs", len(role.luns))
+def _of_role(design: Design, role: VirtualMachine) -> _Facts:
+    last = msg_n("{n} LUN", "{n} LUNs", len(role.luns))
+    if design.replica is not None:
+        last = msg("replicated") if role in replicated_vms(design) else msg("not replicated")
     if role.is_vm:
-        return memory_text(role.memory.startup_mib), msg_n("{n} vCPU", "{n} vCPUs", role.vcpus), luns
-    return *filter(None, (role.network_name, role.address)), luns
+        return memory_text(role.memory.startup_mib), msg_n("{n} vCPU", "{n} vCPUs", role.vcpus), last
+    return *filter(None, (role.network_name, role.address)), last
 
 
 def _of_site(design: Design, site: Site) -> _Facts:

@@ -45,6 +45,7 @@ class LazyPanels(QObject):
     """Carries a variant's id and the event to simulate."""
     migration_asked = Signal(str)
     vms_asked = Signal()
+    replicas_asked = Signal()
     canvas_clicked = Signal()
 
     def __init__(
@@ -63,6 +64,7 @@ class LazyPanels(QObject):
         panel.play_asked.connect(self.play_asked)
         panel.migration_asked.connect(self.migration_asked)
         panel.vms_asked.connect(self.vms_asked)
+        panel.replicas_asked.connect(self.replicas_asked)
         self.canvas_clicked.connect(panel.follow_click)
         return panel
 

@@ -1,5 +1,7 @@
 """The Votes panel: configured and current quorum votes, and the votes left after each failure."""
 
+from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
 
 from PySide6.QtGui import QResizeEvent
@@ -14,10 +16,11 @@ from designer.app.widgets.parts import PADDING, plain_label, separator
 from designer.app.widgets.verdicts import verdict_cell
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
+from designer.editing.support.unstretched import is_unstretched
 from designer.model.design import Design
 from designer.model.site import SiteRole
+from designer.replica.clusters import voting_clusters
 from designer.resilience.cluster.votes import (
-    Votes,
     initial_quorum,
     initial_votes,
     reachable_witness_vote,
@@ -30,7 +33,7 @@ _NARROW = 1100
 _SITE, _OUTCOME = 1, 3
 _CHANNEL = "vote-losses"
 
-_Failures = tuple[Design, dict[str, LossRow]]
+_Failures = tuple[Design, tuple[tuple[str, LossRow], ...]]
 
 
 class VoteTable(QWidget):
@@ -91,7 +94,10 @@ class VoteTable(QWidget):
     def refresh(self) -> None:
         """Recount the votes, and evaluate the failures in the background; with hundreds of VMs that is slow."""
         design = self._controller.design
-        self.members.facts.change(() if design is None else self._members(design, initial_votes(design)))
+        clusters = () if design is None else voting_clusters(design) if design.replica else (design,)
+        self.members.facts.change(
+            tuple(row for cluster in clusters for row in self._members(cluster, is_named=cluster is not design))
+        )
         if design is not None:
             self._context.tasks.submit(_CHANNEL, partial(_evaluate_failures, design), self._show_losses)
 
@@ -117,11 +123,15 @@ class VoteTable(QWidget):
         first_outage = next((place for place, row in enumerate(rows) if row.cells[_OUTCOME].role is not Role.ONLINE), 0)
         chosen = self.losses.currentIndex().row()
         place = chosen if 0 <= chosen < len(rows) else first_outage
-        self.why.setVisible(bool(rows))
+        design = self._controller.design
+        has_no_cluster = design is not None and bool(design.nodes) and not voting_clusters(design)
+        self.why.setVisible(bool(rows) or has_no_cluster)
         self.losses.mark_row(place if rows else -1, follow=False)
         if rows:
             explanation = msg("{name}: {value}", name=rows[place].cells[0].text, value=self._reasons[rows[place].key])
             self.why.setText(self._context.text(explanation))
+        elif has_no_cluster:
+            self.why.setText(self._context.text(msg("A single host is not a cluster and has no quorum.")))
 
     def _reset(self) -> None:
         """Clear the failures, so that they never appear beside another variant's members."""
@@ -133,7 +143,7 @@ class VoteTable(QWidget):
     def _show_losses(self, outcome: Outcome[_Failures]) -> None:
         if outcome.value is not None:
             design, found = outcome.value
-            self.losses.facts.change(tuple(self._loss(design, event, row) for event, row in found.items()))
+            self.losses.facts.change(tuple(self._loss(design, event, row) for event, row in found))
             self._show_reason()
 
     def _on_findings_changed(self, judgement: CheckResult) -> None:
@@ -141,7 +151,9 @@ class VoteTable(QWidget):
         if not judgement.is_stale:
             self._when_seen.ask()
 
-    def _members(self, design: Design, votes: Votes) -> tuple[Row, ...]:
+    def _members(self, design: Design, *, is_named: bool) -> tuple[Row, ...]:
+        """List one cluster's voters. Its total bears its name if there is another cluster."""
+        votes, title = initial_votes(design), design.cluster.name if is_named else msg_in("sum", "Total")
         counted, number = dict(votes.nodes), self._context.translator.number
         given = sum(node.votes for node in design.nodes) + witness_vote_configured(design)
         rows = [
@@ -169,7 +181,7 @@ class VoteTable(QWidget):
         rows.append(
             Row(
                 (
-                    Cell(self._context.text(msg_in("sum", "Total")), bold=True, hint=self._context.text(total)),
+                    Cell(self._context.text(title), bold=True, hint=self._context.text(total)),
                     Cell(self._context.text(total), Role.DIM),
                     Cell(number(given), Role.DIM, right=True),
                     Cell(number(initial_quorum(design).gathered), right=True, bold=True),
@@ -199,7 +211,21 @@ class VoteTable(QWidget):
 
 
 def _evaluate_failures(design: Design) -> _Failures:
-    return design, {event: row_of(design, event) for event in _events(design)}
+    if is_unstretched(design):
+        return design, tuple(_failures_within_sites(design))
+    return design, tuple((event, row_of(design, event)) for event in _events(design))
+
+
+def _failures_within_sites(design: Design) -> Iterator[tuple[str, LossRow]]:
+    """Yield the loss of a node and of the witness in each cluster: its own votes, and the whole design's outcome."""
+    for cluster in voting_clusters(design):
+        for event in (f"node:{cluster.nodes[0].id}", *(("witness",) if cluster.witness else ())):
+            row = row_of(design, event)
+            if cluster is not design:
+                title = msg("{name}: {value}", name=cluster.cluster.name, value=row.title)
+                verdict = replace(row.verdict, quorum=row_of(cluster, event).verdict.quorum)
+                row = replace(row, title=title, verdict=verdict)
+            yield event, row
 
 
 def _events(design: Design) -> tuple[str, ...]:

@@ -374,6 +374,7 @@ class MainWindow(QMainWindow):
         opener = PartOpener(self._controller, self.panels)
         self.canvas.host.part_opened.connect(opener.open)
         self.each.vms_asked.connect(opener.list_vms)
+        self.each.replicas_asked.connect(opener.list_replicas)
         self.each.presets_changed.connect(self._offer_presets)
         self.each.preset_name_asked.connect(self._ask_preset_name)
         self.rail.chosen.connect(self.canvas.use_place)

@@ -42,3 +42,9 @@ class PartOpener(QObject):
         self._panels.show_tall("tables")
         self._controller.select(tuple(vm.id for vm in design.vms if vm.node in self._controller.selection))
         tables.table.setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def list_replicas(self) -> None:
+        """Show the table of VMs at its last column, which says whether each is replicated."""
+        self.list_vms()
+        table, model = self._panels.each.tables.table, self._panels.each.tables.model
+        table.scrollTo(model.index(0, model.columnCount() - 1))

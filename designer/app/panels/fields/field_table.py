@@ -6,7 +6,7 @@ from enum import Enum
 
 from designer.app.formatting import quantities as q
 from designer.app.formatting.quantities import Quantity
-from designer.app.panels.fields import network_fields, product_fields
+from designer.app.panels.fields import network_fields, product_fields, replica_fields
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec, Options, SectionSpec
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
@@ -65,6 +65,7 @@ from designer.model.workload import (
     WorkloadKind,
 )
 from designer.planning.storage_plans import plan_of
+from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.votes import initial_votes
 from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.usage import volume_usage
@@ -78,13 +79,14 @@ _DYNAMIC = frozenset(
 
 _USUAL: dict[type, str] = {
     Node: "name site os memory_mib available sockets cores_per_socket",
-    VirtualMachine: "name node memory.startup_mib vcpus luns disk_gib priority",
+    VirtualMachine: "name node memory.startup_mib vcpus luns disk_gib priority replicated",
     Array: "name site family model usable_gib address",
     LunPair: "name r1.size_gib r2.size_gib used used_percent mode writable",
     ResourceGroup: "name preferred_owners possible_owners auto_failback",
     ReplicationLink: "name protocol rate_mbit rtt_us distance_km paths carried.rate_mbit carried.rtt_us carried.paths",
     NetworkLink: "name networks switches rate_mbit rtt_us distance_km",
-    ClusterSettings: "name targets.data_loss_s targets.recovery_s quorum.mode quorum.preferred_site",
+    ClusterSettings: "name targets.data_loss_s targets.recovery_s quorum.mode quorum.preferred_site "
+    "replica.standby_name replica.authentication replica.has_recovery_rights",
 }
 """The paths of the fields that are shown first. The other types have only a few fields, and show them all."""
 
@@ -104,7 +106,8 @@ _ROLE_KIND = FieldSpec("kind", EditorKind.CHOICE, choices=WorkloadKind, label=ms
 
 def sections_of(design: Design, element: Element) -> tuple[SectionSpec, ...]:
     """Return the element's sections, without the fields that its storage product does not have."""
-    return _reduced(_all_sections(design, element), product_fields.unused_fields(design, element))
+    unused = product_fields.unused_fields(design, element) | replica_fields.unused_fields(design, element)
+    return _reduced(_all_sections(design, element), unused)
 
 
 def split_usual(kind: type, sections: tuple[SectionSpec, ...]) -> tuple[tuple[FieldSpec, ...], tuple[SectionSpec, ...]]:
@@ -219,6 +222,8 @@ def cluster_sections(design: Design | None = None) -> tuple[SectionSpec, ...]:
     if design is None:
         return _CLUSTER
     labels = product_fields.setting_labels(design)
+    identity, *others = _CLUSTER
+    sections = _CLUSTER if design.replica is None else (identity, replica_fields.SETTINGS, *others)
     return tuple(
         replace(
             part,
@@ -227,7 +232,7 @@ def cluster_sections(design: Design | None = None) -> tuple[SectionSpec, ...]:
                 for spec in part.fields
             ),
         )
-        for part in _reduced(_CLUSTER, product_fields.unused_settings(design))
+        for part in _reduced(sections, product_fields.unused_settings(design) | replica_fields.unused_settings(design))
     )
 
 
@@ -330,7 +335,8 @@ def _processors(_design: Design, element: Element) -> int:
 
 
 def _current_votes(design: Design, element: Element) -> int:
-    return initial_votes(design).of((element.id,))
+    cluster = design if design.replica is None else clusters_of(design).cluster_of(element.id)
+    return initial_votes(cluster).of((element.id,))
 
 
 def _used_space(design: Design, element: Element) -> int:
@@ -538,7 +544,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
                 _amount("vcpus"),
             ),
         ),
-        SectionSpec(_STORAGE, (_references("luns", _luns), _DISK_SIZE)),
+        SectionSpec(_STORAGE, (_references("luns", _luns), _DISK_SIZE, replica_fields.REPLICATED)),
         SectionSpec(
             msg("Migration"),
             (

@@ -1,6 +1,7 @@
 """Which inspector fields apply to a design's storage product, and what the product calls them."""
 
 from designer.base.texts import Message, msg
+from designer.editing.support.unstretched import is_unstretched
 from designer.help.choice_labels import short_name_of_choice
 from designer.model.array import Array, LunPair, PairState, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design, Element
@@ -82,7 +83,7 @@ def uses_enabler(design: Design) -> bool:
 def has_r1_and_r2(design: Design) -> bool:
     """Whether the arrays swap roles. Arrays that replicate nothing yet may still do so."""
     kinds = kinds_of(design)
-    return any(kind.has_r1_and_r2 for kind in kinds) if kinds else not design.pools
+    return any(kind.has_r1_and_r2 for kind in kinds) if kinds else not (design.pools or is_unstretched(design))
 
 
 def _has_mediator(design: Design) -> bool:

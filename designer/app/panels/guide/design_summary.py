@@ -5,10 +5,12 @@ from collections.abc import Iterator
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFormLayout, QPushButton, QSizePolicy, QVBoxLayout, QWidget
 
+from designer.app.document.document_controller import DocumentController
 from designer.app.panels.guide.distance_field import DistanceField
+from designer.app.panels.guide.replica_summary import ReplicaRows
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import UNIT, plain_label, section_head
-from designer.base.texts import Decimal, Message, msg, msg_in
+from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, memory_text, microseconds, milliseconds_text, percent_text
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.distance import inter_site_links
@@ -18,9 +20,11 @@ from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.policy import FailureCase, RecoveryTargets
+from designer.replica.sizing import production_vms, replicated_vms
 from designer.topology.carriers import is_on_routes
 
 _TITLES = {
+    "replicated": msg("Replicated"),
     "workload": msg("Workload"),
     "distance": msg("Distance"),
     "network": msg("Network"),
@@ -31,13 +35,14 @@ _TITLES = {
 class DesignSummary(QWidget):
     """Windows and the storage product are left to the platform button, which is always in sight."""
 
-    def __init__(self, context: AppContext) -> None:
+    def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()
         self._context = context
         self.buttons = {name: QPushButton() for name in _TITLES}
         self.distance = DistanceField(context.text(_TITLES["distance"]))
         self._distance_km = 0
-        form = QFormLayout(self)
+        self._cells = {name: QVBoxLayout() for name in _TITLES}
+        self._form = form = QFormLayout(self)
         form.setContentsMargins(0, 0, 0, 0)
         form.setVerticalSpacing(UNIT)
         form.addRow(section_head(context, msg("Design")))
@@ -49,11 +54,13 @@ class DesignSummary(QWidget):
             title = plain_label(context, _TITLES[name], role=Role.DIM)
             title.setAlignment(Qt.AlignmentFlag.AlignTop)
             title.setContentsMargins(0, UNIT, 0, 0)
-            cell = QVBoxLayout()
+            cell = self._cells[name]
             cell.addWidget(button)
             if name == "distance":
                 cell.addWidget(self.distance)
             form.addRow(title, cell)
+            if name == "replicated":
+                self.replica = ReplicaRows(controller, context, form)
         self.buttons["distance"].clicked.connect(self._open_distance)
         self.distance.closed.connect(self._close_distance)
 
@@ -70,6 +77,11 @@ class DesignSummary(QWidget):
         link = _longest_link(design)
         self._distance_km = 0 if link is None else link.distance_km
         self.buttons["distance"].setEnabled(link is not None)
+        self._form.setRowVisible(self._cells["replicated"], design.replica is not None)
+        if self._form.isRowVisible(self._cells["distance"]) is design.is_single_site:
+            self._form.setRowVisible(self._cells["distance"], not design.is_single_site)
+            self.distance.hide()
+        self.replica.show_design(design)
         for name, facts in _facts(design).items():
             lines = [self._context.text(fact) for fact in facts or (msg("not set"),)]
             value = " · ".join(lines)
@@ -91,7 +103,9 @@ def _distance(design: Design) -> Iterator[Message]:
 
 def _facts(design: Design) -> dict[str, tuple[Message | str, ...]]:
     memory_mib = sum(vm.memory.startup_mib for vm in design.vms if vm.is_vm)
+    vms = sum(vm.is_vm for vm in production_vms(design))
     return {
+        "replicated": (msg_n("{some} of {n} VM", "{some} of {n} VMs", vms, some=len(replicated_vms(design))),),
         "workload": (role_counts(design.vms), msg("{memory} at startup", memory=memory_text(memory_mib))),
         "distance": tuple(_distance(design)),
         "network": (layout_name(design.network_layout), *(name_of_choice(design.san),) * design.uses_iscsi),

@@ -34,6 +34,7 @@ class GuidePanel(QStackedWidget):
     migration_asked = Signal(str)
     """The id of the VM to migrate."""
     vms_asked = Signal()
+    replicas_asked = Signal()
 
     def __init__(
         self, controller: DocumentController, context: AppContext, actions: ActionSet, inspector: Inspector
@@ -47,7 +48,8 @@ class GuidePanel(QStackedWidget):
         self._steps: tuple[NextStep, ...] = ()
         self._fixed: dict[str, NextStep] = {}
         """The fixes taken keep their rows, so that no other button moves under the pointer."""
-        self.failures, self.steps, self.summary = FailureCards(context), StepList(context), DesignSummary(context)
+        self.failures, self.steps = FailureCards(context), StepList(context)
+        self.summary = DesignSummary(controller, context)
         self.settings = push_button(context, msg("All cluster settings…"))
         self.add_network = push_button(context, msg("Add switches and VLANs"))
         body = Scrolled()
@@ -90,6 +92,7 @@ class GuidePanel(QStackedWidget):
 
     def _connect_summary(self) -> None:
         self.summary.buttons["workload"].clicked.connect(self.vms_asked)
+        self.summary.buttons["replicated"].clicked.connect(self.replicas_asked)
         self.summary.distance.entered.connect(self._set_distance)
         self.summary.buttons["targets"].clicked.connect(self._ask_targets)
         self.summary.buttons["network"].clicked.connect(self._show_layout)

@@ -36,6 +36,7 @@ from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.network import SetReplicationCarrier
 from designer.editing.support.replication_carrier import with_carrier
+from designer.editing.support.unstretched import is_unstretched
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array, LunPair
@@ -57,7 +58,15 @@ _MAX_NAMES = 12
 """The maximum number of selected elements listed by name."""
 _LAYOUT_DEPTH = 4
 """A change of size climbs one widget with each round of layout requests: two folds, the body and the scroll area."""
-_ASSUMED = ("timings.", "migration.", "dirty_mib_s", "hot_set_mib", "repair_mib_s")
+_ASSUMED = (
+    "timings.",
+    "migration.",
+    "replica.failover_ms",
+    "replica.readdress_ms",
+    "dirty_mib_s",
+    "hot_set_mib",
+    "repair_mib_s",
+)
 """Fields whose defaults are this program's assumptions, not product defaults."""
 
 
@@ -279,6 +288,8 @@ class InspectorForm(QScrollArea):
             )
         elif isinstance(element, Array) and (luns := design.luns_on(element.id)):
             text = msg_n("Select its {n} LUN pair", "Select its {n} LUN pairs", len(luns))
+            if is_unstretched(design):
+                text = msg_n("Select its {n} LUN", "Select its {n} LUNs", len(luns))
             self._add_link(text, "lunsOfArray").clicked.connect(partial(self._select_luns, element.id))
         elif isinstance(element, Site) and _has_counterpart(design, element):
             self._add_link(msg("Swap primary and secondary site"), "swapSites").clicked.connect(self.roles_asked)
@@ -523,7 +534,7 @@ def _origin(owner: object, spec: FieldSpec, value: object, preset: Preset | None
     if preset is not None and is_same(value, preset.value(spec.path)):
         return msg_in("origin of a value", "preset")
     if default_at(owner, spec.path) == value:
-        is_assumed = spec.path.startswith(_ASSUMED)
+        is_assumed = spec.path.removeprefix("replica.").startswith(_ASSUMED)
         return msg_in("origin of a value", "assumed") if is_assumed else msg_in("origin of a value", "default")
     # Other edits (placing, connecting, adding a witness) also set names, references and choices.
     return (

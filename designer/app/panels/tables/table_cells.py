@@ -10,10 +10,12 @@ from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.fields.field_table import command_for, sections_of, value_at
 from designer.app.panels.fields.network_fields import port_fields, switch_options
 from designer.app.panels.fields.product_fields import has_r1_and_r2, state_entries
+from designer.app.panels.fields.replica_fields import REPLICATED
 from designer.app.search.command_palette import folded
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Language, Message, Translator, msg
 from designer.editing.support.new_elements import ElementKind
+from designer.editing.support.unstretched import is_unstretched
 from designer.editing.undo.command import Command
 from designer.help.choice_labels import name_of_choice
 from designer.model.array import LunPair, PairState
@@ -82,12 +84,13 @@ _PATHS: dict[Rows, tuple[str, ...]] = {
         "kind",
         "network_name",
         "disk_gib",
+        REPLICATED.path,
     ),
     Rows.LUNS: ("name", "r1.array", "r1.size_gib", "r2.array", "r2.size_gib", "mode", "state", "disk_type", "csv"),
     Rows.NETWORKS: ("name", "vlan", "subnet", "mtu", "rdma", "roles", "gateway", "stretched", "secondary_subnet"),
     Rows.PORTS: ("name", *(spec.path for port in _PORT_COLUMNS for spec in port)),
 }
-_VM_ONLY = frozenset({"dirty_mib_s", "guest_os", "vcpus"})
+_VM_ONLY = frozenset({"dirty_mib_s", "guest_os", "vcpus", REPLICATED.path})
 """Columns that stay empty for other roles."""
 
 
@@ -109,11 +112,22 @@ def columns_of(rows: Rows) -> tuple[FieldSpec, ...]:
 
 
 def used_columns(design: Design, rows: Rows) -> tuple[FieldSpec, ...]:
-    """Return a table's columns without those of ports that no node has, and without HBAs on iSCSI."""
+    """Return a table's columns without those of ports that no node has, and those that mean nothing in the design."""
     if rows is not Rows.PORTS:
-        return tuple(spec for spec in columns_of(rows) if spec.path != "hbas" or not design.uses_iscsi)
+        unused = _unused_paths(design)
+        return tuple(spec for spec in columns_of(rows) if spec.path not in unused)
     count = max((len(node.ports) for node in design.nodes), default=0)
     return spec_of(rows, "name"), *(spec for port in _PORT_COLUMNS[:count] for spec in port)
+
+
+def _unused_paths(design: Design) -> set[str]:
+    unused = {"hbas"} if design.uses_iscsi else set()
+    if design.replica is None:
+        unused.add(REPLICATED.path)
+    if is_unstretched(design):
+        unused |= {"r2.array", "r2.size_gib", "mode", "state"}
+        unused |= {"stretched", "secondary_subnet"} if design.is_single_site else set()
+    return unused
 
 
 def narrowed(element: Element, spec: FieldSpec) -> FieldSpec:
@@ -125,7 +139,7 @@ def narrowed(element: Element, spec: FieldSpec) -> FieldSpec:
 
 def heading(spec: FieldSpec, design: Design | None = None) -> Message | str:
     """Return a column's heading. A copy's fields are prefixed with R1 or R2, or its number if the product has none."""
-    if not spec.path.startswith(("r1.", "r2.")):
+    if not spec.path.startswith(("r1.", "r2.")) or (design is not None and is_unstretched(design)):
         return spec.text
     if design is None or has_r1_and_r2(design):
         return msg("{copy}: {field}", copy=spec.path[:2].upper(), field=spec.text)
@@ -163,7 +177,8 @@ def table_text(design: Design, ids: Collection[str], words: Translator) -> str:
     """Return the nodes, VMs and LUNs among ``ids`` as tab-separated text: one table per type, with headings."""
     tables = []
     for rows in (Rows.NODES, Rows.VMS, Rows.LUNS):
-        chosen, columns = [element for element in elements_of(design, rows) if element.id in ids], columns_of(rows)
+        chosen = [element for element in elements_of(design, rows) if element.id in ids]
+        columns = used_columns(design, rows)
         if chosen:
             lines = ([shown(design, element, spec, words) for spec in columns] for element in chosen)
             tables.append(clipboard_text(([words.render(heading(spec)) for spec in columns], *lines)))
@@ -244,7 +259,8 @@ def _specs(rows: Rows) -> dict[str, FieldSpec]:
         samples = (element.evolve(kind=WorkloadKind.FILE_SERVER), dynamic)
     elif isinstance(element, Network):
         samples = (element.evolve(stretched=False),)
-    return {spec.path: spec for sample in samples for section in sections_of(design, sample) for spec in section.fields}
+    sections = (section for sample in samples for section in sections_of(design, sample))
+    return {spec.path: spec for section in sections for spec in section.fields} | {REPLICATED.path: REPLICATED}
 
 
 def _member(choices: type[Enum], text: str) -> Enum:

@@ -49,6 +49,7 @@ from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.copying import clipboard
 from designer.editing.copying.clipboard import Paste
 from designer.editing.copying.cut_restore import Cutting
+from designer.editing.support.unstretched import is_unstretched
 from designer.editing.undo.undo_selection import main_elements
 from designer.model.design import Design
 
@@ -328,15 +329,18 @@ class TableEditor(QWidget):
         self.model.rows = list(Rows)[place]
         self._fill()
 
-    def _offer_ports(self) -> None:
+    def _fit_tabs(self) -> None:
         design = self._controller.design
         has_ports = design is not None and any(node.ports for node in design.nodes)
         if not has_ports and self.model.rows is Rows.PORTS:
             self.show_rows(Rows.NODES)
         self.kinds.setTabVisible(list(Rows).index(Rows.PORTS), has_ports)
+        has_pairs = design is None or not is_unstretched(design)
+        title = _TITLES[Rows.LUNS] if has_pairs else msg("LUNs")
+        self.kinds.setTabText(list(Rows).index(Rows.LUNS), self._context.text(title))
 
     def _fill(self) -> None:
-        self._offer_ports()
+        self._fit_tabs()
         self._is_filling = True
         self.model.take(self._controller.design)
         title = self._context.text(_TITLES[self.model.rows])
@@ -349,7 +353,7 @@ class TableEditor(QWidget):
     def _on_document_changed(self, change: Change) -> None:
         if not change.alters(self._controller.design_id):
             return
-        self._offer_ports()
+        self._fit_tabs()
         design = self._controller.design
         if design is not None and len(used_columns(design, self.model.rows)) != len(self.model.columns):
             self._fill()

@@ -1,0 +1,56 @@
+"""The rows of Hyper-V Replica in the guide's summary, edited in place."""
+
+from PySide6.QtCore import QObject, Qt
+from PySide6.QtWidgets import QFormLayout
+
+from designer.app.document.document_controller import DocumentController
+from designer.app.panels.fields.field_table import value_at
+from designer.app.panels.fields.replica_fields import MAIN_SETTINGS
+from designer.app.panels.properties.field_rows import ROWS
+from designer.app.services.context import AppContext
+from designer.app.widgets.parts import UNIT, plain_label
+from designer.base.errors import DesignerError
+from designer.drawing.graphics.ink import Role
+from designer.editing.commands.properties import SetClusterSetting
+from designer.help.cluster_help import CLUSTER_MEANINGS
+from designer.model.design import Design
+
+
+class ReplicaRows(QObject):
+    """Adds the inspector's editors to a form, with their labels beside them. Typing counts once it ends."""
+
+    def __init__(self, controller: DocumentController, context: AppContext, form: QFormLayout) -> None:
+        super().__init__(form)
+        self._controller = controller
+        self._form = form
+        self.rows = {spec.path: ROWS[spec.look](spec, context, None) for spec in MAIN_SETTINGS}
+        for path, row in self.rows.items():
+            title = plain_label(context, row.spec.short, role=Role.DIM)
+            title.setAlignment(Qt.AlignmentFlag.AlignTop)
+            title.setContentsMargins(0, UNIT, 0, 0)
+            meaning = context.text(CLUSTER_MEANINGS[path.replace("replica.", "ReplicaSettings.")].text)
+            title.setToolTip(meaning)
+            row.describe(meaning)
+            row.label.hide()
+            row.committed.connect(self._commit)
+            form.addRow(title, row)
+
+    def show_design(self, design: Design) -> None:
+        for path, row in self.rows.items():
+            self._form.setRowVisible(row, design.replica is not None)
+            if design.replica is None:
+                row.discard_input()
+            else:
+                row.show_values(design, [value_at(design.cluster, path)], (), "")
+
+    def _commit(self, path: str, value: object) -> None:
+        row = self.rows[path]
+        if row.is_being_typed:
+            return
+        self._controller.break_merging()
+        try:
+            self._controller.attempt(SetClusterSetting(self._controller.design_id, path, value))
+        except DesignerError as refusal:
+            row.refuse(refusal.message)
+        else:
+            row.refuse(None)
