@@ -796,7 +796,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "readable_part": "model.addresses:extract_addresses",
     },
     "planning.blueprint": {
-        "usual_networks": "planning.blueprint:default_networks",
+        "usual_networks": "planning.network.traffic:default_networks",
     },
     "model.defaults.names": {
         "Wording": "model.defaults.names:DefaultNames",

@@ -11,7 +11,7 @@ from designer.model.mediator import Mediator
 from designer.model.policy import GenericArrays
 from designer.model.pool import StoragePool
 from designer.model.reference.limits import Limit, Standing
-from designer.model.storage.catalogue import ACTIVE_ACTIVE, OFFERED, OTHER_ARRAYS, PRODUCTS
+from designer.model.storage.catalogue import ACTIVE_ACTIVE, CHOICES, OTHER_ARRAYS, PRODUCTS
 from designer.model.storage.product import StorageProduct, Switching, Vocabulary
 
 _BY_TECHNOLOGY = {product.technology: product for product in PRODUCTS}
@@ -85,10 +85,10 @@ def products_of(design: Design) -> tuple[StorageProduct, ...]:
 
 def product_named(product_id: str) -> StorageProduct:
     """Return the offered product with this id; raises ``DesignerError``, listing the known ids."""
-    for product in OFFERED:
+    for product in CHOICES:
         if product.id == product_id:
             return product
-    known = tuple(product.id for product in OFFERED)
+    known = tuple(product.id for product in CHOICES)
     message = msg("There is no storage product “{id}”; the products are {known}.", id=product_id, known=known)
     raise DesignerError("product-unknown", message)
 

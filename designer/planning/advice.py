@@ -1,5 +1,6 @@
 """Advised values for a new design, and the check that a storage product fits the other choices."""
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from designer.base.errors import DesignerError
@@ -24,7 +25,9 @@ __all__ = [
     "products_for",
     "todays_blueprint",
     "usual_choice",
+    "usual_era",
     "usual_witness",
+    "usual_witness_of",
     "witnesses_for",
 ]
 
@@ -36,7 +39,7 @@ def advised(blueprint: Blueprint) -> Blueprint:
     product = None if blueprint.storage is None else blueprint.storage.product
     return replace(
         blueprint,
-        link_mbit=replication_mbit(blueprint.vms, port_mbit(product, blueprint.era)),
+        link_mbit=replication_mbit(blueprint.vms, port_mbit(product, blueprint.era)) if blueprint.is_stretched else 0,
         migration_mbit=hardware_of(blueprint.era).nic_mbit,
         rtt_us=_rtt_us(blueprint.distance_km, product),
     )
@@ -55,6 +58,12 @@ def products_for(era: Era) -> tuple[StorageProduct, ...]:
     return tuple(product for product in OFFERED if runs_on(product, era))
 
 
+def usual_era(products: Collection[StorageProduct]) -> Era | None:
+    """Return one Windows version for variants on these products: the oldest usual one that all of them run on."""
+    eras = [era for era in Era if any(product.usual_era is era for product in products)]
+    return next((era for era in eras if all(runs_on(product, era) for product in products)), None)
+
+
 def witnesses_for(era: Era, product: StorageProduct | None) -> tuple[WitnessPlace, ...]:
     """Return the witnesses that this Windows version and this product support."""
     lacking = set() if facts(era).cloud_witness else {WitnessPlace.CLOUD}
@@ -66,6 +75,15 @@ def witnesses_for(era: Era, product: StorageProduct | None) -> tuple[WitnessPlac
 def usual_witness(era: Era, votes: int) -> WitnessPlace:
     """Return a file share at a third site, or none where its fixed vote would make the count even."""
     return WitnessPlace.THIRD if facts(era).dynamic_witness or votes % 2 == 0 else WitnessPlace.NONE
+
+
+def usual_witness_of(blueprint: Blueprint) -> WitnessPlace:
+    """Return the usual witness of a stretched cluster, or else a disk on each cluster's own array."""
+    if blueprint.is_stretched:
+        return usual_witness(blueprint.era, blueprint.primary + blueprint.secondary - len(blueprint.no_votes))
+    clusters = (count for count in (blueprint.primary, blueprint.secondary) if count > 1)
+    needs_one = any(usual_witness(blueprint.era, count) is not WitnessPlace.NONE for count in clusters)
+    return WitnessPlace.DISK if needs_one else WitnessPlace.NONE
 
 
 def check_fit(blueprint: Blueprint) -> None:
@@ -80,6 +98,8 @@ def check_fit(blueprint: Blueprint) -> None:
 
 def _misfit(blueprint: Blueprint, choice: StorageChoice) -> Message | None:
     product, plan = choice.product, plan_for(choice.product)
+    if not blueprint.secondary:
+        return None
     if not plan.allows(blueprint.primary, blueprint.secondary):
         return plan.size_misfit(product, blueprint.label)
     if plan.copy_counts and choice.copies not in plan.copy_counts:

@@ -5,13 +5,13 @@ from enum import StrEnum
 
 from designer.base.errors import DesignerError
 from designer.base.record import record
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.model.array import Array, ArrayFamily, LunCopy, LunPair, ReplicationLicence
 from designer.model.defaults.heartbeat import default_heartbeat
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import Era, facts
-from designer.model.link import Network, NetworkLink, NetworkRole, ReplicationLink, SanLink, SanProtocol, WitnessPath
+from designer.model.link import NetworkLink, NetworkRole, ReplicationLink, SanLink, SanProtocol, WitnessPath
 from designer.model.node import MOST_NODE_MIB, Nic, Node, default_edition, root_reserve_mib
 from designer.model.policy import (
     ClusterSettings,
@@ -23,14 +23,18 @@ from designer.model.policy import (
     Targets,
 )
 from designer.model.site import Site, SiteRole
+from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
+from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine, VmMemory
 from designer.planning.auto_layout import arrange
+from designer.planning.labels import label_of
 from designer.planning.network.layouts import with_network
 from designer.planning.network.san import iscsi_misfit
+from designer.planning.network.traffic import default_networks
 from designer.planning.sizing.hardware import NodeSize, hardware_of, node_sizes
-from designer.planning.sizing.packing import apportion, local_owners, node_size_for, volume_size_gib
+from designer.planning.sizing.packing import apportion, local_owners, node_size_for, surviving_nodes, volume_size_gib
 from designer.planning.sizing.vm_mix import VmMix
 from designer.planning.storage_change import StorageChoice, with_storage
 from designer.planning.storage_plans import plan_for
@@ -78,6 +82,9 @@ class Blueprint:
     ``spread`` starts VMs at both sites. ``sizing.advice`` supplies bandwidth and latency, and checks the product's fit.
     ``unconfigured`` leaves the Cluster Enabler to be installed. ``network`` adds switches, ports and a second route.
     An iSCSI ``san`` implies the converged layout unless another is given.
+
+    Without ``secondary`` nodes it is a single site, on one array of the product's family. There and with Hyper-V
+    Replica the primary site is sized to survive a node. ``link_mbit`` is then the WAN's; 0 sizes it for the VMs.
     """
 
     primary: int
@@ -105,8 +112,12 @@ class Blueprint:
 
     @property
     def label(self) -> str:
-        """``2+1``."""
-        return f"{self.primary}+{self.secondary}"
+        """``2+1``, ``3+2 Replica``, ``3, one site``."""
+        return label_of(self.primary, self.secondary, is_replica=not self.is_stretched, words=self.wording)
+
+    @property
+    def is_stretched(self) -> bool:
+        return self.secondary > 0 and (self.storage is None or self.storage.product != HYPER_V_REPLICA)
 
     @property
     def design_id(self) -> str:
@@ -126,11 +137,26 @@ def build(blueprint: Blueprint) -> Design:
         return unconfigured(build(replace(blueprint, unconfigured=False)))
     if blueprint.network is not None or blueprint.san is SanProtocol.ISCSI:
         plain = build(replace(blueprint, network=None, san=SanProtocol.FC))
-        return with_network(plain.evolve(san=blueprint.san), blueprint.network or NetworkLayout.CONVERGED)
+        san = blueprint.san if plain.arrays else SanProtocol.FC
+        return with_network(plain.evolve(san=san), blueprint.network or NetworkLayout.CONVERGED)
+    design = _on_own_luns(blueprint)
+    storage = blueprint.storage
+    if not blueprint.secondary:
+        storage = StorageChoice(NO_REPLICATION) if storage is None else replace(storage, product=NO_REPLICATION)
+    if storage is None:
+        return design.evolve(layout=arrange(design))
+    design = with_storage(_with_advised_settings(design, blueprint, storage), storage, blueprint.wording)
+    if design.replica is None or not blueprint.link_mbit:
+        return design
+    return design.evolve(network_links=(design.network_links[0].evolve(rate_mbit=blueprint.link_mbit),))
+
+
+def _on_own_luns(blueprint: Blueprint) -> Design:
+    """Return the stretched cluster under a Cluster Enabler, from which all others are derived."""
     vms, groups = _workload(blueprint)
     nodes = _nodes(blueprint, vms)
     era_facts = facts(blueprint.era)
-    design = Design(
+    return Design(
         id=blueprint.design_id,
         label=blueprint.label,
         sites=_sites(blueprint),
@@ -146,7 +172,7 @@ def build(blueprint: Blueprint) -> Design:
                 name="Replication",
                 a=ARRAY_P,
                 b=ARRAY_S,
-                rate_mbit=blueprint.link_mbit,
+                rate_mbit=max(blueprint.link_mbit, 1),
                 distance_km=blueprint.distance_km,
                 rtt_us=blueprint.rtt_us,
             ),
@@ -185,24 +211,14 @@ def build(blueprint: Blueprint) -> Design:
             heartbeat=default_heartbeat(blueprint.era),
         ),
     )
-    if blueprint.storage is not None:
-        return with_storage(_with_advised_settings(design, blueprint.storage), blueprint.storage, blueprint.wording)
-    return design.evolve(layout=arrange(design))
 
 
-def _with_advised_settings(design: Design, storage: StorageChoice) -> Design:
+def _with_advised_settings(design: Design, blueprint: Blueprint, storage: StorageChoice) -> Design:
     """Shorten the wait for a silent node, as advised for stretched clusters, and give CSV traffic a network."""
-    cluster, networks = design.cluster, design.networks
-    if facts(design.nodes[0].os).vm_resiliency:
+    cluster = design.cluster
+    if blueprint.storage is not None and facts(blueprint.era).vm_resiliency:
         cluster = cluster.evolve(resiliency=cluster.resiliency.evolve(period_s=_STRETCHED_PERIOD_S))
-    if storage.product.uses_csv:
-        networks = tuple(
-            network.evolve(roles=(*network.roles, NetworkRole.CSV))
-            if NetworkRole.HEARTBEAT in network.roles
-            else network
-            for network in networks
-        )
-    return design.evolve(cluster=cluster, networks=networks)
+    return design.evolve(cluster=cluster, networks=default_networks(csv=storage.product.uses_csv))
 
 
 def _lan_mbit(blueprint: Blueprint) -> int:
@@ -232,7 +248,7 @@ def _word(count: int) -> str:
 
 
 def _check(blueprint: Blueprint) -> None:
-    for count in (blueprint.primary, blueprint.secondary):
+    for count in (blueprint.primary, blueprint.secondary or 1):
         if not 1 <= count <= MAX_NODES_PER_SITE:
             raise DesignerError(
                 "blueprint-nodes",
@@ -248,6 +264,8 @@ def _check(blueprint: Blueprint) -> None:
             msg("The cluster must have 0 to {most} VMs, not {count}.", most=MAX_VMS, count=blueprint.vms),
         )
     product = None if blueprint.storage is None else blueprint.storage.product
+    if (reason := site_misfit(product, blueprint.secondary, blueprint.witness)) is not None:
+        raise DesignerError("storage-misfit", reason)
     if blueprint.san is SanProtocol.ISCSI and (reason := iscsi_misfit(product)) is not None:
         raise DesignerError("storage-misfit", reason)
     names = set(node_ids(blueprint))
@@ -262,6 +280,19 @@ def _check(blueprint: Blueprint) -> None:
                 ),
                 subjects=(node_id,),
             )
+
+
+def site_misfit(product: StorageProduct | None, secondary: int, witness: WitnessPlace) -> Message | None:
+    """Say why the product or the witness does not suit this many nodes at the secondary site."""
+    if secondary:
+        return (
+            msg("Two sites need replication; choose a product, or no secondary nodes.")
+            if product == NO_REPLICATION
+            else None
+        )
+    if product is not None and product.array is None:
+        return msg("{product} needs two sites; for one site, choose a product with arrays.", product=product.label)
+    return msg("A single site has no secondary site for the witness.") if witness is WitnessPlace.SECONDARY else None
 
 
 def node_ids(blueprint: Blueprint) -> tuple[str, ...]:
@@ -279,9 +310,10 @@ def _sites(blueprint: Blueprint) -> tuple[Site, ...]:
 
 
 def _nodes(blueprint: Blueprint, vms: tuple[VirtualMachine, ...]) -> tuple[Node, ...]:
-    hardware, size = hardware_of(blueprint.era), _node_size(blueprint, vms)
-    usual = blueprint.node_memory_mib or size.memory_mib
-    secondary = blueprint.secondary_memory_mib or usual
+    hardware = hardware_of(blueprint.era)
+    survivors = surviving_nodes(blueprint.primary, blueprint.secondary, is_stretched=blueprint.is_stretched)
+    sizes = {letter: _node_size(blueprint, vms, count) for letter, count in zip("ps", survivors, strict=True)}
+    entered = {"p": blueprint.node_memory_mib, "s": blueprint.secondary_memory_mib or blueprint.node_memory_mib}
     other_mbit = (
         max(blueprint.migration_mbit, hardware.nic_mbit) if hardware.nic_mbit > _GIGABIT else blueprint.migration_mbit
     )
@@ -300,10 +332,10 @@ def _nodes(blueprint: Blueprint, vms: tuple[VirtualMachine, ...]) -> tuple[Node,
             os=blueprint.era,
             edition=default_edition(blueprint.era),
             cpu_family=hardware.cpu_family,
-            sockets=size.sockets,
-            cores_per_socket=size.cores_per_socket,
+            sockets=sizes[node_id[0]].sockets,
+            cores_per_socket=sizes[node_id[0]].cores_per_socket,
             hba_rate_mbit=hardware.hba_mbit,
-            memory_mib=usual if node_id.startswith("p") else secondary,
+            memory_mib=entered[node_id[0]] or sizes[node_id[0]].memory_mib,
             nics=nics,
             votes=0 if node_id in blueprint.no_votes else 1,
         )
@@ -311,13 +343,12 @@ def _nodes(blueprint: Blueprint, vms: tuple[VirtualMachine, ...]) -> tuple[Node,
     )
 
 
-def _node_size(blueprint: Blueprint, vms: tuple[VirtualMachine, ...]) -> NodeSize:
+def _node_size(blueprint: Blueprint, vms: tuple[VirtualMachine, ...], survivors: int) -> NodeSize:
     if blueprint.node_size is not None:
         return blueprint.node_size
     if blueprint.storage is None and blueprint.mix is None:
         memory_mib = blueprint.node_memory_mib or _sufficient_node_mib(blueprint)
         return replace(node_sizes(blueprint.era)[0], memory_mib=memory_mib)
-    survivors = min(blueprint.primary, blueprint.secondary)
     return node_size_for(vms, survivors, Targets().headroom_percent or 0, blueprint.era)
 
 
@@ -371,7 +402,10 @@ def _is_modern(era: Era) -> bool:
 def _workload(blueprint: Blueprint) -> tuple[tuple[VirtualMachine, ...], tuple[ResourceGroup, ...]]:
     owners = node_ids(blueprint)
     hosts = {PRIMARY: owners[: blueprint.primary], SECONDARY: owners[blueprint.primary :]}
-    shares = {PRIMARY: blueprint.primary, SECONDARY: blueprint.secondary if blueprint.spread else 0}
+    shares = {
+        PRIMARY: blueprint.primary,
+        SECONDARY: blueprint.secondary if blueprint.spread and blueprint.is_stretched else 0,
+    }
     turns = dict.fromkeys(hosts, 0)
     vms, remote = [], []
     for index, (site, guest) in enumerate(zip(apportion(shares, blueprint.vms), _guests(blueprint), strict=True)):
@@ -429,17 +463,8 @@ def _own_lun(vm: VirtualMachine) -> LunPair:
 
 def _rotated(nodes: tuple[str, ...], index: int) -> tuple[str, ...]:
     """Rotate the ids by ``index``, so that a failed site's VMs spread over the surviving nodes."""
-    start = index % len(nodes)
+    start = index % max(len(nodes), 1)
     return nodes[start:] + nodes[:start]
-
-
-def default_networks() -> tuple[Network, ...]:
-    """Return the default networks: client, heartbeat and live migration."""
-    return (
-        Network(id="net-client", name="Client", roles=(NetworkRole.CLIENT, NetworkRole.MANAGEMENT), gateway=True),
-        Network(id="net-heartbeat", name="Heartbeat", roles=(NetworkRole.HEARTBEAT,)),
-        Network(id="net-migration", name="Live Migration", roles=(NetworkRole.LIVE_MIGRATION,)),
-    )
 
 
 def _witness_paths(place: WitnessPlace) -> tuple[WitnessPath, ...]:

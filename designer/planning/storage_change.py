@@ -11,6 +11,7 @@ from designer.base.texts import msg
 from designer.model.array import Array, ReplicationMode
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import COLLECTIONS, Design
+from designer.model.design_platform import Platform
 from designer.model.era import Era, facts
 from designer.model.layout import Layout
 from designer.model.link import IP_PROTOCOLS, LinkProtocol, ReplicationLink, SanLink, WitnessPath
@@ -21,15 +22,26 @@ from designer.model.policy import ClusterSettings, EnablerProduct, GenericArrays
 from designer.model.pool import Copies
 from designer.model.products import products_of
 from designer.model.reference import limits
+from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
+from designer.model.storage.catalogue import NO_REPLICATION, OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
+from designer.planning import unstretched
 from designer.planning.layout_update import updated_layout
+from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
 from designer.planning.sizing.hardware import hardware_of
 from designer.planning.sizing.packing import drives_for, drives_needed, replication_mbit
-from designer.planning.storage_choice import MAX_VOLUMES, MediatorPlace, StorageChoice, host_paths, storage_choice_of
+from designer.planning.storage_choice import (
+    MAX_VOLUMES,
+    MediatorPlace,
+    StorageChoice,
+    host_paths,
+    is_unstretched,
+    storage_choice_of,
+)
 from designer.planning.storage_plans import plan_for, plan_of
 from designer.planning.volumes import Stores, Volumes, volumes_on
 from designer.storage.lookup import kind_for, spans_racks
@@ -50,13 +62,57 @@ __all__ = [
 
 
 def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = ENGLISH_NAMES) -> Design:
-    """Return the design on this storage; raises ``DesignerError`` unless it has a primary and a secondary site."""
+    """Return the design on this storage; raises ``DesignerError`` if it lacks a site.
+
+    Without replication the secondary site goes, and a single site that gets a product gains one like itself.
+    """
     if choice.product.uses_csv and not 1 <= choice.volumes <= MAX_VOLUMES:
         message = msg("A design must have 1 to {most} CSVs, not {count}.", most=MAX_VOLUMES, count=choice.volumes)
         raise DesignerError("storage-volumes", message)
-    changed = with_enough_drives(_Change(design, choice, words).result())
-    changed = with_following_network(design, changed)
+    start, product = design, choice.product
+    if is_unstretched(design) and design.is_single_site and main_sites(design) and product != NO_REPLICATION:
+        start = unstretched.with_second_site(unstretched.with_roles(design), words)
+    if product in OFFERED:
+        changed = _Change(
+            unstretched.as_one_cluster(start) if is_unstretched(design) else start, choice, words
+        ).result()
+    else:
+        changed = _unstretched(start, choice, words)
+    if product == NO_REPLICATION or (design.platform and (is_unstretched(design) or changed.replica)):
+        changed = changed.evolve(platform=Platform(era=oldest_era(design), storage=product.id))
+    changed = with_following_network(start, with_enough_drives(changed))
+    if is_unstretched(design) and product in OFFERED:
+        changed = _with_lan_of(changed)
     return changed.evolve(layout=updated_layout(design, changed))
+
+
+def _unstretched(design: Design, choice: StorageChoice, words: DefaultNames) -> Design:
+    """Return the design with Hyper-V Replica or at one site. If it was so already, its VMs and arrays stay."""
+    is_replica = choice.product != NO_REPLICATION
+    stays = design.replica is not None if is_replica else design.is_single_site
+    home = design.site_with_role(SiteRole.PRIMARY)
+    if home is not None and not stays:
+        design = unstretched.with_vms_at(design, home)
+    if not is_replica and home is not None and any(design.node(vm.node).site != home.id for vm in design.vms):
+        raise DesignerError(
+            "storage-sites", msg("{site} has no node for the VMs.", site=home.name), subjects=(home.id,)
+        )
+    changed = _Change(design, choice, words).result()
+    if is_replica:
+        changed = unstretched.with_replica(
+            changed, (design.replica or ReplicaSettings()).evolve(interval_s=choice.interval_s)
+        )
+    elif not stays:
+        changed = unstretched.at_one_site(changed)
+    return unstretched.with_own_disks(changed, frozenset(design.by_id if stays else ()))
+
+
+def _with_lan_of(design: Design) -> Design:
+    """Raise the links between the sites from one port's speed to what the product needs."""
+    port = max(map(port_rate_mbit, design.nodes), default=0)
+    wanted = plan_of(design).lan_mbit(max(node_counts(design)), port)
+    links = (link.evolve(rate_mbit=wanted) if link.rate_mbit == port else link for link in design.network_links)
+    return design.evolve(network_links=tuple(links))
 
 
 def with_enough_drives(design: Design) -> Design:
@@ -120,13 +176,13 @@ class _Change:
 
     def __init__(self, design: Design, choice: StorageChoice, words: DefaultNames) -> None:
         primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
-        if primary is None or secondary is None:
+        if primary is None or (secondary is None and choice.product != NO_REPLICATION):
             message = msg(
                 "To choose a storage product, {design} needs a primary and a secondary site.", design=design.label
             )
             raise DesignerError("storage-sites", message, subjects=(design.id,))
         self._design, self._choice, self._product, self._words = design, choice, choice.product, words
-        self._ends = {"P": primary.id, "S": secondary.id}
+        self._ends = {letter: site.id for letter, site in (("P", primary), ("S", secondary)) if site}
         self._kind, self._plan = kind_for(choice.product), plan_for(choice.product)
         self._same_product = [product.id for product in products_of(design)] == [choice.product.id]
         self._before = storage_choice_of(design) if self._same_product else None
@@ -321,7 +377,7 @@ class _Change:
     def _preferred_site(self) -> str | None:
         """Drop the preference for racks, which share one site, and prefer the primary when they become sites again."""
         design, preferred = self._design, self._design.cluster.quorum.preferred_site
-        if self._kind.spans_racks:
+        if self._kind.spans_racks or not self._kind.is_protected:
             return None
         if preferred is None and spans_racks(design) and facts(oldest_era(design)).preferred_site:
             return self._ends["P"]

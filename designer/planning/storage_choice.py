@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from enum import StrEnum
+from typing import NamedTuple
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -9,14 +10,17 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.pool import Copies
 from designer.model.products import mediator_of, products_of
+from designer.model.replica import Interval
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION, OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.planning.storage_plans import plan_for
 from designer.storage.lookup import kind_of
 
 MAX_VOLUMES = 1024
 USUAL_VOLUMES = 4
+USUAL_INTERVAL_S: Interval = 300
+"""The only one of Windows Server 2012."""
 
 
 class MediatorPlace(StrEnum):
@@ -34,6 +38,7 @@ class StorageChoice:
     """A product with its options, of which those that do not apply are ignored.
 
     ``volumes`` counts the CSVs, ``paths`` and ``mediator`` are for active-active arrays, and ``copies`` is for a pool.
+    ``interval_s`` is that of Hyper-V Replica.
     """
 
     product: StorageProduct
@@ -41,6 +46,7 @@ class StorageChoice:
     paths: HostPaths = HostPaths.UNIFORM
     mediator: MediatorPlace = MediatorPlace.THIRD
     copies: Copies = 2
+    interval_s: Interval = USUAL_INTERVAL_S
 
     def keeping(self, paths: HostPaths | None, mediator: MediatorPlace | None) -> "StorageChoice":
         """Return the choice with those of another product's options that this one offers too."""
@@ -49,6 +55,14 @@ class StorageChoice:
             paths=paths if paths in host_paths(self.product) else self.paths,
             mediator=mediator if mediator in mediator_places(self.product) else self.mediator,
         )
+
+
+class Variant(NamedTuple):
+    """The node counts of a variant that is still to be made, and its product if it has one of its own."""
+
+    primary: int
+    secondary: int
+    product: StorageProduct | None = None
 
 
 def host_paths(product: StorageProduct) -> tuple[HostPaths, ...]:
@@ -84,6 +98,8 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
             first=facts(product.first_era).label,
             os=facts(era).label,
         )
+    if product == HYPER_V_REPLICA and era is Era.W2012 and choice.interval_s != USUAL_INTERVAL_S:
+        return msg("{os} replicates only every 5 minutes.", os=facts(era).label)
     if paths and choice.paths not in paths:
         return msg("{product} needs paths from every node to both arrays; use uniform paths.", product=product.label)
     if places and choice.mediator not in places:
@@ -91,8 +107,19 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
     return None
 
 
+def is_unstretched(design: Design) -> bool:
+    """Whether the design has Hyper-V Replica or is meant for one site, unlike a stretched one that is half drawn."""
+    is_for_one_site = design.platform is not None and design.platform.product == NO_REPLICATION
+    return design.replica is not None or (is_for_one_site and design.is_single_site)
+
+
 def storage_choice_of(design: Design) -> StorageChoice | None:
     """Return the design's first offered product with its options, or None. Options that it lacks have their default."""
+    if is_unstretched(design):
+        choice = StorageChoice(NO_REPLICATION, sum(lun.csv for lun in design.luns) or USUAL_VOLUMES)
+        return (
+            replace(choice, product=HYPER_V_REPLICA, interval_s=design.replica.interval_s) if design.replica else choice
+        )
     offered = {product.id: product for product in OFFERED}
     product = next((offered[product.id] for product in products_of(design) if product.id in offered), None)
     if product is None:

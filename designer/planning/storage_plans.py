@@ -102,6 +102,16 @@ class StoragePlan:
         return None
 
 
+class _Unreplicated(StoragePlan):
+    """Any array, with one copy of each volume."""
+
+    def suits(self, array: Array, product: StorageProduct) -> bool:
+        return True
+
+    def site_nodes(self, era: Era) -> range:
+        return range(1, facts(era).max_nodes + 1)
+
+
 class _ReplicatedByNodes(StoragePlan):
     """Any stores, with a log volume for each replication group on each."""
 
@@ -221,6 +231,7 @@ class _Stretch(_ReplicatedByNodes, _OnDrives):
 
 _ON_ARRAYS = StoragePlan()
 _PLANS: dict[type[StorageKind], StoragePlan] = {
+    StorageKind: _Unreplicated(),
     StorageReplica: _ReplicatedByNodes(),
     CampusPool: _Campus(),
     StretchedPools: _Stretch(),

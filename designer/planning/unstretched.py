@@ -1,35 +1,200 @@
-"""Designs that are not stretched: a single site, and two clusters with Hyper-V Replica."""
+"""Move a design's VMs, sites and links between a stretched cluster, Hyper-V Replica and a single site.
 
+Arrays and volumes are left to ``storage_change``, which calls these steps.
+"""
+
+from collections import Counter
+from math import ceil
+
+from designer.base.ids import next_id
+from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
+from designer.model.era import facts
+from designer.model.layout import Layout
+from designer.model.link import NetworkLink, WitnessPath
+from designer.model.note import remaining_waivers
+from designer.model.policy import QuorumMode
 from designer.model.replica import ReplicaSettings
-from designer.model.site import SiteRole
-from designer.planning.auto_layout import arrange
-from designer.replica.clusters import clusters_of
+from designer.model.site import Site, SiteRole
+from designer.model.witness import WitnessKind
+from designer.model.workload import ResourceGroup
+from designer.planning.network.host_ports import port_rate_mbit
+from designer.planning.network.layouts import with_following_network
+from designer.planning.network.routing import management_network
+from designer.planning.network.traffic import is_addressed
+from designer.planning.sizing.packing import balance, local_owners, memory_need_mib, starting_at, wan_mbit
+from designer.replica.clusters import clusters_of, on_nodes
+from designer.replica.sizing import disks_gib, replica_links, replica_load
+
+
+def with_vms_at(design: Design, site: Site) -> Design:
+    """Balance the VMs from elsewhere over the site's nodes, if it has any, and keep all roles on those."""
+    nodes = {node.id: node.available_mib for node in design.nodes_in(site.id)}
+    if not nodes:
+        return design
+    used = Counter({key: sum(map(memory_need_mib, design.vms_on(key))) for key in nodes})
+    moved = balance({vm.id: memory_need_mib(vm) for vm in design.vms if vm.node not in nodes}, nodes, used)
+    vms = tuple(vm.evolve(node=moved[vm.id]) if vm.id in moved else vm for vm in design.vms)
+    owners = local_owners(vms, [tuple(nodes)])
+    groups = (
+        group.evolve(preferred_owners=owners[group.vm]) if group.vm in moved else group for group in design.groups
+    )
+    return design.evolve(vms=vms, groups=tuple(on_nodes(group, frozenset(nodes)) for group in groups))
 
 
 def with_replica(design: Design, settings: ReplicaSettings) -> Design:
-    """Return a stretched design, whose VMs run at the primary site, as two clusters with Hyper-V Replica."""
-    design = design.evolve(cluster=design.cluster.evolve(replica=settings))
-    primary = clusters_of(design).primary
-    routed = tuple(network.id for network in design.networks if network.gateway)
-    changed = design.evolve(
-        mediators=(),
-        luns=primary.luns,
-        consistency_groups=(),
-        groups=primary.groups or design.groups,
-        networks=tuple(network.evolve(stretched=False) for network in design.networks),
-        replication_links=(),
-        network_links=tuple(link.evolve(networks=routed, route="") for link in design.network_links[:1]),
-        san_links=tuple(link for link in design.san_links if design.node(link.node).site == design.site_of(link.array)),
-        witness=design.witness and design.witness.evolve(mirrored=False),
-        cluster=design.cluster.evolve(enabler=primary.cluster.enabler),
+    """Split a cluster on unreplicated storage into one at each site, joined by a WAN."""
+    quorum = design.cluster.quorum.evolve(preferred_site=None, core_group_site=None)
+    changed = design.evolve(cluster=design.cluster.evolve(replica=settings, quorum=quorum))
+    if design.replica is not None:
+        return changed
+    links, management = replica_links(design), management_network(design)
+    carried = () if management is None else (management.id,)
+    wan = [link.evolve(name=_renamed(link, "LAN", "WAN"), networks=carried, route="") for link in links[:1]]
+    others = (link for link in design.network_links if link not in links)
+    networks = tuple(network.evolve(stretched=False) for network in design.networks)
+    return with_fitting_wan(None, _evolved(changed, networks=networks, network_links=(*wan, *others)))
+
+
+def with_fitting_wan(before: Design | None, design: Design) -> Design:
+    """Let the WAN of a design with Hyper-V Replica follow its VMs, if it was new or had the usual rate ``before``."""
+    if design.replica is None:
+        return design
+    usual = before and wan_mbit(replica_load(before).needed_mbit)
+    wanted, links = wan_mbit(replica_load(design).needed_mbit), replica_links(design)
+    return design.evolve(
+        network_links=tuple(
+            link.evolve(rate_mbit=wanted) if link in links and usual in {None, link.rate_mbit} else link
+            for link in design.network_links
+        )
     )
-    return changed.evolve(layout=arrange(changed))
 
 
 def at_one_site(design: Design) -> Design:
     """Return a design, whose VMs run at the primary site, without its secondary site."""
+    home, witness = design.site_with_role(SiteRole.PRIMARY), design.witness
+    if home and witness and witness.site and design.site(witness.site).role is SiteRole.SECONDARY:
+        design = design.evolve(witness=witness.evolve(site=home.id, address=""))
     primary = clusters_of(design).primary
-    sites = tuple(site for site in primary.sites if site.role is not SiteRole.THIRD or primary.witness_paths)
-    changed = primary.evolve(sites=sites)
-    return changed.evolve(layout=arrange(changed))
+    parts = {name: getattr(primary, name) for name in _OF_A_SITE}
+    return _evolved(design, **parts, network_links=(), groups=primary.groups or design.groups)
+
+
+_OF_A_SITE = (
+    "sites", "nodes", "arrays", "luns", "vms", "networks", "switches",
+    "san_links", "witness", "witness_paths", "cluster",
+)  # fmt: skip
+
+
+def with_own_disks(design: Design, keeping: frozenset[str] = frozenset()) -> Design:
+    """Take the arrays, other than those to keep, from single hosts; without any cluster, the witness goes too."""
+    counts = Counter(node.site for node in design.nodes)
+    arrays = {array.id for array in design.arrays if counts[array.site] == 1} - keeping
+    luns, disks = {lun.id for lun in design.luns if lun.r1.array in arrays}, disks_gib(design)
+    parts: dict[str, object] = {
+        "arrays": tuple(array for array in design.arrays if array.id not in arrays),
+        "luns": tuple(lun for lun in design.luns if lun.id not in luns),
+        "san_links": tuple(link for link in design.san_links if link.array not in arrays),
+        "vms": tuple(
+            vm if luns.isdisjoint(vm.luns) else vm.evolve(luns=(), disk_gib=ceil(disks[vm.id])) for vm in design.vms
+        ),
+    }
+    if max(counts.values(), default=0) == 1:
+        quorum = design.cluster.quorum.evolve(mode=QuorumMode.NODE_MAJORITY)
+        parts |= {"witness": None, "witness_paths": (), "cluster": design.cluster.evolve(quorum=quorum)}
+        parts |= {"groups": ()} if design.is_single_site else {}
+    elif design.witness is not None and design.witness.array in arrays:
+        left = (array.id for array in design.arrays if array.id not in arrays)
+        parts["witness"] = design.witness.evolve(array=next(left, None))
+    return _without_idle_sites(_evolved(design, **parts))
+
+
+def with_second_site(design: Design, words: DefaultNames) -> Design:
+    """Give a single site a second one with the same nodes, and a link to it. Its storage is still to be added."""
+    taken = set(design.by_id)
+
+    def free(wanted: str) -> str:
+        taken.add(found := next_id(f"{wanted}-", taken) if wanted in taken else wanted)
+        return found
+
+    home = next(site for site in design.sites if site.role is SiteRole.PRIMARY)
+    site = Site(id=free("site-s"), name=words.secondary_site, role=SiteRole.SECONDARY)
+    twins = tuple(
+        node.without_addresses().evolve(id=free(f"s{number}"), name=f"S{number}", site=site.id)
+        for number, node in enumerate(design.nodes_in(home.id), start=1)
+    )
+    paths = [WitnessPath(id=free("path-s"), name="Path S", site=site.id) for _ in design.witness_paths[:1]]
+    changed = design.evolve(
+        sites=(home, site, *(other for other in design.sites if other is not home)),
+        nodes=(*design.nodes, *twins),
+        network_links=(NetworkLink(id=free("link-lan"), name="LAN", a=home.id, b=site.id), *design.network_links),
+        witness_paths=(*design.witness_paths, *paths),
+    )
+    return with_following_network(design, changed)
+
+
+def as_one_cluster(design: Design) -> Design:
+    """Stretch the cluster over both sites: its networks, its link and the owners of its roles."""
+    links, home = replica_links(design), design.site_with_role(SiteRole.PRIMARY)
+    rate = max(map(port_rate_mbit, design.nodes), default=0)
+    lan = (
+        link.evolve(
+            name=_renamed(link, "WAN", "LAN"),
+            networks=tuple(network.id for network in design.networks),
+            rate_mbit=max(link.rate_mbit, rate),
+        )
+        if link in links
+        else link
+        for link in design.network_links
+    )
+    prefers = all(facts(node.os).preferred_site for node in design.nodes)
+    home_id = home and home.id
+    quorum = design.cluster.quorum.evolve(preferred_site=home_id if prefers else None, core_group_site=home_id)
+    return design.evolve(
+        cluster=design.cluster.evolve(replica=None, quorum=quorum),
+        networks=tuple(one if is_addressed(design, one) else one.evolve(stretched=True) for one in design.networks),
+        network_links=tuple(lan),
+        groups=tuple(_everywhere(design, group, turn) for turn, group in enumerate(design.groups)),
+    )
+
+
+def with_roles(design: Design) -> Design:
+    """Give each VM of a single host, which has no cluster roles, the role that it needs in a cluster."""
+    taken, groups = set(design.by_id), list(design.groups)
+    for vm in (vm for vm in design.vms if design.group_of(vm.id) is None and len(design.nodes) == 1):
+        taken.add(group_id := next_id("group-", taken, digits=2))
+        owners = {"preferred_owners": (vm.node,), "possible_owners": (vm.node,)}
+        groups.append(on_nodes(ResourceGroup(id=group_id, name=vm.name, vm=vm.id).evolve(**owners), design.node_ids))
+    return design.evolve(groups=tuple(groups))
+
+
+def _everywhere(design: Design, group: ResourceGroup, turn: int) -> ResourceGroup:
+    site = design.node(design.vm(group.vm).node).site
+    away = [node.id for node in design.nodes if node.site != site and node.id not in group.preferred_owners]
+    return group.evolve(
+        preferred_owners=(*group.preferred_owners, *(starting_at(away, away[turn % len(away)]) if away else ())),
+        possible_owners=tuple(dict.fromkeys((*group.possible_owners, *away))),
+    )
+
+
+def _renamed(link: NetworkLink, old: str, new: str) -> str:
+    return new if link.name in {old, f"{old} A"} else link.name
+
+
+def _without_idle_sites(design: Design) -> Design:
+    """Drop a third site, and the paths to it, that neither the witness nor anything else needs."""
+    witness = design.witness
+    used = {element.site for element in (*design.nodes, *design.arrays, *design.switches)}
+    used |= {end for link in design.network_links for end in (link.a, link.b)} | {witness and witness.site}
+    sites = tuple(site for site in design.sites if site.role is not SiteRole.THIRD or site.id in used)
+    is_outside = witness is not None and witness.kind is not WitnessKind.DISK
+    return _evolved(design, sites=sites, witness_paths=design.witness_paths if is_outside else ())
+
+
+def _evolved(design: Design, **parts: object) -> Design:
+    """Replace these parts; notes, waivers and the layout forget the elements that go."""
+    changed = design.evolve(**parts, notes=(), layout=Layout())
+    notes = tuple(note if note.about in changed.by_id else note.evolve(about=None) for note in design.notes)
+    present = changed.by_id.keys() | {note.id for note in notes}
+    layout = design.layout.without(frozenset(design.by_id.keys() - present))
+    return changed.evolve(notes=notes, waivers=remaining_waivers(design.waivers, present), layout=layout)

@@ -40,6 +40,11 @@ class Stores:
     def kind(self) -> StorageKind:
         return kind_for(self.product)
 
+    @property
+    def may_lag(self) -> bool:
+        """Whether a volume can be replicated asynchronously."""
+        return self.kind.is_protected and self.kind.has_one_source
+
     def home(self, site_id: str) -> str:
         """Return the site that is the source or the preferred side for a VM at this site."""
         return site_id if self.kind.has_one_source and site_id in self.by_site else next(iter(self.by_site))
@@ -47,7 +52,7 @@ class Stores:
     def copies(self, site_id: str, size_gib: int) -> dict[str, LunCopy | None]:
         """Return ``r1`` and ``r2`` of a volume for VMs at this site."""
         source = self.by_site[self.home(site_id)]
-        other = next((store for store in self.by_site.values() if store != source), None)
+        other = next((store for store in self.by_site.values() if store != source and self.kind.is_protected), None)
         return {
             "r1": LunCopy(array=source, size_gib=size_gib),
             "r2": None if other is None else LunCopy(array=other, size_gib=size_gib),
@@ -150,13 +155,16 @@ def _converted(design: Design, lun: LunPair, stores: Stores, site_id: str) -> Lu
     if kind_of(design, lun).is_protected and product_of(design, lun).id == product.id:
         return lun
     copies = stores.copies(site_id, lun.r1.size_gib)
-    if lun.r2 is not None and _stays_on_array(design, lun, stores):
+    if not stores.kind.is_protected and _stays_on_array(design, lun, stores):
+        local = (copy for copy in lun.copies if design.store(copy.array).site == stores.home(site_id))
+        copies = {"r1": next(local, lun.r1), "r2": None}
+    elif lun.r2 is not None and _stays_on_array(design, lun, stores):
         at_home = design.store(lun.r2.array).site == stores.home(site_id)
         copies = {"r1": lun.r2, "r2": lun.r1} if at_home else {"r1": lun.r1, "r2": lun.r2}
     return lun.evolve(
         **copies,
         technology=product.technology,
-        mode=lun.mode if stores.kind.has_one_source else ReplicationMode.SYNC,
+        mode=lun.mode if stores.may_lag else ReplicationMode.SYNC,
         state=PairState.SYNCHRONIZED,
         writable=None,
         domino=False,
@@ -218,7 +226,7 @@ class _Packer:
 
     def _volume(self, vms: Sequence[VirtualMachine], site_id: str) -> LunPair:
         modes = {lun.mode for vm in vms for lun in self._left_by(vm)}
-        stays_async = self._stores.kind.has_one_source and modes == {ReplicationMode.ASYNC}
+        stays_async = self._stores.may_lag and modes == {ReplicationMode.ASYNC}
         mode = ReplicationMode.ASYNC if stays_async else ReplicationMode.SYNC
         size_gib = volume_size_gib(self._used_gib(vms), shared=self._stores.product.uses_csv)
         return self._stores.volume(next(self._ids), site_id, size_gib, mode=mode, **self._writes(vms, None))

@@ -58,7 +58,7 @@ class Clusters:
             vm.evolve(node=homes[vm.id], luns=tuple(volumes[key].id for key in vm.luns or ("",) if key in volumes))
             for vm in self.replicated
         )
-        groups = (_on_nodes(group, standby.node_ids) for group in self.design.groups if group.vm in homes)
+        groups = (on_nodes(group, standby.node_ids) for group in self.design.groups if group.vm in homes)
         clustered = () if is_single_host(standby) else tuple(groups)
         return standby.evolve(vms=(*standby.vms, *vms), groups=(*standby.groups, *clustered))
 
@@ -137,7 +137,7 @@ def _homes(standby: Design, replicas: Iterable[VirtualMachine]) -> Mapping[str, 
     return homes
 
 
-def _on_nodes(group: ResourceGroup, node_ids: frozenset[str]) -> ResourceGroup:
+def on_nodes(group: ResourceGroup, node_ids: frozenset[str]) -> ResourceGroup:
     def local(owners: tuple[str, ...]) -> tuple[str, ...]:
         return tuple(owner for owner in owners if owner in node_ids)
 
@@ -187,7 +187,7 @@ class _Site:
             arrays=self._arrays,
             luns=tuple(luns.values()),
             vms=vms,
-            groups=tuple(_on_nodes(group, self._node_ids) for group in groups),
+            groups=tuple(on_nodes(group, self._node_ids) for group in groups),
             networks=tuple(map(self._network, whole.networks)),
             switches=tuple(one if one.peer in switches else one.evolve(peer=None) for one in switches.values()),
             san_links=tuple(

@@ -3,25 +3,22 @@
 from dataclasses import replace
 
 from designer.model.era import Era
-from designer.model.replica import ReplicaSettings
-from designer.model.storage.catalogue import ACTIVE_ACTIVE
+from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
 from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.planning.storage_choice import MediatorPlace, StorageChoice
-from designer.planning.unstretched import at_one_site, with_replica
+from designer.planning.storage_choice import StorageChoice
 
 
-def _stretched(primary, secondary, vms, witness, **options):
-    storage = StorageChoice(ACTIVE_ACTIVE, mediator=MediatorPlace.NONE)
-    return build(
-        replace(advised(Blueprint(primary, secondary, witness, vms=vms, era=Era.W2025, storage=storage)), **options)
-    )
+def _built(primary, secondary, product, vms, witness, **options):
+    blueprint = Blueprint(primary, secondary, witness, vms=vms, era=Era.W2025, storage=StorageChoice(product))
+    return build(replace(advised(blueprint), **options))
 
 
 def replicated(primary=3, secondary=2, *, vms=12, witness=WitnessPlace.DISK, settings=None, **options):
     """Return two clusters; ``options`` are those of the blueprint."""
-    return with_replica(_stretched(primary, secondary, vms, witness, **options), settings or ReplicaSettings())
+    design = _built(primary, secondary, HYPER_V_REPLICA, vms, witness, **options)
+    return design if settings is None else design.evolve(cluster=design.cluster.evolve(replica=settings))
 
 
 def single_site(nodes=3, *, vms=12, witness=WitnessPlace.DISK, **options):
-    return at_one_site(_stretched(nodes, 2, vms, witness, **options))
+    return _built(nodes, 0, NO_REPLICATION, vms, witness, **options)

@@ -103,7 +103,7 @@ def target_of(arguments: Namespace) -> Target | None:
 
 
 def _parse_variants(text: str) -> tuple[tuple[int, int], ...]:
-    return () if text == "auto" else parse_variants(text)
+    return () if text == "auto" else tuple(dict.fromkeys(parse_variants(text)))
 
 
 def sizing_document(draft: Draft) -> dict[str, object]:

@@ -2,24 +2,27 @@
 
 import re
 from argparse import Namespace
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import cycle
 
-from designer.base.texts import msg, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, refuse_existing
 from designer.cli.usage import Options, UsageError, number, one_of, shortened, whole
-from designer.model.defaults.names import default_names_in
+from designer.model.defaults.names import DefaultNames, default_names_in
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.policy import FailoverPolicy
 from designer.model.products import product_named
 from designer.model.project import new_project
-from designer.model.storage.catalogue import OFFERED
-from designer.model.storage.product import HostPaths
+from designer.model.replica import INTERVALS_S
+from designer.model.storage.catalogue import CHOICES, HYPER_V_REPLICA, NO_REPLICATION
+from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.persistence.codec import encode
-from designer.planning.advice import advised, check_fit, usual_choice, usual_witness
+from designer.planning.advice import advised, check_fit, usual_choice, usual_era, usual_witness_of
 from designer.planning.blueprint import (
     MAX_MIGRATION_MBIT,
     MAX_NODES_PER_SITE,
@@ -29,9 +32,10 @@ from designer.planning.blueprint import (
     build,
     node_ids,
 )
+from designer.planning.labels import distinguished, joined_labels
 from designer.planning.sizing.vm_mix import VM_MIXES
 from designer.planning.storage_change import MAX_VOLUMES, MediatorPlace, StorageChoice
-from designer.planning.storage_choice import host_paths, mediator_places
+from designer.planning.storage_choice import Variant, host_paths, mediator_places
 from designer.planning.storage_plans import plan_for
 from designer.planning.unconfigured import unconfigured
 from designer.storage.lookup import kind_for
@@ -52,7 +56,7 @@ def add_options(options: Options) -> None:
         metavar="P+S[,P+S…]",
         required=True,
         read=parse_variants,
-        about=msg("number of nodes at the primary and secondary sites; one variant for each P+S"),
+        about=msg("number of nodes at the primary and secondary sites; one variant for each P+S; P+0 is one site"),
     )
     places = tuple(WitnessPlace)
     add(
@@ -112,12 +116,13 @@ def add_options(options: Options) -> None:
         read=whole("--lm-mbit", 1, MAX_MIGRATION_MBIT),
         about=msg("bandwidth of the live migration network"),
     )
-    kinds = tuple(product.id for product in OFFERED)
+    add_storage_option(options)
+    intervals = tuple(map(str, INTERVALS_S))
     add(
-        "--storage",
-        metavar="KIND",
-        read=one_of("--storage", *kinds),
-        about=msg("storage product: {kinds}", kinds=", ".join(kinds)),
+        "--replica-interval",
+        metavar="|".join(intervals),
+        read=one_of("--replica-interval", *intervals),
+        about=msg("replication frequency of Hyper-V Replica, in seconds"),
     )
     add("--volumes", metavar="N", read=whole("--volumes", 1, MAX_VOLUMES), about=msg("number of CSVs"))
     paths, mediators = tuple(HostPaths), tuple(MediatorPlace)
@@ -159,13 +164,21 @@ def add_options(options: Options) -> None:
     add("--json", action="store_true", about=msg("print the result as JSON"))
 
 
+def add_storage_option(options: Options) -> None:
+    kinds = ", ".join(product.id for product in CHOICES)
+    about = msg("storage product, for all variants or for each: {kinds}", kinds=kinds)
+    options.option("--storage", metavar="KIND[,KIND…]", read=parse_products, about=about)
+
+
 def run(arguments: Namespace, console: Console) -> int:
     refuse_existing(arguments.out, force=arguments.force)
-    designs = tuple(build(_blueprint(arguments, shape, console)) for shape in arguments.nodes)
+    wanted, words = variants_of(arguments.nodes, arguments.storage), default_names_in(console.translator)
+    _refuse_misplaced(arguments, wanted)
+    designs = distinguished([build(_blueprint(arguments, variant, words)) for variant in wanted], words)
     if arguments.unconfigured:
         designs = tuple(map(unconfigured, designs))
-    labels = ", ".join(design.label for design in designs)
-    project = new_project(f"Cluster {labels}", default_names_in(console.translator), designs)
+    labels = joined_labels(designs)
+    project = new_project(f"Cluster {labels}", words, designs)
     console.put_after_answer(PreparedOutput(encode(project), arguments.out, keep_backup=True))
     if arguments.json:
         variants = {"variants": [_facts(design) for design in designs]} if len(designs) > 1 else {}
@@ -195,10 +208,10 @@ def _facts(design: Design) -> dict[str, object]:
     }
 
 
-def _blueprint(arguments: Namespace, shape: tuple[int, int], console: Console) -> Blueprint:
+def _blueprint(arguments: Namespace, variant: Variant, words: DefaultNames) -> Blueprint:
     """Start from the defaults, or from the advice for the storage product, and apply the options that were given."""
-    primary, secondary = shape
-    storage = _storage(arguments, shape)
+    shape = primary, secondary = variant.primary, variant.secondary
+    storage = _storage(arguments, variant)
     blueprint = Blueprint(
         primary,
         secondary,
@@ -206,7 +219,7 @@ def _blueprint(arguments: Namespace, shape: tuple[int, int], console: Console) -
         vms=arguments.vms,
         node_memory_mib=arguments.node_memory_mib,
         secondary_memory_mib=arguments.secondary_memory_mib,
-        wording=default_names_in(console.translator),
+        wording=words,
         storage=storage,
         spread=arguments.spread,
         network=None if arguments.network is None else NetworkLayout(arguments.network),
@@ -215,11 +228,11 @@ def _blueprint(arguments: Namespace, shape: tuple[int, int], console: Console) -
     )
     if arguments.mix is not None and arguments.vm_memory_mib is not None:
         raise UsageError("usage-mix", msg("--mix sets the memory of the VMs; leave out --vm-memory-mib."))
-    era = Era(arguments.era or (blueprint.era if storage is None else storage.product.usual_era))
-    blueprint = replace(blueprint, era=era)
+    blueprint = replace(blueprint, era=Era(arguments.era or usual_era(arguments.storage or ()) or blueprint.era))
+    if storage is not None or not secondary:
+        blueprint = replace(blueprint, witness=usual_witness_of(blueprint))
     if storage is not None:
-        witness = usual_witness(era, primary + secondary - len(blueprint.no_votes))
-        blueprint = advised(replace(blueprint, witness=witness))
+        blueprint = advised(blueprint)
     given = {
         "witness": arguments.witness and WitnessPlace(arguments.witness),
         "policy": arguments.policy and FailoverPolicy(arguments.policy),
@@ -240,57 +253,96 @@ def _no_votes(arguments: Namespace, shape: tuple[int, int]) -> tuple[str, ...]:
     return tuple(node for node in dict.fromkeys(arguments.no_vote) if node not in elsewhere)
 
 
-def _storage(arguments: Namespace, shape: tuple[int, int]) -> StorageChoice | None:
-    """Return the chosen product with its options; refuse an option that the product does not have."""
+def _storage(arguments: Namespace, variant: Variant) -> StorageChoice | None:
+    """Return the variant's product with the options that were given."""
+    if variant.product is None:
+        return None
     given = {
         "volumes": arguments.volumes,
-        "paths": arguments.paths and HostPaths(arguments.paths),
+        "paths": arguments.paths and host_paths(variant.product) and HostPaths(arguments.paths),
         "mediator": arguments.mediator and MediatorPlace(arguments.mediator),
         "copies": arguments.copies and int(arguments.copies),
+        "interval_s": arguments.replica_interval and int(arguments.replica_interval),
     }
-    given = {name: value for name, value in given.items() if value is not None}
+    usual = usual_choice(variant.product, variant.primary, variant.secondary)
+    return replace(usual, **{name: value for name, value in given.items() if value})
+
+
+def _refuse_misplaced(arguments: Namespace, variants: Sequence[Variant]) -> None:
+    """Refuse an option that applies to no variant."""
     if arguments.storage is None:
-        if given:
-            raise UsageError("usage-storage", msg("{option} needs --storage.", option=f"--{next(iter(given))}"))
-        return None
-    product = product_named(arguments.storage)
-    has_enabler = kind_for(product).needs_enabler
+        for name in ("volumes", "paths", "mediator", "copies", "replica_interval"):
+            if getattr(arguments, name) is not None:
+                raise UsageError(
+                    "usage-storage", msg("{option} needs --storage.", option=f"--{name.replace('_', '-')}")
+                )
+    first, *others = (dict(_misplaced(arguments, variant)) for variant in variants)
+    for option, message in first.items():
+        if all(option in other for other in others):
+            raise UsageError("usage-storage", message)
+
+
+def _misplaced(arguments: Namespace, variant: Variant) -> Iterator[tuple[str, Message]]:
+    product = variant.product if variant.secondary else NO_REPLICATION
+    if product is None:
+        return
+    kind, is_replica = kind_for(product), product == HYPER_V_REPLICA
     no_arbitration, no_enabler = msg("it has no active-active arrays"), msg("it has no Cluster Enabler")
+    has_link = is_replica or product.protocol is not None
     for option, is_misplaced, reason in (
-        ("--volumes", "volumes" in given and not product.uses_csv, msg("each VM has its own LUN")),
-        ("--paths", "paths" in given and not host_paths(product), no_arbitration),
-        ("--mediator", "mediator" in given and not mediator_places(product), no_arbitration),
-        ("--copies", "copies" in given and not plan_for(product).copy_counts, msg("it has no storage pool")),
-        ("--link-mbit", arguments.link_mbit and product.protocol is None, msg("it has no replication link")),
-        ("--policy", arguments.policy == FailoverPolicy.RESTRICT and not has_enabler, no_enabler),
-        ("--unconfigured", arguments.unconfigured and not has_enabler, no_enabler),
+        ("--volumes", arguments.volumes and not product.uses_csv, msg("each VM has its own LUN")),
+        ("--paths", arguments.paths and not host_paths(product), no_arbitration),
+        ("--mediator", arguments.mediator and not mediator_places(product), no_arbitration),
+        ("--copies", arguments.copies and not plan_for(product).copy_counts, msg("it has no storage pool")),
+        ("--link-mbit", arguments.link_mbit and not has_link, msg("it has no replication link")),
+        ("--policy", arguments.policy == FailoverPolicy.RESTRICT and not kind.needs_enabler, no_enabler),
+        ("--unconfigured", arguments.unconfigured and not kind.needs_enabler, no_enabler),
+        ("--spread", arguments.spread and not kind.is_protected, msg("its VMs run at the primary site")),
+        ("--replica-interval", arguments.replica_interval and not is_replica, msg("it does not use Hyper-V Replica")),
     ):
         if is_misplaced:
-            message = msg(
+            subject = product.label if variant.secondary else f"{variant.primary}+0"
+            text = msg(
                 "{option} does not apply to {product}, because {reason}; leave it out.",
                 option=option,
-                product=product.label,
+                product=subject,
                 reason=reason,
             )
-            raise UsageError("usage-storage", message)
-    return replace(usual_choice(product, *shape), **given)
+            yield option, text
+
+
+def variants_of(shapes: Sequence[tuple[int, int]], products: Sequence[StorageProduct] | None) -> tuple[Variant, ...]:
+    """Pair the shapes with one product for all, or one for each; a repeated variant counts once."""
+    if products and len(products) not in {1, len(shapes)}:
+        message = msg("--storage takes one product for all variants, or one for each entry of --nodes.")
+        raise UsageError("usage-storage", message)
+    variants: dict[object, Variant] = {}
+    for (primary, secondary), product in zip(shapes, cycle(products or [None])):
+        variants.setdefault(
+            (primary, secondary, secondary and product and product.id), Variant(primary, secondary, product)
+        )
+    if len(variants) > _MOST_VARIANTS:
+        raise UsageError("usage-nodes", msg("--nodes takes at most {most} variants.", most=_MOST_VARIANTS))
+    return tuple(variants.values())
+
+
+def parse_products(text: str) -> tuple[StorageProduct, ...]:
+    read = one_of("--storage", *(product.id for product in CHOICES))
+    return tuple(product_named(read(part.strip())) for part in text.split(","))
 
 
 def parse_variants(text: str) -> tuple[tuple[int, int], ...]:
-    """Parse a list such as ``1+1,2+2``; a repeated shape counts once."""
-    shapes = tuple(dict.fromkeys(parse_nodes(part.strip()) for part in text.split(",")))
-    if len(shapes) > _MOST_VARIANTS:
-        raise UsageError("usage-nodes", msg("--nodes takes at most {most} variants.", most=_MOST_VARIANTS))
-    return shapes
+    """Parse a list such as ``1+1,2+2``."""
+    return tuple(parse_nodes(part.strip()) for part in text.split(","))
 
 
 def parse_nodes(text: str) -> tuple[int, int]:
     """Parse ``2+1`` into the node counts of the primary and the secondary site."""
     found = re.fullmatch(r"(\d{1,4})\+(\d{1,4})", text, re.ASCII)
     counts = (int(found[1]), int(found[2])) if found else (0, 0)
-    if not all(1 <= count <= MAX_NODES_PER_SITE for count in counts):
+    if counts[0] < 1 or max(counts) > MAX_NODES_PER_SITE:
         message = msg(
-            "--nodes must be two numbers from 1 to {most}, such as 2+1, not “{text}”.",
+            "--nodes must be two numbers up to {most}, such as 2+1, or 3+0 for one site, not “{text}”.",
             most=MAX_NODES_PER_SITE,
             text=shortened(text),
         )

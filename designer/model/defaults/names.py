@@ -18,6 +18,8 @@ class DefaultNames:
     first_rack: str = "Rack 1"
     second_rack: str = "Rack 2"
     document_title: str = "Hyper-V failover cluster"
+    one_site: str = "{nodes}, one site"
+    stretched: str = "{nodes} stretched"
 
     def rack(self, role: SiteRole) -> str:
         """Return the name of the primary or secondary site in a campus cluster."""
@@ -48,6 +50,8 @@ def default_names_in(translator: Translator) -> DefaultNames:
         first_rack=translator.render(msg_in("name", "Rack 1")),
         second_rack=translator.render(msg_in("name", "Rack 2")),
         document_title=translator.render(msg("Hyper-V failover cluster")),
+        one_site=translator.render(msg_in("name", "{nodes}, one site", nodes="{nodes}")),
+        stretched=translator.render(msg_in("name", "{nodes} stretched", nodes="{nodes}")),
     )
 
 

@@ -296,7 +296,7 @@ NO_REPLICATION = StorageProduct(
     switching=Switching.NONE,
     words=Vocabulary(msg("volume"), "", ""),
     sources=(),
-    array=(ArrayFamily.OTHER, ""),
+    array=(ArrayFamily.OTHER, "SAN"),
     protocol=None,
 )
 """One array at a single site."""

@@ -3,7 +3,7 @@
 from enum import StrEnum
 
 from designer.base.record import record
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.model.array import ArrayFamily, PairState, ReplicationLicence, ReplicationMode, ReplicationTechnology
 from designer.model.era import Era
 from designer.model.link import LinkProtocol
@@ -129,6 +129,11 @@ class StorageProduct:
     """Whether nodes can reach its arrays, if it has any, over iSCSI."""
     ip_protocol: LinkProtocol = LinkProtocol.IP
     """The transport that takes the place of Fibre Channel in a design with iSCSI."""
+
+    @property
+    def title(self) -> Message | str:
+        """The label, translated unless it is a product's name."""
+        return msg("No replication") if self.id == "none" else self.label
 
     @property
     def is_identified(self) -> bool:

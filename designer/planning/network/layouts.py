@@ -7,7 +7,6 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import NetworkRole, SanProtocol
 from designer.model.node import Node
-from designer.model.note import remaining_waivers
 from designer.model.policy import AccessPoint
 from designer.model.reference import limits
 from designer.model.storage.product import StorageProduct
@@ -15,9 +14,11 @@ from designer.model.switch import NetworkLayout, Teaming
 from designer.planning.network import host_ports, switching
 from designer.planning.network.routing import management_network
 from designer.planning.network.san import fitted_to_san, with_supported_san
+from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import (
     OF_STORAGE,
     LayoutNetworks,
+    forgetting,
     is_addressed,
     is_generated,
     needs_of,
@@ -56,7 +57,7 @@ def with_network(design: Design, layout: NetworkLayout) -> Design:
         link.id for link in changed.network_links if not (old.teamed and switching.ends_at_its_sites(changed, link))
     }
     changed = _with_short_dns_ttl(switching.with_fitting_pfc(design, switching.with_route_ends(changed, loose)))
-    return switching.with_fitting_switches(design, fitted_to_san(design, changed))
+    return _fitted(design, changed)
 
 
 def with_san(design: Design, protocol: SanProtocol) -> Design:
@@ -71,7 +72,7 @@ def without_network(design: Design) -> Design:
     """Remove the switches and ports, and iSCSI with them. Other networks and the links stay."""
     if design.san is SanProtocol.ISCSI:
         design = _on_fibre_channel(design)
-    return _forgetting(design, {switch.id for switch in design.switches}).evolve(
+    return forgetting(design, {switch.id for switch in design.switches}).evolve(
         network_layout=None,
         switches=(),
         nodes=tuple(host_ports.uncabled(node) if node.ports else node for node in design.nodes),
@@ -83,7 +84,7 @@ def with_following_network(before: Design, design: Design) -> Design:
     """Extend the layout to whatever changed since ``before``. Applying this twice changes nothing more."""
     layout = design.network_layout
     if layout is None or before.network_layout is None:
-        return design
+        return with_fitting_hosts(before, design)
     if before.switches and not design.switches:
         return without_network(design)
     design = with_supported_san(design)
@@ -91,15 +92,18 @@ def with_following_network(before: Design, design: Design) -> Design:
         design = _with_other_storage(before, design, layout)
     elif all(getattr(before, name) == getattr(design, name) for name in _CABLED):
         return design
-    design = _with_new_links(before, _with_new_nodes(before, design))
-    return switching.with_fitting_switches(before, fitted_to_san(before, design))
+    return _fitted(before, _with_new_links(before, _with_new_nodes(before, design)))
+
+
+def _fitted(before: Design, design: Design) -> Design:
+    return switching.with_fitting_switches(before, with_fitting_hosts(before, fitted_to_san(before, design)))
 
 
 def _on_fibre_channel(design: Design) -> Design:
     """Drop the iSCSI networks and give the nodes host adapters, even if the switches have gone already."""
     gone = {network.id for network in design.networks if NetworkRole.ISCSI in network.roles}
     nodes = (node.evolve(nics=tuple(nic for nic in node.nics if nic.network not in gone)) for node in design.nodes)
-    changed = _forgetting(design, gone).evolve(
+    changed = forgetting(design, gone).evolve(
         san=SanProtocol.FC,
         networks=tuple(network for network in design.networks if network.id not in gone),
         nodes=tuple(nodes),
@@ -108,7 +112,7 @@ def _on_fibre_channel(design: Design) -> Design:
             for link in design.network_links
         ),
     )
-    return fitted_to_san(design, changed)
+    return with_fitting_hosts(design, fitted_to_san(design, changed))
 
 
 def _suitable(eras: Set[Era], *, by_nodes: bool) -> NetworkLayout:
@@ -131,7 +135,8 @@ def _with_other_storage(before: Design, design: Design, layout: NetworkLayout) -
 def _with_short_dns_ttl(design: Design) -> Design:
     """Replace the default TTL by the advised one where the cluster's name has an address at each site."""
     point, management = design.cluster.access_point, management_network(design)
-    if management is None or management.stretched or point.host_record_ttl_s != AccessPoint().host_record_ttl_s:
+    is_routed = design.is_stretched and management is not None and not management.stretched
+    if not is_routed or point.host_record_ttl_s != AccessPoint().host_record_ttl_s:
         return design
     point = point.evolve(host_record_ttl_s=limits.HOST_RECORD_TTL_S.value)
     return design.evolve(cluster=design.cluster.evolve(access_point=point))
@@ -158,9 +163,9 @@ def _with_networks(design: Design, layout: NetworkLayout, old: LayoutNetworks) -
     new = [network for key, network in wanted.items() if key not in design.by_id and key not in had]
     networks = (*kept, *new) if design.network_layout else with_vlans((*kept, *new))
     storage = [network for network in networks if OF_STORAGE.intersection(network.roles)]
-    carried = tuple(network.id for network in (*new, *storage))
+    carried = () if design.replica else tuple(network.id for network in (*new, *storage))
     dropped = gone | {network.id for network in storage if not (network.stretched or network.is_routed)}
-    return _forgetting(design, gone).evolve(
+    return forgetting(design, gone).evolve(
         network_layout=layout,
         networks=tuple(sorted(networks, key=lambda network: network.vlan or 0)),
         nodes=tuple(node.evolve(nics=tuple(n for n in node.nics if n.network not in gone)) for node in design.nodes),
@@ -209,13 +214,13 @@ def _new_node(design: Design, node: Node) -> Node:
 
 def _with_new_links(before: Design, design: Design) -> Design:
     """End new and reconnected links on switches, and let a pool's routes follow the node count."""
-    if any(site.id not in before.by_id and design.switches_in(site.id) for site in design.sites):
+    if before.replica or any(site.id not in before.by_id and design.switches_in(site.id) for site in design.sites):
         design = switching.with_second_route(design)
     ends = {link.id: (link.a, link.b) for link in before.network_links}
     changed = (link for link in design.network_links if ends.get(link.id) != (link.a, link.b))
     loose = {link.id for link in changed if not switching.ends_at_its_sites(design, link)}
     design = switching.with_route_ends(design, loose)
-    if not design.nodes:
+    if not design.nodes or design.replica:
         return design
     port = host_ports.port_rate_mbit(design.nodes[0])
     usual, wanted = (plan_of(state).lan_mbit(_largest_site(state), port) for state in (before, design))
@@ -234,19 +239,3 @@ def _on_known_networks(design: Design, node: Node) -> Node:
     """Leave out the adapters of the layout's networks that the user removed."""
     known = {network.id for network in design.networks}
     return node.evolve(nics=tuple(nic for nic in node.nics if nic.network in known))
-
-
-def _forgetting(design: Design, gone: Set[str]) -> Design:
-    """Drop the references that notes, waivers and VMs have to networks or switches."""
-    if not gone:
-        return design
-    return design.evolve(
-        notes=tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes),
-        waivers=remaining_waivers(design.waivers, design.by_id.keys() - gone),
-        vms=tuple(
-            vm.evolve(migration_networks=tuple(key for key in vm.migration_networks if key not in gone))
-            if vm.migration_networks
-            else vm
-            for vm in design.vms
-        ),
-    )

@@ -50,10 +50,13 @@ def with_fitting_pfc(before: Design, design: Design) -> Design:
 
 
 def with_second_route(design: Design) -> Design:
-    """Double a single link between the main sites. Either route has the bandwidth for all traffic."""
+    """Double a single link between the main sites. Either route has the bandwidth for all traffic.
+
+    Hyper-V Replica keeps one route.
+    """
     ends = {site.id for site in design.sites if site.role is not SiteRole.THIRD}
     between = [link for link in design.network_links if {link.a, link.b} == ends]
-    if len(between) != 1:
+    if len(between) != 1 or design.replica:
         return design
     only = between[0]
     stem = only.name.removesuffix(" A").removesuffix(" B")[:118]

@@ -1,11 +1,12 @@
 """The networks of each layout, and which of them share the team. VLAN numbers are examples (docs/networks.md)."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Set
 
 from designer.base.ids import next_id
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole, Rdma, SanProtocol
+from designer.model.note import remaining_waivers
 from designer.model.switch import NetworkLayout
 from designer.storage.lookup import kind_for, kinds_of
 
@@ -51,11 +52,12 @@ class Needs:
     replication: bool
     iscsi: bool = False
     far_targets: bool = False
+    two_clusters: bool = False
 
     @property
     def is_routed(self) -> bool:
         """Whether host networks have a subnet at each site, as Microsoft demands for a pool at each (S240)."""
-        return self.storage and self.replication
+        return self.two_clusters or (self.storage and self.replication)
 
 
 @record
@@ -71,17 +73,27 @@ class LayoutNetworks:
         return {network.id: network for network in (*self.teamed, *self.separate, *self.guests)}
 
 
+def default_networks(*, csv: bool = False) -> tuple[Network, ...]:
+    """Return the default networks: client, heartbeat and live migration."""
+    heartbeat = (NetworkRole.HEARTBEAT, NetworkRole.CSV) if csv else (NetworkRole.HEARTBEAT,)
+    return (
+        Network(id="net-client", name="Client", roles=(NetworkRole.CLIENT, NetworkRole.MANAGEMENT), gateway=True),
+        Network(id="net-heartbeat", name="Heartbeat", roles=heartbeat),
+        Network(id="net-migration", name="Live Migration", roles=(NetworkRole.LIVE_MIGRATION,)),
+    )
+
+
 def needs_of(design: Design) -> Needs:
     """Go by the volumes; while there are none, by the chosen platform, or else by the networks that exist."""
     kinds = list(kinds_of(design)) or ([kind_for(design.platform.product)] if design.platform else [])
     roles = {role for network in design.networks for role in network.roles}
-    if kinds:
+    if kinds or design.replica:
         storage, replication = any(not k.has_arrays for k in kinds), any(k.replicates_by_nodes for k in kinds)
     else:
         storage, replication = bool(design.pools) or NetworkRole.STORAGE in roles, NetworkRole.REPLICATION in roles
     iscsi = design.san is SanProtocol.ISCSI and not storage
     far = (design.node(link.node).site != design.array(link.array).site for link in design.san_links)
-    return Needs(storage, replication, iscsi, iscsi and any(far))
+    return Needs(storage, replication, iscsi, iscsi and any(far), design.replica is not None)
 
 
 def networks_for(design: Design, layout: NetworkLayout) -> LayoutNetworks:
@@ -141,7 +153,8 @@ def _usual_networks(needs: Needs, layout: NetworkLayout) -> LayoutNetworks:
         tuple(network.evolve(stretched=False) if needs.is_routed else network for network in networks)
         for networks in (usual.teamed, usual.separate)
     )
-    return LayoutNetworks(teamed, (*separate, *iscsi), usual.guests)
+    guests = tuple(network.evolve(stretched=not needs.two_clusters) for network in usual.guests)
+    return LayoutNetworks(teamed, (*separate, *iscsi), guests)
 
 
 def _cluster_networks(needs: Needs, layout: NetworkLayout) -> LayoutNetworks:
@@ -178,3 +191,19 @@ def take_vlan(wanted: int, taken: set[int | None]) -> int:
         wanted += 1
     taken.add(wanted)
     return wanted
+
+
+def forgetting(design: Design, gone: Set[str]) -> Design:
+    """Drop the references that notes, waivers and VMs have to networks or switches."""
+    if not gone:
+        return design
+    return design.evolve(
+        notes=tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes),
+        waivers=remaining_waivers(design.waivers, design.by_id.keys() - gone),
+        vms=tuple(
+            vm.evolve(migration_networks=tuple(key for key in vm.migration_networks if key not in gone))
+            if vm.migration_networks
+            else vm
+            for vm in design.vms
+        ),
+    )

@@ -23,6 +23,7 @@ _FEWEST_DRIVES, _USUAL_DRIVES, _MOST_DRIVES = 4, 12, 256
 _PATH_MBIT_PER_VM = 40
 """That write peak, with a replication link's default margins for growth, safety and utilisation."""
 REPLICATION_PATHS = 2
+_WAN_MBIT = (100, 200, 500, 1000, 2000, 5000, 10_000, 25_000, 100_000)
 _MOST_NEIGHBOURS = 7
 """The nodes that share a failed node's VMs. More gain little, and each owner order is a VM class to evaluate."""
 
@@ -151,6 +152,20 @@ def drives_for(volumes_gib: int, copies: int, rack_nodes: int) -> tuple[int, int
 def replication_mbit(vms: int, port_mbit: int) -> int:
     """Return the bandwidth of a replication link, in whole ports, at which each path alone carries the write peak."""
     return REPLICATION_PATHS * port_mbit * max(1, ceil(vms * _PATH_MBIT_PER_VM / port_mbit))
+
+
+def wan_mbit(needed_mbit: int) -> int:
+    """Return the lowest rate at which a WAN link is sold that is enough."""
+    return next((rate for rate in _WAN_MBIT if rate >= needed_mbit), min(needed_mbit, 10_000_000))
+
+
+def surviving_nodes(primary: int, secondary: int, *, is_stretched: bool) -> tuple[int, int]:
+    """Return how many nodes of each site must run all VMs.
+
+    Those are the smaller site's in a stretched cluster; otherwise the primary's but one, and the standby's.
+    """
+    fewer = min(primary, secondary)
+    return (fewer, fewer) if is_stretched else (max(primary - 1, 1), max(secondary, 1))
 
 
 def rack_link_mbit(rack_nodes: int, port_mbit: int) -> int:
