@@ -19,6 +19,8 @@ POOL_HEIGHT, POOL_GAP = 120, 40
 """A storage pool has no position of its own: it spans both racks, ``POOL_GAP`` below the nodes."""
 NOTE_WIDTH, NOTE_HEIGHT = 184, 72
 SITE_PADDING, SITE_HEAD = 16, 48
+CLUSTER_HEAD, _ARROW_ROOM, _DISKS_HEIGHT = 24, 80, 48
+"""Two clusters need more room, for their names and the arrow between them; so do a single host's own disks."""
 COLUMN_GAP, ROW_GAP = 16, 24
 STORAGE_GAP = 88
 SITE_GAP = 184
@@ -50,6 +52,9 @@ def arrange(design: Design) -> Layout:
     columns = min(LONGEST_ROW, max((_columns(design, site) for site in lanes), default=0))
     spare = _ROOM_PER_COLUMN * max(columns - 2, 0)
     gap, height = SITE_GAP + 2 * spare, height + spare * (3 if has_arrays else 1)
+    gap, height = gap + _ARROW_ROOM * bool(design.replica), height + _cluster_head(design)
+    has_host = not design.is_stretched and any(len(design.nodes_in(site.id)) == 1 for site in lanes)
+    height += _DISKS_HEIGHT * (has_host and not has_arrays and bool(design.vms))
     places: list[Place] = []
     x = MARGIN
     for site in lanes:
@@ -70,6 +75,11 @@ def arrange(design: Design) -> Layout:
         bottom += MEDIATOR_HEIGHT + MARGIN
     places += _notes(design, bottom)
     return Layout(places=tuple(places), routes=design.layout.routes)
+
+
+def _cluster_head(design: Design) -> int:
+    has_cluster = any(design.nodes_in(site.id)[1:] for site in design.sites)
+    return CLUSTER_HEAD if design.replica and has_cluster else 0
 
 
 def _columns(design: Design, site: Site) -> int:
@@ -95,7 +105,7 @@ def _lane(  # noqa: PLR0913, PLR0917 - the lane's rectangle and its grid
     design: Design, site: Site, x: int, top: int, width: int, height: int, rows: int, spare: int
 ) -> list[Place]:
     places = [Place(element=site.id, x=x, y=top, width=width, height=height)]
-    columns = _columns(design, site)
+    columns, head = _columns(design, site), top + SITE_HEAD + _cluster_head(design)
     nodes = design.nodes_in(site.id)
     left = x + (width - _row_width(columns)) // 2
     for index, node in enumerate(nodes):
@@ -104,11 +114,11 @@ def _lane(  # noqa: PLR0913, PLR0917 - the lane's rectangle and its grid
             Place(
                 element=node.id,
                 x=left + column * (NODE_WIDTH + COLUMN_GAP),
-                y=top + SITE_HEAD + max(spare, SITE_PADDING) + row * (NODE_HEIGHT + ROW_GAP),
+                y=head + max(spare, SITE_PADDING) + row * (NODE_HEIGHT + ROW_GAP),
             )
         )
     arrays = design.arrays_in(site.id)
-    depth = top + SITE_HEAD + 2 * spare + rows * NODE_HEIGHT + max(rows - 1, 0) * ROW_GAP + (STORAGE_GAP if rows else 0)
+    depth = head + 2 * spare + rows * NODE_HEIGHT + max(rows - 1, 0) * ROW_GAP + (STORAGE_GAP if rows else 0)
     left = x + (width - _row_width(len(arrays))) // 2
     places += [
         Place(element=array.id, x=left + index * (ARRAY_WIDTH + COLUMN_GAP), y=depth)

@@ -8,13 +8,16 @@ from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.diagram.arbiter_box import arbiter_box, box_items, boxed
+from designer.drawing.diagram.cluster_frames import disk_items, frame_marks, replicas_off, site_caption
 from designer.drawing.diagram.failed_switches import failed_switch_items
 from designer.drawing.diagram.flows import flow_items
 from designer.drawing.diagram.link_cache import wired
 from designer.drawing.diagram.node_groups import NodeGroups, grouped, node_groups
 from designer.drawing.diagram.placement import Placing, home_of_witness, places_of
+from designer.drawing.diagram.replica_arrow import arrow_items
 from designer.drawing.diagram.storage_cards import StorageCards
 from designer.drawing.graphics.geometry import Rect, Transform, around, rectangle
+from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Group, bounds_of
 from designer.drawing.graphics.ruler import TextRuler
@@ -22,11 +25,19 @@ from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SITE_Z, Scene, Scen
 from designer.drawing.symbols import node as nodes
 from designer.drawing.symbols import site as sites
 from designer.drawing.symbols import vm as chips
-from designer.drawing.symbols.display_state import AS_DESIGNED, Condition, Health, VmCondition, VmStatus, status_name
+from designer.drawing.symbols.display_state import (
+    AS_DESIGNED,
+    Condition,
+    Health,
+    VmCondition,
+    VmStatus,
+    standby_key,
+    status_name,
+)
 from designer.drawing.symbols.legend import ROW_HEIGHT, legend
 from designer.drawing.symbols.node_group import GroupLook, group_card
 from designer.drawing.symbols.note import leader, note_card
-from designer.drawing.symbols.vm_tally import tally_marks
+from designer.drawing.symbols.vm_tally import replica_marks, replica_texts, tally_marks
 from designer.drawing.symbols.witness import WitnessLook, kind_name, witness_card
 from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
@@ -35,6 +46,7 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.site import Site, SiteRole
+from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.admission import share_out
@@ -95,6 +107,7 @@ def compose(
     artist = _SceneBuilder(design, placing, condition, lettering, options, groups)
     wiring = wired(design, placing, condition, lettering, revealed=details_among(design, options.revealed))
     items = [*artist.sites(), *wiring.items, *artist.cards()]
+    items += (*disk_items(design, placing, lettering), *arrow_items(wiring))
     items += flow_items(wiring, condition)
     down = {key for key, health in condition.health.items() if health is Health.DOWN}
     if down:
@@ -140,11 +153,14 @@ class _SceneBuilder:
                 votes=self._votes_at(site, self.votes),
                 configured=self._votes_at(site, self.configured),
                 health=self._site_health(site),
+                caption=site_caption(self.design, site),
             )
-            counts = sites.counts_text(look.nodes, look.votes, look.configured)
+            counts = look.caption or sites.counts_text(look.nodes, look.votes, look.configured)
             title = sites.title_text(site.name, site.place)
             hint = msg("{name} – {facts}", name=title, facts=counts) if counts else title
-            marks = sites.site_container(look, self.lettering)
+            role = Role.FAILED if look.health is Health.DOWN else sites.ROLE_OF[site.role]
+            frame = frame_marks(self.design, site, self.placing, role, lettering=self.lettering)
+            marks = (*sites.site_container(look, self.lettering), *frame)
             yield placed(site.id, marks, rect, sites.RADIUS, z=SITE_Z, hint=hint, title=site.name)
 
     def cards(self) -> Iterator[SceneItem]:
@@ -159,15 +175,12 @@ class _SceneBuilder:
         witness = self.design.witness
         if (box := arbiter_box(self.design)) is not None:
             first = box.arbiters[0].id
-            count = nodes.votes_text(self.votes[first], self._witness_vote) if first in self.votes else None
+            count = nodes.votes_text(*self._witness_votes(self._witnessed)) if first in self.votes else None
+            if count and [bool(cluster.witness) for cluster in each_cluster(self.design)] == [True, True]:
+                count = msg("one for each cluster")
             yield from box_items(box, self.placing.cards[first], self.condition, self.lettering, votes=count)
         if witness is not None and witness.id not in self._boxed:
-            health = self.condition.health_of(witness.id)
-            votes, configured = self.votes[witness.id], self._witness_vote
-            look = WitnessLook(witness.name, witness.kind, votes, configured, health, witness.mirrored)
-            hint = msg("{name} – {facts}", name=witness.name, facts=kind_name(witness.kind, mirrored=witness.mirrored))
-            rect = self.placing.cards[witness.id]
-            yield placed(witness.id, witness_card(look, self.lettering), rect, 8, hint=hint, title=witness.name)
+            yield from self._witnesses(witness)
         for note in self.design.notes:
             rect = self.placing.cards[note.id]
             marks = note_card(note.text, rect.width, rect.height, self.lettering)
@@ -175,6 +188,36 @@ class _SceneBuilder:
             first = next(iter(note.text.strip().splitlines()), "")
             item = placed(note.id, marks, rect, 6, hint=note.text or None, title=first)
             yield replace(item, bounds=item.bounds.united(bounds_of(item.marks)))
+
+    def _witnesses(self, witness: Witness) -> Iterator[SceneItem]:
+        """Yield the witness's card, and a second one for a cluster that has its own at another site."""
+        home = home_of_witness(self.design)
+        cards = {
+            witness.id if home_of_witness(cluster) == home else standby_key(witness.id): cluster
+            for cluster in reversed(each_cluster(self.design))
+            if cluster.witness
+        }
+        hint = msg("{name} – {facts}", name=witness.name, facts=kind_name(witness.kind, mirrored=witness.mirrored))
+        for key, cluster in (cards or {witness.id: self._witnessed}).items():
+            votes, health = self._witness_votes(cluster), self.condition.health_of(self._witness_key(cluster))
+            look = WitnessLook(witness.name, witness.kind, *votes, health, witness.mirrored)
+            marks, site_id = witness_card(look, self.lettering), "" if key == witness.id else home_of_witness(cluster)
+            rect = self.placing.cards.get(key, self.placing.cards[witness.id])
+            yield placed(
+                key, marks, rect, 8, element_id=witness.id, part_of=site_id or "", hint=hint, title=witness.name
+            )
+
+    def _witness_key(self, cluster: Design) -> str:
+        """Return the key of a cluster's witness in the condition."""
+        own = cluster.witness.id if cluster.witness else ""
+        return own if cluster is each_cluster(self.design)[0] else standby_key(own)
+
+    def _witness_votes(self, cluster: Design) -> tuple[int, int]:
+        """Return the vote of a cluster's witness, and the one that it has or holds in reserve if a node reaches it."""
+        votes = self.condition.votes
+        usual = witness_vote_configured(cluster) if votes else reachable_witness_vote(cluster)
+        configured = 0 if is_witness_unreachable(cluster) else witness_vote_configured(cluster)
+        return votes.get(self._witness_key(cluster), usual), configured
 
     def _leader(self, note: Note, card: Rect) -> Iterator[SceneItem]:
         """Yield the leader line from a note to its target; for a VM, to its node."""
@@ -213,16 +256,31 @@ class _SceneBuilder:
         votes = self.votes[node.id], self.configured[node.id]
         drives = node.drives if self.design.pools else 0, self.condition.failed_drives.get(node.id, 0)
         yield _node_item(node, site, rect, taken, votes, drives, health, self.lettering)
-        if tenants and self.options.vms:
+        is_calm = all(look.status is VmStatus.RUNNING and not look.moving for _, look in tenants)
+        if self._replicas[node.id] and health is not Health.DOWN and is_calm and (self.options.vms or not tenants):
+            yield from self._replica_count(node, rect, tenants)
+        elif tenants and self.options.vms:
             yield from self._chips(node, rect, tenants)
+
+    def _replica_count(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
+        """Yield ``60 replicas, off``: below the node's own VMs if their chips fit one row, else after their count."""
+        area = nodes.vm_area(self.lettering).moved(card.x, card.y)
+        running = vms_text([vm for vm, _ in tenants]) if tenants else None
+        if tenants and not tenants[2:] and not self.lettering.is_brief:
+            yield from self._chips(node, card, tenants)
+            running, area = None, Rect(area.x, area.centre.y, area.width, area.height / 2)
+        marks = replica_marks(self._replicas[node.id], running, area, self.lettering)
+        yield placed(f"{node.id}:replicas", marks, area, 5, part_of=node.id, element_id=node.id)
 
     def _group(self, members: tuple[Node, ...], tenants: Mapping[str, list[_HostedVm]]) -> SceneItem:
         """Build the card of equal nodes; a click on it selects their site."""
         first, rect = members[0], self.placing.cards[members[0].id]
+        vms = [vm for node in members for vm, _ in tenants.get(node.id, ())]
+        replicas = sum(self._replicas[node.id] for node in members)
         look = GroupLook(
             name=f"{first.name}–{members[-1].name}",
             facts=msg("{n}\u00a0× {facts}", n=len(members), facts=_hardware_text(first)),
-            vms=vms_text([vm for node in members for vm, _ in tenants.get(node.id, ())]),
+            vms=replica_texts(replicas, vms_text(vms) if vms else None)[0] if replicas else vms_text(vms),
             used_mib=sum(self._memory_used(node, tenants.get(node.id, [])) for node in members),
             available_mib=sum(node.available_mib for node in members),
             width=rect.width,
@@ -260,9 +318,8 @@ class _SceneBuilder:
         )
 
     @cached_property
-    def _witness_vote(self) -> int:
-        """The vote that the witness has or holds in reserve; none if no node reaches it."""
-        return 0 if is_witness_unreachable(self._witnessed) else witness_vote_configured(self._witnessed)
+    def _replicas(self) -> Mapping[str, int]:
+        return replicas_off(self.design, self.condition)
 
     @cached_property
     def _witnessed(self) -> Design:

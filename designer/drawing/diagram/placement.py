@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from designer.drawing.graphics.geometry import Rect, around
+from designer.drawing.symbols.display_state import standby_key
 from designer.model.design import Design
 from designer.model.layout import Layout, Place
 from designer.model.pool import StoragePool
@@ -27,6 +28,7 @@ from designer.planning.auto_layout import (
     WITNESS_WIDTH,
     arrange,
 )
+from designer.replica.clusters import each_cluster
 
 _EMPTY = Rect(0, 0, EMPTY_WIDTH, EMPTY_HEIGHT)
 _STEP = 16
@@ -46,7 +48,10 @@ class Placing:
 
 
 def places_of(design: Design) -> Placing:
-    """Place every site and card of the design. A pure function; a site always encloses its members."""
+    """Place every site and card of the design. A pure function; a site always encloses its members.
+
+    The second witness of two clusters has no position of its own: it stands in its site, level with the first.
+    """
     wanted = {place.element: place for place in design.layout.places}
     automatic = arrange(design) if _lacks_places(design) else Layout()
     spares = {place.element: place for place in automatic.places}
@@ -63,6 +68,12 @@ def places_of(design: Design) -> Placing:
     order = [element_id for element_id, _, _ in _cards(design)]
     cards = {element_id: cards[element_id] for element_id in order if element_id in cards}
     sites = _sites(design, automatic, cards)
+    for cluster in each_cluster(design):
+        if (home := home_of_witness(cluster)) not in {None, home_of_witness(design)} and design.witness and home:
+            key, own, site = standby_key(design.witness.id), cards[design.witness.id], sites[home]
+            top = min(max(own.y, site.y + SITE_HEAD), site.bottom)
+            cards[key] = _free(Rect(site.centre.x - own.width / 2, top, own.width, own.height), tuple(cards.values()))
+            sites[home] = site.united(cards[key].grown(SITE_PADDING))
     for pool in design.pools:
         cards[pool.id] = _free(_pool_band(design, pool, sites, cards), tuple(cards.values()))
     return Placing(sites, cards)

@@ -21,6 +21,7 @@ from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site
+from designer.replica.clusters import each_cluster
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of
@@ -39,8 +40,10 @@ class StorageCards:
     lettering: Lettering
 
     def items(self) -> Iterator[SceneItem]:
-        for array in self.design.arrays:
-            yield from self._array(array)
+        for cluster in each_cluster(self.design):
+            cards = self if cluster is self.design else replace(self, design=cluster)
+            for item in (item for array in cluster.arrays for item in cards.array_items(array, self.design)):
+                yield item if item.element_id in self.design.by_id else replace(item, element_id=item.part_of)
         for pool in self.design.pools:
             yield from self._pool(pool)
         for mediator in self.design.mediators:
@@ -62,12 +65,16 @@ class StorageCards:
     def _logs(self) -> frozenset[str]:
         return log_volumes(self.design)
 
-    def _array(self, array: Array) -> Iterator[SceneItem]:
+    def array_items(self, array: Array, whole: Design) -> Iterator[SceneItem]:
+        """Yield an array of this cluster of the ``whole`` design, and its LUNs."""
         rect = self.placing.cards[array.id]
         luns = self.design.luns_on(array.id)
         health = self.condition.health_of(array.id)
         logs, data = [lun for lun in luns if lun.id in self._logs], [lun for lun in luns if lun.id not in self._logs]
         facts, volumes = arrays.array_facts(array, len(data), len(logs)), arrays.volumes_text(len(data), len(logs))
+        if data and not whole.is_stretched and all(lun.csv for lun in luns):
+            volumes = msg_n("{n} CSV", "{n} CSVs", len(data))
+            facts = arrays.with_model(array, volumes)
         is_even = all(look_of(self.design, lun).is_two_way for lun in data)
         role = "" if is_even else role_label(self.design, array.id, self.condition)
         look = arrays.ArrayLook(array.name, facts, role, health, volumes)

@@ -117,7 +117,11 @@ def lun_segment(width: float, *, writable: bool, replicating: bool, health: Heal
 
 def array_facts(array: Array, luns: int, logs: int = 0) -> Message:
     """``CLARiiON CX4-240 · 6 LUNs``."""
-    model, count = model_name(array), volumes_text(luns, logs)
+    return with_model(array, volumes_text(luns, logs))
+
+
+def with_model(array: Array, count: Message) -> Message:
+    model = model_name(array)
     return msg("{model} · {luns}", model=model, luns=count) if model else count
 
 

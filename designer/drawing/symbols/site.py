@@ -37,6 +37,8 @@ class SiteLook:
     votes: int
     configured: int
     health: Health = Health.UP
+    caption: Message | None = None
+    """Shown in place of the counts."""
 
 
 @lru_cache(maxsize=512)
@@ -64,7 +66,8 @@ def _header(look: SiteLook, style: Style, lettering: Lettering) -> tuple[Mark, .
     room, whole = look.width - 2 * _PADDING, title_text(look.name, look.place)
     at = Point(_PADDING, min(max(HEAD_BASELINE, 10 + 0.75 * lettering.size(style)), _LOWEST_BASELINE))
     down = look.health is Health.DOWN
-    counts = msg_in("state of an element", "failed") if down else counts_text(look.nodes, look.votes, look.configured)
+    counts = look.caption or counts_text(look.nodes, look.votes, look.configured)
+    counts = msg_in("state of an element", "failed") if down else counts
     if counts is not None:
         counts_style = _FAILED_STYLE if down else _COUNTS
         left = room - lettering.width(counts, counts_style) - _COUNTS_GAP

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from functools import reduce
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Mark, texts_of
@@ -55,5 +55,22 @@ def tally_marks(whole: Message, statuses: Iterable[VmStatus], box: Rect, letteri
         _added(running.number, parts[:1]),
         msg("{n} of {all}", n=running.number, all=total),
     )
-    drawn = [vm_count(form, others[0].status, box, lettering) for form in forms]
+    return _first_that_fits(forms, others[0].status, box, lettering)
+
+
+def replica_texts(count: int, running: Message | None = None) -> tuple[Message, ...]:
+    """``60 replicas, off`` and its shorter forms; after the ``running`` VMs, if there are any."""
+    forms = (msg_n("{n} replica, off", "{n} replicas, off", count), msg_n("{n} replica", "{n} replicas", count))
+    if running is None:
+        return forms
+    return (*(msg("{first} + {second}", first=running, second=form) for form in forms), running)
+
+
+def replica_marks(count: int, running: Message | None, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    status = VmStatus.OFFLINE if running is None else VmStatus.RUNNING
+    return _first_that_fits(replica_texts(count, running), status, box, lettering)
+
+
+def _first_that_fits(forms: Sequence[Message], status: VmStatus, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    drawn = [vm_count(form, status, box, lettering) for form in forms]
     return next((marks for marks in drawn if all(ELLIPSIS not in one.text for one, _ in texts_of(marks))), drawn[-1])

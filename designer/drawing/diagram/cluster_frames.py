@@ -1,0 +1,81 @@
+"""What tells two clusters apart in the diagram: their frames, their replicas, and a single host's own disks."""
+
+from collections import Counter
+from collections.abc import Iterator
+
+from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.drawing.diagram.placement import Placing
+from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
+from designer.drawing.graphics.ink import Face, Role, Stroke
+from designer.drawing.graphics.lettering import Lettering, Style, baseline
+from designer.drawing.graphics.marks import Mark, Path, bounds_of
+from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
+from designer.drawing.symbols.display_state import Condition
+from designer.drawing.symbols.link import LinkKind, stroke_of
+from designer.drawing.symbols.pill import label, label_height
+from designer.drawing.symbols.site import RADIUS
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.site import Site, SiteRole
+from designer.planning.auto_layout import CLUSTER_HEAD, SITE_HEAD, SITE_PADDING
+from designer.replica.clusters import clusters_of, each_cluster, is_single_host
+
+_MEMBERS = Style(11.5, role=Role.DIM)
+
+
+def site_caption(design: Design, site: Site) -> Message | None:
+    """Return what a site's header says in place of its nodes and votes; None to keep those."""
+    if design.is_stretched or site.role is SiteRole.THIRD:
+        return None
+    if design.replica is None:
+        return msg("single host") if is_single_host(design) else None
+    return msg_in("a site", "production") if site.role is SiteRole.PRIMARY else msg_in("a site", "standby")
+
+
+def replicas_off(design: Design, condition: Condition) -> Counter[str]:
+    """Count, for each node, the copies that are off: the replica of each VM, or its original after a failover."""
+    if design.replica is None or not (clusters := clusters_of(design)).standby.nodes:
+        return Counter()
+    homes, standby = {vm.id: vm.node for vm in clusters.failed_over.vms}, clusters.standby.node_ids
+    moved = {vm_id for vm_id, shown in condition.vms.items() if shown.node in standby}
+    return Counter(vm.node if vm.id in moved else homes[vm.id] for vm in clusters.replicated)
+
+
+def frame_marks(design: Design, site: Site, placing: Placing, role: Role, *, lettering: Lettering) -> Iterator[Mark]:
+    """Draw the dashed frame of a site's own cluster, from the site's corner, with its name if there is room."""
+    nodes = design.nodes_in(site.id)
+    if design.replica is None or site.role is SiteRole.THIRD or not nodes[1:]:
+        return
+    cluster, corner = clusters_of(design).cluster_of(nodes[0].id), placing.sites[site.id]
+    cards = around(placing.cards[node.id] for node in nodes if node.id in placing.cards).moved(-corner.x, -corner.y)
+    box = cards.grown(SITE_PADDING / 2)
+    top = min(box.y, max(box.y - CLUSTER_HEAD - SITE_PADDING, SITE_HEAD))
+    weight, name = lettering.weight**0.75, Style(12.5, Face.SEMIBOLD, role)
+    outline = rounded_rectangle(Rect(box.x, top, box.width, box.bottom - top), RADIUS)
+    yield Path(outline, None, Stroke(role, weight, (5 * weight, 4 * weight)))
+    if cards.y - top < lettering.size(name):
+        return
+    y = baseline((top + cards.y) / 2, lettering.size(name))
+    title = lettering.line(cluster.cluster.name, Point(cards.x, y), name, room=cards.width)
+    yield title
+    count, room = msg_n("{n} node", "{n} nodes", len(cluster.nodes)), cards.width - title.width - SITE_PADDING
+    forms = (msg("{nodes} and a witness", nodes=count), count) if cluster.witness else (count,)
+    if lettering.width(members := lettering.fitting(forms, _MEMBERS, room), _MEMBERS) <= room:
+        yield lettering.line(members, Point(cards.right, y), _MEMBERS, anchor="end")
+
+
+def hosts_on_own_disks(design: Design) -> tuple[Node, ...]:
+    """Return the single hosts that keep their VMs or replicas on disks of their own."""
+    clusters = each_cluster(design) if design.vms and not design.is_stretched and not design.pools else ()
+    return tuple(cluster.nodes[0] for cluster in clusters if is_single_host(cluster) and not cluster.arrays)
+
+
+def disk_items(design: Design, placing: Placing, lettering: Lettering) -> Iterator[SceneItem]:
+    """Yield a label below each host that uses its own disks."""
+    for host in hosts_on_own_disks(design):
+        card, half = placing.cards[host.id], label_height(lettering) / 2
+        at = Point(card.centre.x, min(card.bottom + SITE_PADDING + half, placing.sites[host.site].bottom - half - 2))
+        stem = Path(polyline((Point(at.x, card.bottom), at)), None, stroke_of(LinkKind.DRIVES, weight=lettering.weight))
+        pill = label(lettering, msg("own disks"), at, role=Role.REPLICATION)
+        marks, outline = (stem, *pill.marks), rounded_rectangle(pill.rect, half)
+        yield SceneItem(f"{host.id}:disks", host.id, SYMBOL_Z, marks, outline, bounds_of(marks), part_of=host.id)

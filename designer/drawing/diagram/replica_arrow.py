@@ -1,0 +1,101 @@
+"""The arrow of Hyper-V Replica between two clusters. It stands for the link that carries the replication."""
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.units import exact_duration_text, microseconds, rate_text
+from designer.drawing.diagram.links import Wiring, link_hint
+from designer.drawing.graphics.geometry import Point, Rect, around, distance, point_along, rectangle, rounded_polyline
+from designer.drawing.graphics.ink import Face, Role
+from designer.drawing.graphics.lettering import Lettering, Style, baseline
+from designer.drawing.graphics.marks import Mark, bounds_of
+from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
+from designer.drawing.routes.routing import Port, facing_ports, facing_side, port, port_towards, through
+from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed
+from designer.drawing.symbols.pill import label
+from designer.model.design import Design
+from designer.model.link import NetworkLink
+from designer.model.site import SiteRole
+from designer.model.storage.catalogue import HYPER_V_REPLICA
+from designer.replica.clusters import clusters_of
+from designer.replica.sizing import replica_links, replica_load
+
+_LEADING, _CLEARANCE, _NARROWEST = 1.3, 12.0, 160.0
+
+
+def carrying_link(design: Design) -> NetworkLink | None:
+    """Return the link that is drawn as the arrow: the fastest, as in the sizing."""
+    return max(replica_links(design), key=lambda link: link.rate_mbit, default=None) if design.replica else None
+
+
+def interval_text(design: Design) -> Message:
+    """``every 5 min``."""
+    return msg("every {time}", time=exact_duration_text(microseconds(clusters_of(design).settings.interval_s)))
+
+
+def arrow_items(wiring: Wiring) -> Iterator[SceneItem]:
+    """Yield the line and its label: the product above, the interval or state on it, and the link below."""
+    design, lettering, state = wiring.design, wiring.lettering, wiring.condition.replica
+    if (link := carrying_link(design)) is None:
+        return
+    points = _route(wiring, link)
+    is_cut = wiring.is_down(link.id) and not wiring.is_down(link.a, link.b)
+    flows = state.is_flowing and not wiring.is_down(link.id, link.a, link.b)
+    stroke = wiring.stroke(LinkKind.REPLICATION, wiring.condition.health_of(link.id), replicating=flows)
+    is_forward = (design.site(link.a).role is SiteRole.PRIMARY) != state.is_reversed
+    marks = directed(points, stroke, forward=flows and is_forward, backward=flows and not is_forward)
+    hint, curve = link_hint(link.name, link.rate_mbit, link.rtt_us), rounded_polyline(points, CORNER)
+    yield SceneItem(link.id, link.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True, hint=hint)
+
+    halt = msg_in("state of a line", "cut") if is_cut else msg_in("state of an element", "stopped")
+    piece = max(pairwise(points), key=lambda piece: distance(*piece))
+    text = state.note or (interval_text(design) if flows else halt)
+    pill = label(lettering, text, point_along(piece, 0.5), role=stroke.role)
+    room = max(distance(*piece) - _CLEARANCE, _NARROWEST)
+    vms = msg_n("{n} VM", "{n} VMs", len(clusters_of(design).replicated))
+    title = Style(12, Face.SEMIBOLD, stroke.role)
+    facts, role = _link_facts(design, link)
+    marks = (
+        *pill.marks,
+        *_lines((HYPER_V_REPLICA.label, vms), title, pill.rect, -room, lettering=lettering),
+        *_lines(facts, Style(11, role=role), pill.rect, room, lettering=lettering),
+        *(cross(Point(pill.rect.x - _CLEARANCE, pill.rect.centre.y)) if is_cut else ()),
+    )
+    box = bounds_of(marks)
+    yield SceneItem(f"{link.id}:label", link.id, LABEL_Z, marks, rectangle(box), box, hint=hint)
+
+
+def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Message], Role]:
+    """Return ``WAN 1 Gbit/s`` and ``needs 285 Mbit/s``, with the colour that says whether the link is enough."""
+    load = replica_load(design)
+    role = Role.DIM if load.needed_mbit <= link.rate_mbit else Role.PENDING if load.keeps_up else Role.FAILED
+    needed = msg("needs {rate}", rate=rate_text(load.needed_mbit))
+    return (msg("WAN {rate}", rate=rate_text(link.rate_mbit)), needed), role
+
+
+def _lines(
+    parts: Sequence[Message | str], style: Style, pill: Rect, room: float, *, lettering: Lettering
+) -> Iterator[Mark]:
+    """Write two parts in one line if they fit, else in two: below the pill, or above it if ``room`` is negative."""
+    whole, size = msg("{name} · {facts}", name=parts[0], facts=parts[1]), lettering.size(style)
+    texts = (whole,) if lettering.width(whole, style) <= abs(room) else parts
+    top = pill.bottom + 4 if room > 0 else pill.y - 4 - len(texts) * _LEADING * size
+    for row, text in enumerate(texts):
+        at = Point(pill.centre.x, baseline(top + (row + 0.5) * _LEADING * size, size))
+        yield lettering.line(text, at, style, anchor="middle")
+
+
+def _route(wiring: Wiring, link: NetworkLink) -> tuple[Point, ...]:
+    """Join the two sites; side by side, at the level of their nodes."""
+    first, second, cards = wiring.placing.sites[link.a], wiring.placing.sites[link.b], wiring.placing.cards
+    if waypoints := wiring.waypoints(link.id):
+        return through(port_towards(first, waypoints[0]), waypoints, port_towards(second, waypoints[-1]))
+    ends = facing_ports(first, second) or (
+        port(first, facing_side(first, second.centre)),
+        port(second, facing_side(second, first.centre)),
+    )
+    y = around([cards[node.id] for node in wiring.design.nodes if node.id in cards] or [first]).centre.y
+    if ends[0].point.y == ends[1].point.y and all(site.y < y < site.bottom for site in (first, second)):
+        ends = Port(Point(ends[0].point.x, y), ends[0].side), Port(Point(ends[1].point.x, y), ends[1].side)
+    return wiring.router.cheapest([ends])
