@@ -1,7 +1,7 @@
 """What tells two clusters apart in the diagram: their frames, their replicas, and a single host's own disks."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.diagram.placement import Placing
@@ -41,21 +41,31 @@ def replicas_off(design: Design, condition: Condition) -> Counter[str]:
     return Counter(vm.node if vm.id in moved else homes[vm.id] for vm in clusters.replicated)
 
 
-def frame_marks(design: Design, site: Site, placing: Placing, role: Role, *, lettering: Lettering) -> Iterator[Mark]:
-    """Draw the dashed frame of a site's own cluster, from the site's corner, with its name if there is room."""
+def cluster_frame(design: Design, site: Site, placing: Placing) -> Rect | None:
+    """Return the frame round the nodes of a site's own cluster, with a head where there is room."""
     nodes = design.nodes_in(site.id)
     if design.replica is None or site.role is SiteRole.THIRD or not nodes[1:]:
+        return None
+    box = _around_nodes(nodes, placing).grown(SITE_PADDING / 2)
+    top = min(box.y, max(box.y - CLUSTER_HEAD - SITE_PADDING, placing.sites[site.id].y + SITE_HEAD))
+    return Rect(box.x, top, box.width, box.bottom - top)
+
+
+def _around_nodes(nodes: Iterable[Node], placing: Placing) -> Rect:
+    return around(placing.cards[node.id] for node in nodes if node.id in placing.cards)
+
+
+def frame_marks(design: Design, site: Site, placing: Placing, role: Role, *, lettering: Lettering) -> Iterator[Mark]:
+    """Draw a cluster's dashed frame, from the site's corner, with its name and members if they fit."""
+    if (frame := cluster_frame(design, site, placing)) is None:
         return
-    cluster, corner = clusters_of(design).cluster_of(nodes[0].id), placing.sites[site.id]
-    cards = around(placing.cards[node.id] for node in nodes if node.id in placing.cards).moved(-corner.x, -corner.y)
-    box = cards.grown(SITE_PADDING / 2)
-    top = min(box.y, max(box.y - CLUSTER_HEAD - SITE_PADDING, SITE_HEAD))
+    nodes, corner = design.nodes_in(site.id), placing.sites[site.id]
+    frame, cards = (rect.moved(-corner.x, -corner.y) for rect in (frame, _around_nodes(nodes, placing)))
     weight, name = lettering.weight**0.75, Style(12.5, Face.SEMIBOLD, role)
-    outline = rounded_rectangle(Rect(box.x, top, box.width, box.bottom - top), RADIUS)
-    yield Path(outline, None, Stroke(role, weight, (5 * weight, 4 * weight)))
-    if cards.y - top < lettering.size(name):
+    yield Path(rounded_rectangle(frame, RADIUS), None, Stroke(role, weight, (5 * weight, 4 * weight)))
+    if cards.y - frame.y < lettering.size(name):
         return
-    y = baseline((top + cards.y) / 2, lettering.size(name))
+    cluster, y = clusters_of(design).cluster_of(nodes[0].id), baseline((frame.y + cards.y) / 2, lettering.size(name))
     title = lettering.line(cluster.cluster.name, Point(cards.x, y), name, room=cards.width)
     yield title
     count, room = msg_n("{n} node", "{n} nodes", len(cluster.nodes)), cards.width - title.width - SITE_PADDING

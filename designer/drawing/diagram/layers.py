@@ -5,6 +5,7 @@ from dataclasses import replace
 from enum import StrEnum
 
 from designer.base.texts import Message, msg, msg_in
+from designer.drawing.diagram.replica_arrow import carrying_link
 from designer.drawing.graphics.scene import Scene, SceneItem
 from designer.model.array import Array, ConsistencyGroup, LunPair
 from designer.model.design import Design, Element
@@ -74,7 +75,11 @@ def elements_in_layers(design: Design, layers: Iterable[Layer]) -> frozenset[str
     wanted = frozenset(layers)
     if not wanted:
         return frozenset()
-    return frozenset(element.id for element in design.elements() if layer_of(element) in wanted)
+    arrow = carrying_link(design)
+    layers_of = (
+        (element, Layer.REPLICATION if element is arrow else layer_of(element)) for element in design.elements()
+    )
+    return frozenset(element.id for element, layer in layers_of if layer in wanted)
 
 
 def hidden_elements(design: Design, hidden: Iterable[Layer]) -> frozenset[str]:

@@ -5,7 +5,7 @@ from math import ceil
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
-from designer.drawing.graphics.geometry import Point, Rect, polyline, translation
+from designer.drawing.graphics.geometry import Point, Rect, around, polyline, translation
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, area, card, line
@@ -14,6 +14,7 @@ from designer.drawing.symbols.site import ROLE_OF
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import Site, SiteRole
+from designer.replica.clusters import each_cluster, is_single_host
 from designer.storage.lookup import spans_racks
 
 WIDTH, TEXT_SIZE = 142.0, 7.0
@@ -60,8 +61,13 @@ def variant_sketch(design: Design, lettering: Lettering) -> Scene:
         storage = [next(Label(pool.name, Role.REPLICATION) for pool in design.pools if pool.site is None)]
     is_mirrored = len(storage) > 1 and all(storage) and bool(design.replication_links)
     marks += _storage(storage, (0, 1) if is_mirrored else (), lettering)
-    marks += _witness(design, lettering)
-    return _scene(marks, top=-_ABOVE_SITES)
+    if design.replica is not None:
+        hosts = [_inside(side, _NODES_TOP, _NODES_HEIGHT) for side in (0, 1)]
+        marks += _arrow(hosts[0], hosts[1], (1,), Role.REPLICATION, dash=(1.2, 1.0))
+    for side, cluster in enumerate(each_cluster(design)):
+        marks += _witness(cluster, (0, 1) if design.is_stretched else (side,), lettering)
+    shift = (WIDTH - _SITE_WIDTH) / 2 if design.is_single_site else 0
+    return _scene((Group(tuple(marks), translation(shift, 0)),) if shift else marks, top=-_ABOVE_SITES)
 
 
 def migration_sketch(design: Design, nodes: tuple[Node, Node], moment: MigrationMoment, lettering: Lettering) -> Scene:
@@ -137,15 +143,16 @@ def _storage(labels: Sequence[Label | None], mirrored_to: Sequence[int], letteri
         yield from _arrow(boxes[0], boxes[1], mirrored_to, Role.REPLICATION)
 
 
-def _witness(design: Design, lettering: Lettering) -> Iterator[Mark]:
-    """Draw the witness above the site that holds it, or above both with a line to each."""
+def _witness(design: Design, served: Sequence[int], lettering: Lettering) -> Iterator[Mark]:
+    """Draw a cluster's witness above the site that holds it, or above the ``served`` sides with a line to each."""
     witness = design.witness
     if witness is None:
-        yield _centred(Label(msg("no witness")), Rect(0, -_ABOVE_SITES, WIDTH, _BOX), lettering)
+        room = around(Rect(_left(side), -_ABOVE_SITES, _SITE_WIDTH, _BOX) for side in served)
+        yield _centred(Label(msg("single host") if is_single_host(design) else msg("no witness")), room, lettering)
         return
     home = witness.site if witness.array is None else design.array(witness.array).site
     sites = [design.site_with_role(role) for role in _SIDES]
-    sides = [side for side, site in enumerate(sites) if site is not None and site.id == home] or [0, 1]
+    sides = [side for side in served if (site := sites[side]) is not None and site.id == home] or served
     middles = [_left(side) + _SITE_WIDTH / 2 for side in sides]
     box = Rect(sum(middles) / len(middles) - 24, -_ABOVE_SITES, 48, _BOX)
     for x in middles:
@@ -163,11 +170,14 @@ def _centred(label: Label, rect: Rect, lettering: Lettering) -> Mark:
     return lettering.line(label.text, at, style, anchor="middle", room=rect.width - 2)
 
 
-def _arrow(left: Rect, right: Rect, towards: Sequence[int], role: Role) -> Iterator[Mark]:
+def _arrow(
+    left: Rect, right: Rect, towards: Sequence[int], role: Role, *, dash: tuple[float, ...] = ()
+) -> Iterator[Mark]:
     """Join two boxes, with a head at each side in ``towards``."""
     y, tips = left.centre.y, (left.right, right.x)
     bases = (tips[0] + _ARROW_HEAD, tips[1] - _ARROW_HEAD)
-    yield line(polyline([Point(bases[side] if side in towards else tips[side], y) for side in (0, 1)]), role, 1.2)
+    ends = [Point(bases[side] if side in towards else tips[side], y) for side in (0, 1)]
+    yield line(polyline(ends), role, 1.2, dash)
     for side in towards:
         corners = (Point(tips[side], y), Point(bases[side], y - 2.8), Point(bases[side], y + 2.8))
         yield area(polyline(corners, closed=True), role)

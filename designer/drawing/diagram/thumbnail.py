@@ -21,7 +21,10 @@ _STORAGE_HEIGHT = 11.0
 
 
 def thumbnail(design: Design, lettering: Lettering, width: float) -> tuple[Mark, ...]:
-    """Draw the primary and the secondary site side by side, ``HEIGHT`` high. A node without a vote is dashed."""
+    """Draw the primary and the secondary site side by side, ``HEIGHT`` high. A node without a vote is dashed.
+
+    A dotted line joins two clusters.
+    """
     wide = (width - _SITE_GAP) / 2
     marks: list[Mark] = []
     storage: list[Rect] = []
@@ -44,7 +47,12 @@ def thumbnail(design: Design, lettering: Lettering, width: float) -> tuple[Mark,
     elif len(storage) > 1 and design.replication_links:
         marks.append(line(polyline([box.centre for box in storage]), Role.REPLICATION, 2.0))
     marks += (area(rounded_rectangle(box, 3), Role.REPLICATION) for box in storage)
-    if design.witness is not None:
+    if design.replica is not None:
+        ends = Point(wide - _INSET, _NODES_Y), Point(wide + _SITE_GAP + _INSET, _NODES_Y)
+        marks.append(
+            line(polyline([box.centre for box in storage] if storage[1:] else ends), Role.REPLICATION, 2.0, (3.0, 3.0))
+        )
+    if design.witness is not None and design.is_stretched:
         marks.append(dot(Point(width / 2, _NODES_Y), 4.5, Role.THIRD))
     return tuple(marks)
 

@@ -6,6 +6,7 @@ from functools import cached_property
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
+from designer.drawing.diagram.cluster_frames import hosts_on_own_disks
 from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style, baseline
@@ -177,6 +178,8 @@ class HostPaths:
     def _hardware(self, node: Node) -> Message:
         if node.id in self.frame.design.pool_by_node:
             return msg("{n}\u00a0× {facts}", n=node.drives, facts=size_text(node.drive_gib))
+        if node in hosts_on_own_disks(self.frame.design):
+            return msg("own disks")
         if self.frame.design.uses_iscsi:
             cables = [cable for switch in self._switches for cable in _own(switch.hosts, node.id)]
             return rates_text(cables) if cables and self.frame.design.san_links_of(node.id) else msg("no host paths")

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate
+from typing import TypeVar
 
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.geometry import Point, Rect, polyline
@@ -24,6 +25,7 @@ _NONE = "–"
 _FIELDS = ("name", "vlan", "subnet", "mtu", "stretched", "roles")
 """The field of a network that each column shows."""
 
+_Cell = TypeVar("_Cell", bound=Message | str)
 _Cells = Sequence[Message | str]
 
 
@@ -32,9 +34,9 @@ def table_items(frame: Frame, top: float, width: float) -> Iterator[SceneItem]:
     design, lettering, plan = frame.design, frame.lettering, address_plan(frame.design)
     if not design.networks:
         return
-    head = (msg("Network"), "VLAN", msg("Subnet"), "MTU", msg("Between the sites"), msg("Carries"))
+    head = _shown(design, (msg("Network"), "VLAN", msg("Subnet"), "MTU", msg("Between the sites"), msg("Carries")))
     networks = planned_networks(design)
-    rows = [_cells(design, network, plan) for network in networks]
+    rows = [_shown(design, _cells(design, network, plan)) for network in networks]
     needed = [
         max(lettering.width(title, _HEAD), *(lettering.width(cell, PLAIN) for cell in cells)) + _GAP
         for title, *cells in zip(head, *rows, strict=True)
@@ -47,14 +49,21 @@ def table_items(frame: Frame, top: float, width: float) -> Iterator[SceneItem]:
         marks = (line(polyline((Point(0, 0), Point(width, 0))), Role.LINE), *_row(lettering, cells, widths, PLAIN))
         element_id = network.id if network.id in design.by_id else ""
         item = placed(network.id, marks, rect, 0, element_id=element_id, hint=msg("{items}", items=tuple(cells)))
-        yield replace(item, spots=tuple(_spots(rect, widths)))
+        yield replace(item, spots=tuple(_spots(rect, widths, _shown(design, _FIELDS))))
     if any(planned.is_proposed for planned in plan.subnets.values()):
         note = msg("{sign} Proposed, because no subnet is entered.", sign=_PROPOSED)
         yield placed("networks:note", _row(lettering, (note,), (width,), DIM), rect.moved(0, _ROW), 0, element_id="")
 
 
-def _spots(row: Rect, widths: Sequence[float]) -> Iterator[Spot]:
-    for path, width, left in zip(_FIELDS, widths, accumulate(widths, initial=PADDING - _GAP / 4), strict=False):
+def _shown(design: Design, columns: Sequence[_Cell]) -> list[_Cell]:
+    """Leave out the column about the other site where there is none."""
+    return [
+        cell for cell, path in zip(columns, _FIELDS, strict=True) if path != "stretched" or not design.is_single_site
+    ]
+
+
+def _spots(row: Rect, widths: Sequence[float], fields: Sequence[str]) -> Iterator[Spot]:
+    for path, width, left in zip(fields, widths, accumulate(widths, initial=PADDING - _GAP / 4), strict=False):
         yield Spot(Rect(left, row.y, width, row.height), path)
 
 
@@ -66,7 +75,8 @@ def _cells(design: Design, network: Network, plan: AddressPlan) -> _Cells:
         carried = msg("Routed traffic")
     if network.rdma is not Rdma.NONE:
         carried = msg("{name} · {facts}", name=carried, facts=name_of_choice(network.rdma))
-    apart = msg_in("a network", "routed") if network.is_routed else msg_in("a network", "not connected")
+    is_routed = network.is_routed and not (design.replica and router_of(design, network) is Router.NONE)
+    apart = msg_in("a network", "routed") if is_routed else msg_in("a network", "not connected")
     if network.is_routed and router_of(design, network) is Router.SWITCHES:
         apart = msg("routed by switches")
     reach = msg_in("a network", "stretched") if network.stretched else apart

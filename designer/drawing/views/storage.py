@@ -9,8 +9,9 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
 from designer.drawing.diagram.placement import sites_of_pool
+from designer.drawing.diagram.replica_arrow import carrying_link, interval_text
 from designer.drawing.diagram.storage_links import path_key
-from designer.drawing.graphics.geometry import Point, Rect, polyline, rectangle, rounded_polyline
+from designer.drawing.graphics.geometry import Point, Rect, point_along, polyline, rectangle, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style
 from designer.drawing.graphics.marks import Mark, bounds_of, card
@@ -18,15 +19,18 @@ from designer.drawing.graphics.scene import LABEL_Z, SYMBOL_Z, SceneItem, placed
 from designer.drawing.symbols.link import CORNER, LinkKind, directed, stroke_of
 from designer.drawing.symbols.pill import label, label_style
 from designer.drawing.symbols.witness import mediator_card
-from designer.drawing.views.frame import DIM, NAME, PADDING, PAPER_WIDTH, RADIUS, Frame
+from designer.drawing.views.frame import DIM, HEAD, NAME, PADDING, PAPER_WIDTH, RADIUS, Frame
 from designer.drawing.views.host_paths import HostPaths, line_item
 from designer.drawing.views.volume_sets import VolumeSet, size_text, volume_sets
 from designer.model.array import Array, model_name
+from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.pool import StoragePool
 from designer.model.site import Site
+from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
+from designer.replica.clusters import each_cluster
 from designer.storage.arbitration import witness_mirror
 from designer.storage.capacity.pool_capacity import capacity_of
 from designer.topology.carriers import carried_links, is_between_fabrics, is_on_routes
@@ -34,6 +38,7 @@ from designer.topology.carriers import carried_links, is_between_fabrics, is_on_
 _SITE_WIDTH, _GAP, _COMPACT_GAP = 410.0, 170.0, 128.0
 _STORE_HEAD, _STORE_GAP = 52.0, 30.0
 _INSET, _ROW_GAP, _LEADING = 8.0, 6.0, 14.0
+_REPLICA_Y = HEAD + 27.0
 _TILE_HEAD = 27.0
 """The height of a tile without its lines of facts."""
 _VOLUME = Style(12, Face.SEMIBOLD)
@@ -91,6 +96,7 @@ class _StorageView:
         if len(self._boxes) > 1:
             yield from self.paths.crossing_items(list(self._boxes.items())[:2])
         yield from self._mediator(cards, bottom)
+        yield from self._replica_arrow()
 
     # Layout
 
@@ -111,7 +117,12 @@ class _StorageView:
 
     @cached_property
     def _sets(self) -> tuple[VolumeSet, ...]:
-        return volume_sets(self.frame)
+        frames = (replace(self.frame, design=cluster) for cluster in each_cluster(self.frame.design))
+        return tuple(volumes for frame in frames for volumes in volume_sets(frame))
+
+    def _cluster_of(self, shelf: _Shelf) -> Design:
+        clusters = each_cluster(self.frame.design)
+        return next((cluster for cluster in clusters if shelf.store in cluster.arrays), self.frame.design)
 
     def _shelves(self, site: Site) -> list[_Shelf]:
         design = self.frame.design
@@ -149,7 +160,7 @@ class _StorageView:
     # Stores and volumes
 
     def _store(self, shelf: _Shelf, rect: Rect) -> SceneItem:
-        design, lettering, store = self.frame.design, self.frame.lettering, shelf.store
+        design, lettering, store = self._cluster_of(shelf), self.frame.lettering, shelf.store
         total = sum(copy.size_gib for lun in design.luns_on(store.id) for copy in lun.copies if copy.array == store.id)
         if isinstance(store, Array):
             facts: Message | str = model_name(store)
@@ -195,7 +206,7 @@ class _StorageView:
         lettering, store_id = self.frame.lettering, shelf.store.id
         is_protected = volumes.first.r2 is not None or volumes.spans_racks
         box, room = Rect(0, 0, rect.width, rect.height), rect.width - 2 * _INSET
-        if not is_protected:
+        if not is_protected and self.frame.design.is_stretched:
             role, ground = Role.DIM, card(box, 5, Role.PANEL, Stroke(Role.DIM, 0.8, (3.0, 2.0)))
         elif volumes.is_written_at(store_id):
             role, ground = Role.REPLICATION, card(box, 5, Role.REPLICATION_TINT, Stroke(Role.REPLICATION, 1.2))
@@ -208,13 +219,14 @@ class _StorageView:
         marks: list[Mark] = [ground, lettering.line(title, Point(_INSET, 17), _VOLUME, room=beside), side]
         for at, text in enumerate(self._fact_lines(volumes, shelf)):
             marks.append(lettering.line(text, Point(_INSET, 33 + at * _LEADING), DIM, room=room))
-        lun_id = volumes.first.id
-        item = placed(f"{lun_id}@{shelf.key}", tuple(marks), rect, 5, element_id=lun_id, part_of=shelf.key)
-        return replace(item, members=tuple(lun.id for lun in volumes.luns), hint=volumes.titles[0])
+        own = tuple(lun.id for lun in volumes.luns if lun.id in self.frame.design.by_id)
+        key, element_id = f"{volumes.first.id}@{shelf.key}", next(iter(own), store_id)
+        item = placed(key, tuple(marks), rect, 5, element_id=element_id, part_of=shelf.key)
+        return replace(item, members=own, hint=volumes.titles[0])
 
     def _holds_witness(self, shelf: _Shelf) -> bool:
         """Whether the disk witness, or its mirror, is on this array."""
-        design = self.frame.design
+        design = self._cluster_of(shelf)
         witness = design.witness
         if witness is None or witness.kind is not WitnessKind.DISK:
             return False
@@ -232,6 +244,21 @@ class _StorageView:
         yield placed(f"{witness.id}@{shelf.key}", marks, rect, RADIUS, element_id=witness.id, part_of=shelf.key)
 
     # Between the sites
+
+    def _replica_arrow(self) -> Iterator[SceneItem]:
+        """Yield Hyper-V Replica at the level of the nodes, because the hosts replicate and the arrays do not."""
+        design, lettering, link = self.frame.design, self.frame.lettering, carrying_link(self.frame.design)
+        if link is None:
+            return
+        left, right, *_ = self._boxes.values()
+        points, room = (Point(left.right, _REPLICA_Y), Point(right.x, _REPLICA_Y)), self._gap - 10
+        stroke, at = stroke_of(LinkKind.REPLICATION, self.frame.condition.health_of(link.id)), point_along(points, 0.5)
+        marks = (
+            *directed(points, replace(stroke, width=2.2), forward=True, backward=False),
+            lettering.line(HYPER_V_REPLICA.label, Point(at.x, at.y - 10), _HEADING, anchor="middle", room=room),
+            lettering.line(interval_text(design), Point(at.x, at.y + 18), DIM, anchor="middle", room=room),
+        )
+        yield SceneItem(link.id, link.id, SYMBOL_Z, marks, polyline(points), bounds_of(marks), is_line=True)
 
     def _link_of(self, volumes: VolumeSet) -> ReplicationLink | None:
         links = carried_links(self.frame.design)

@@ -59,13 +59,14 @@ class VolumeSet:
 
     def role_at(self, store_id: str) -> Message | str:
         """Return the role of the store's copy in the product's words."""
+        design = self.frame.design
         if self.is_log:
             return msg_in("role of a volume", "Log")
         if self.spans_racks or (self.first.r2 is not None and lacks_preference(self.first)):
             return msg_in("role of a volume", "Active")
         if self.first.r2 is None:
-            return msg_in("role of a volume", "Not replicated")
-        words = words_of(self.frame.design, self.first)
+            return msg_in("role of a volume", "Not replicated") if design.is_stretched else ""
+        words = words_of(design, self.first)
         return words.source if self.look.leading_store(self.pair) == store_id else words.target
 
     def facts_at(self, store_id: str, site_id: str) -> Iterator[Message]:
@@ -80,7 +81,7 @@ class VolumeSet:
         vms = [vm for vm in self.vms if not is_shared or design.node(vm.node).site == site_id]
         if vms:
             yield vms_text(vms)
-        if home == site_id:
+        if home == site_id and design.is_stretched:
             planned = planned_owners(design)
             node_ids = {planned[lun.id].id for lun in self.luns if lun.id in planned}
             yield self._owners_text(node_ids) if node_ids else msg("owner at this site")

@@ -17,7 +17,7 @@ class Kind(StrEnum):
     VM = "vm"
     LUN = "lun"
     COPY = "lun-copy"
-    """A LUN's replica. It is drawn, but its data is stored with the LUN."""
+    """A LUN's replica, or a second cluster's witness. It is drawn, but its data is stored with the original."""
     WITNESS = "witness"
     NOTE = "note"
     DEVICE = "device"
@@ -48,6 +48,8 @@ LINES = {
 }
 MEDIATOR_PATH = "mediator-path"
 """The kind of the connector from the mediator to an array; not a design element."""
+REPLICA_ARROW = "replica-arrow"
+"""The kind of the connector between two clusters with Hyper-V Replica; not a design element."""
 TWO_WAY = "two-way"
 """The shape data key that marks a replication link whose volumes are writable at both ends."""
 CALLOUT = "callout"

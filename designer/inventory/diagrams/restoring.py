@@ -16,7 +16,7 @@ from designer.help.field_labels import field_label
 from designer.inventory.diagrams.diagram import Connection, Diagram, Shape, containers_of, title_of
 from designer.inventory.diagrams.elements import TYPES, Raw, fitted, without
 from designer.inventory.diagrams.facts import ELEMENT, KIND, fields_from
-from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, Kind
+from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, Kind
 from designer.inventory.diagrams.recognition import NOT_TAKEN, certain_kind, chosen_kind, doubtful
 from designer.inventory.draft import DoubtfulShape, Draft, ImportOptions, Line
 from designer.inventory.inventory import Origin, Subject
@@ -208,7 +208,7 @@ class _Restoration:
             if note is not None:
                 note["about"] = self._element_of.get(line.target)
             return
-        if kind == MEDIATOR_PATH:
+        if kind in {MEDIATOR_PATH, REPLICA_ARROW}:
             return
         if kind not in LINES:
             self._reasons[line.id] = msg("no link type exists between these shapes")
@@ -322,7 +322,7 @@ class _Restoration:
     def _lines(self, design: Design) -> Iterator[Line]:
         for shape in self._diagram.shapes:
             kind, element_id = self._kinds[shape.id], self._element_of.get(shape.id)
-            if kind is None or kind is Kind.COPY:
+            if kind is None or kind in {Kind.COPY, Kind.FRAME}:
                 continue
             taken = element_id if element_id in design.by_id and shape.id not in self.doubtful else None
             reason = self._reasons.get(shape.id) or (None if taken else msg("its parent element is missing"))
@@ -331,7 +331,7 @@ class _Restoration:
             today = "" if place is None else title_of(place)
             yield Line(_SUBJECTS.get(kind, Subject.SHAPE), title_of(shape), taken, role, reason, today)
         for line in self._diagram.connections:
-            if line.fact(KIND) not in {CALLOUT, MEDIATOR_PATH}:
+            if line.fact(KIND) not in {CALLOUT, MEDIATOR_PATH, REPLICA_ARROW}:
                 element_id = self._element_of.get(line.id)
                 taken = element_id if element_id in design.by_id else None
                 yield Line(Subject.LINK, title_of(line), taken, reason=self._reasons.get(line.id))

@@ -7,9 +7,12 @@ from designer.drawing.graphics.ink import PRINT, TINT_OF, Role
 from designer.drawing.symbols.site import ROLE_OF
 from designer.inventory.diagrams.diagram import Connection, Shape
 from designer.inventory.diagrams.facts import KIND
-from designer.inventory.diagrams.kinds import CALLOUT, MEDIATOR_PATH, TWO_WAY, Kind
+from designer.inventory.diagrams.kinds import CALLOUT, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, Kind
 from designer.model.site import SiteRole
 from designer.model.workload import WorkloadKind
+
+COPY_OF = "copy-of"
+"""The shape data key of a copy that looks like its original."""
 
 
 @record
@@ -51,6 +54,7 @@ _SHAPES = {
     Kind.LUN: ShapeLook(Role.REPLICATION_TINT, Role.REPLICATION, 8, is_part=True),
     Kind.COPY: ShapeLook(Role.TRACK, Role.REPLICATION, 8, is_part=True),
     Kind.WITNESS: ShapeLook(Role.PANEL, Role.THIRD, 13),
+    Kind.FRAME: ShapeLook(Role.CANVAS, Role.DIM, 11, Role.DIM, is_head=True),
     Kind.NOTE: ShapeLook(Role.TRACK, Role.FAINT, 11),
 }
 _OTHER_ROLE = replace(_SHAPES[Kind.VM], fill=TINT_OF[Role.PRIMARY], line=Role.PRIMARY)
@@ -61,12 +65,13 @@ _LINES = {
     "san-link": LineLook(Role.DIM, 1.5, "1 3", "dotted"),
     "witness-path": LineLook(Role.THIRD, 1.5, "8 4", "dashed"),
     MEDIATOR_PATH: LineLook(Role.REPLICATION, 1.3, "8 3 2 3", "dashed_dotted"),
+    REPLICA_ARROW: LineLook(Role.REPLICATION, 3, points=True),
     CALLOUT: LineLook(Role.FAINT, 1, "3 3", "dashed"),
 }
 
 
 def look_of(shape: Shape) -> ShapeLook:
-    kind = Kind(shape.fact(KIND) or Kind.NOTE)
+    kind = Kind(shape.fact(COPY_OF) or shape.fact(KIND) or Kind.NOTE)
     if kind is Kind.VM and shape.fact("kind") not in {None, WorkloadKind.VIRTUAL_MACHINE.value}:
         return _OTHER_ROLE
     if kind is not Kind.SITE:

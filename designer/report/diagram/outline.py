@@ -8,13 +8,14 @@ from collections.abc import Iterator
 from itertools import product
 from math import ceil, sqrt
 
+from designer.drawing.diagram.cluster_frames import cluster_frame
 from designer.drawing.diagram.placement import home_of_witness, places_of
 from designer.drawing.diagram.replication_look import ReplicationLook
 from designer.drawing.graphics.xml_text import xml_safe
-from designer.drawing.symbols.display_state import AS_DESIGNED
+from designer.drawing.symbols.display_state import AS_DESIGNED, standby_key
 from designer.inventory.diagrams.diagram import Box, Connection, Diagram, Facts, Shape
 from designer.inventory.diagrams.facts import ELEMENT, KIND, facts_of, packed
-from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, TWO_WAY, Kind
+from designer.inventory.diagrams.kinds import CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, Kind
 from designer.model.array import Array, LunPair
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
@@ -23,8 +24,11 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.site import Site
+from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import clusters_of, each_cluster
+from designer.report.diagram.look import COPY_OF
 
 _HEAD, _MARGIN, _GAP = 30.0, 12.0, 4.0
 _TALLEST = 22.0
@@ -56,12 +60,16 @@ class _Sketch:
     def __init__(self, design: Design) -> None:
         places = places_of(design)
         self._design, self._cards = design, places.cards
+        self._frames = {site.id: rect for site in design.sites if (rect := cluster_frame(design, site, places))}
+        standby = clusters_of(design).standby.luns if design.replica else ()
+        self._replica_volumes = [lun for lun in standby if lun.id not in design.by_id]
         self._boxes = {
             element_id: Box(rect.x, rect.y, rect.width, rect.height)
             for element_id, rect in {**places.sites, **places.cards}.items()
         }
         self._locked = {place.element for place in design.layout.places if place.locked}
         inside = Counter([vm.node for vm in design.vms] + [copy.array for lun in design.luns for copy in lun.copies])
+        inside.update(lun.r1.array for lun in self._replica_volumes)
         drawn: dict[Kind, tuple[_Drawn, ...]] = {
             Kind.SITE: design.sites,
             Kind.NODE: design.nodes,
@@ -83,6 +91,7 @@ class _Sketch:
         design = self._design
         for site in design.sites:
             yield self._shape(Kind.SITE, site)
+        yield from self._clusters()
         for node in design.nodes:
             yield self._shape(Kind.NODE, node, _name(Kind.SITE, node.site), without="site")
         for array in design.arrays:
@@ -100,6 +109,21 @@ class _Sketch:
         for note in design.notes:
             yield self._shape(Kind.NOTE, note, without="about" if note.about in self._names else "")
 
+    def _clusters(self) -> Iterator[Shape]:
+        """Yield the frames of two clusters, and the witness that the design stores only once."""
+        design = self._design
+        for site_id, rect in self._frames.items():
+            name = xml_safe(clusters_of(design).cluster_of(design.nodes_in(site_id)[0].id).cluster.name)
+            box, facts = Box(rect.x, rect.y, rect.width, rect.height), ((KIND, Kind.FRAME.value),)
+            yield Shape(_name(Kind.FRAME, site_id), name, (), box, self._names[site_id], facts)
+        for cluster in each_cluster(design):
+            if (witness := cluster.witness) and (home := home_of_witness(cluster)) != home_of_witness(design):
+                box, copy = (
+                    self._boxes[standby_key(witness.id)],
+                    ((KIND, Kind.COPY.value), (COPY_OF, Kind.WITNESS.value)),
+                )
+                yield Shape(_name(Kind.COPY, witness.id), xml_safe(witness.name), (), box, self._names[home], copy)
+
     def _luns(self) -> Iterator[Shape]:
         for lun in self._design.luns:
             home = lun.r1.array
@@ -108,6 +132,9 @@ class _Sketch:
                 facts = ((KIND, Kind.COPY.value), (ELEMENT, lun.id))
                 box, home = next(self._room[lun.r2.array]), self._names[lun.r2.array]
                 yield Shape(_name(Kind.COPY, lun.id), xml_safe(lun.name), (), box, home, facts)
+        for lun in self._replica_volumes:
+            box, home = next(self._room[lun.r1.array]), self._names[lun.r1.array]
+            yield Shape(_name(Kind.COPY, lun.id), xml_safe(lun.name), (), box, home, ((KIND, Kind.COPY.value),))
 
     def lines(self) -> Iterator[Connection]:
         """Yield a connection for every link, and those of the mediator, and a callout from each note to its subject."""
@@ -135,6 +162,10 @@ class _Sketch:
         for mediator, array in product(design.mediators, design.arrays):
             key, facts = f"{MEDIATOR_PATH}-{array.id}", ((KIND, MEDIATOR_PATH),)
             yield Connection(key, "", names[mediator.id], names[array.id], facts=facts)
+        hosts = [cluster.nodes[0] for cluster in each_cluster(design) if cluster.nodes]
+        if hosts[1:]:
+            a, b = (_name(Kind.FRAME, host.site) if host.site in self._frames else names[host.id] for host in hosts)
+            yield Connection(REPLICA_ARROW, HYPER_V_REPLICA.label, a, b, facts=((KIND, REPLICA_ARROW),))
         for note in design.notes:
             if note.about in names:
                 facts = ((KIND, CALLOUT),)
