@@ -13,6 +13,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import percent_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.replica.clusters import clusters_of
 from designer.resilience.evaluation.reasons import never_running_text
 
 _ANY: dict[FailureCase, Message | SiteText] = {
@@ -65,7 +66,17 @@ def _case_clause(variant: Assessment, case: FailureCase) -> Message | None:
     condition = _ONLY.get(next(iter(kinds)), _ANY[case]) if is_one_kind else _ANY[case]
     if case is FailureCase.SITE and len(kinds) > 1:
         condition = msg("If a site or an array is lost")
+    if case is FailureCase.SITE and not design.is_stretched and FailureKind.SITE in kinds:
+        condition = _unstretched_loss(design, has_array=FailureKind.ARRAY in kinds)
     return msg("{condition}, {what}", condition=worded_for(condition, design), what=tuple(harms))
+
+
+def _unstretched_loss(design: Design, *, has_array: bool) -> Message:
+    if design.replica is not None and clusters_of(design).standby.vms:
+        return msg("If a site or an array is lost")
+    if design.is_single_site:
+        return msg("If the site or its array is lost") if has_array else msg("If the site is lost")
+    return msg("If the primary site or its array is lost") if has_array else msg("If the primary site is lost")
 
 
 def _harms(design: Design, worst: WorstCase) -> Iterator[Message]:

@@ -78,7 +78,11 @@ def recovery_checks(design: Design, singles: SingleEffects) -> Iterator[TargetCh
     """Check the recovery, RTO and RPO of both cases; nothing for a design without VMs."""
     for case in FailureCase if design.vms else ():
         if worst := worst_case(singles.in_case(case)):
-            yield _recovery(design, case, worst)
+            must_be_automatic = design.cluster.recovery_targets(case).is_automatic
+            yield _recovery(design, case, worst, must_be_automatic=must_be_automatic)
+            if must_be_automatic and case is FailureCase.SITE and not design.is_stretched:
+                # Neither one site nor a standby recovers automatically, but only the standby recovers at all.
+                yield _recovery(design, case, worst, must_be_automatic=False)
             if case is FailureCase.COMPONENT:
                 yield from _restart_on_site(design, singles.of(FailureKind.NODE))
             yield _recovery_time(design, case, worst.slowest)
@@ -113,14 +117,14 @@ def _covered(design: Design, case: FailureCase) -> Message:
     )
 
 
-def _recovery(design: Design, case: FailureCase, worst: WorstCase) -> TargetCheck:
+def _recovery(design: Design, case: FailureCase, worst: WorstCase, *, must_be_automatic: bool) -> TargetCheck:
     """Where manual recovery is accepted, an administrator must still be able to start every VM."""
-    must_be_automatic = design.cluster.recovery_targets(case).is_automatic
+    is_manual_accepted = not design.cluster.recovery_targets(case).is_automatic
     effect = worst.gravest if must_be_automatic or worst.rto_s < inf else worst.slowest
     return TargetCheck(
         "automatic-recovery" if must_be_automatic else "recovery",
         msg("Automatic recovery") if must_be_automatic else msg("Recovery of all VMs"),
-        msg_in("requirement", "required") if must_be_automatic else msg_in("requirement", "may be manual"),
+        msg_in("requirement", "may be manual") if is_manual_accepted else msg_in("requirement", "required"),
         msg("no administrator needed") if effect.is_automatic else effect.impact.text,
         effect.is_automatic if must_be_automatic else effect.rto_s < inf,
         _covered(design, case),

@@ -198,7 +198,7 @@ def without_memory(design: Design, effect: Effect | None) -> Cell:
     """Count the VMs that stay off for lack of memory."""
     if effect is None:
         return NOT_APPLICABLE
-    if effect.is_idle:
+    if effect.is_idle or (design.is_single_site and effect.outcome is Outcome.O):
         return Cell(None, effect.reason)
     off = effect.not_started
     if not off:

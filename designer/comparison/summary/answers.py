@@ -167,11 +167,15 @@ def link_need(variant: Assessment) -> Answer:
         latency = msg("latency up to {time}", time=milliseconds_text(limit.value))
         if limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}:
             latency = msg("{value} ({origin})", value=latency, origin=msg("assumed"))
+    assumed = msg("The VMs' write rate is assumed, not measured.")
+    if variant.design.replica is not None:
+        assumed = msg("The daily change of the VMs' disks is assumed, not measured.")
     reason = sentences(
         msg("Replication needs {rate} at its peak, with a margin for growth.", rate=rate),
-        msg("The VMs' write rate is assumed, not measured.") if need.is_assumed else None,
+        assumed if need.is_assumed else None,
     )
-    return Answer(rate, reason, latency if limit is not None or variant.design.replica else None)
+    text = msg("about {rate}", rate=rate) if need.is_assumed else rate
+    return Answer(text, reason, latency if limit is not None or variant.design.replica else None)
 
 
 def headroom(variant: Assessment) -> Answer:
