@@ -1,0 +1,78 @@
+"""The same VMs stretched, replicated and at one site, side by side."""
+
+from functools import cache
+
+from designer.comparison.compare import compare
+from designer.comparison.summary.key_rows import Topic, key_rows
+from designer.model.era import Era
+from designer.model.policy import RecoveryTargets
+from designer.model.project import Project
+from designer.model.storage.catalogue import ACTIVECLUSTER
+from designer.planning.advice import advised, usual_choice
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.unstretched import replicated, single_site
+
+COMPONENT = RecoveryTargets(900, 0, is_automatic=True)
+
+
+def stretched(primary=3, secondary=3):
+    storage = usual_choice(ACTIVECLUSTER, primary, secondary)
+    return build(advised(Blueprint(primary, secondary, WitnessPlace.THIRD, vms=12, era=Era.W2025, storage=storage)))
+
+
+@cache
+def compared(site, *, with_stretched=True):
+    designs = (single_site(3), replicated(3, 2), *([stretched()] if with_stretched else ()))
+    targeted = (design.evolve(cluster=design.cluster.with_recovery_targets(COMPONENT, site)) for design in designs)
+    return compare(Project(designs=tuple(targeted)))
+
+
+def cells(comparison, topic):
+    return next(row.answers for row in key_rows(comparison) if row.topic is topic)
+
+
+RELAXED = RecoveryTargets(4 * 3600, 900, is_automatic=False)
+
+
+def test_the_replica_wins_where_a_manual_failover_and_some_data_loss_are_accepted():
+    assert compared(RELAXED).recommendation.design == "three-plus-two"
+
+
+def test_the_stretched_cluster_wins_where_no_data_may_be_lost():
+    assert compared(RecoveryTargets(4 * 3600, 0, is_automatic=False)).recommendation.design == "three-plus-three"
+
+
+def test_a_standby_ranks_above_one_site_although_neither_recovers_automatically():
+    comparison = compared(RecoveryTargets(None, None, is_automatic=True), with_stretched=False)
+
+    assert comparison.recommendation.design == "three-plus-two"
+
+
+def test_the_loss_of_a_site_reads_differently_in_each():
+    one_site, replica, both = cells(compared(RELAXED), Topic.SITE)
+
+    assert [str(cell.text) for cell in (one_site, replica, both)] == ["Outage", "Manual failover", "Automatic failover"]
+    assert "restore from backup" in str(one_site.note)
+    assert "min of data lost" in str(replica.note)
+
+
+def test_the_planned_switch_and_the_link_tell_the_architectures_apart():
+    switch, link = (cells(compared(RELAXED), topic) for topic in (Topic.SITE_SWITCH, Topic.LINK_NEED))
+
+    assert [str(cell.text) for cell in switch] == ["–", "Shutdown and boot", "Live migration"]
+    assert [cell.is_best for cell in switch] == [False, False, True]
+    # 12 disks of 80 GiB change by 51.5 GB a day, which is 4.8 Mbit/s; × 3 × 1.3 ÷ 0.8, rounded up.
+    assert str(link[1].text) == "about 24\u00a0Mbit/s"
+    assert [cell.is_best for cell in link] == [False, True, False]
+
+
+def test_stretched_variants_alone_have_neither_row():
+    rows = key_rows(compare(Project(designs=(stretched(2, 2), stretched(2, 1)))))
+
+    assert {Topic.SITE_SWITCH, Topic.LINK_NEED}.isdisjoint(row.topic for row in rows)
+
+
+def test_one_site_wins_no_row_for_lacking_a_second():
+    topics = (Topic.SITE, Topic.LINK, Topic.SITE_THEN_NODE, Topic.HEADROOM, Topic.DOWNTIME)
+
+    assert not any(cells(compared(RELAXED), topic)[0].is_best for topic in topics)
