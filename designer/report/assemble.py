@@ -17,6 +17,7 @@ from designer.report.appendices import LONG_ROWS, with_appendices
 from designer.report.authored import authored_chapter
 from designer.report.chapter import Chapter
 from designer.report.citations import with_sources
+from designer.report.clusters import real_clusters
 from designer.report.content import Block, Document, Landscape, PageBreak, PageMarks, Text, numbered, pruned, texts_in
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.outline import generated_chapter, printed_chapters
@@ -38,14 +39,13 @@ from designer.report.sections.inventory import infrastructure
 from designer.report.sections.inventory.addresses import addresses_section
 from designer.report.sections.inventory.dependencies import with_dependencies
 from designer.report.sections.inventory.materials import materials_section
-from designer.report.sections.inventory.storage import storage_section
 from designer.report.sections.lld.cabling import cabling_section
-from designer.report.sections.lld.san import san_sections
-from designer.report.sections.lld.volumes import volume_layout
+from designer.report.sections.lld.storage import storage_chapter
 from designer.report.sections.migration import migration_section
 from designer.report.sections.planned_tests import brief_plan_section, merged_plan_section, plan_section
 from designer.report.sections.quorum import quorum_section
 from designer.report.sections.registers import registers_section
+from designer.report.sections.replica.failover import planned_failover_section
 from designer.report.sections.runbook import runbook_section
 from designer.report.sections.summary import summary_blocks
 from designer.report.sections.variants import target_section
@@ -53,6 +53,7 @@ from designer.report.sections.views import view_figure
 
 PROGRAM = f"Geocluster Designer {__version__}"
 _SHOWN_DIGITS = 12
+_OF_CLUSTERS = (Chapter.QUORUM, Chapter.SETTINGS, Chapter.GROUPS)
 
 
 def assemble(
@@ -84,6 +85,7 @@ def assemble(
         control.control_section(evidence, profile, date, shown),
         control.contents_section(profile),
     )
+    replication = () if design.is_single_site else (msg("storage replication"),)
     return Document(
         cover=control.cover(evidence, profile, date),
         blocks=numbered(pruned((*front, *body))),
@@ -98,7 +100,7 @@ def assemble(
         ),
         subject=profile.heading,
         author=details.author,
-        keywords=(msg("failover cluster"), "Hyper-V", msg("storage replication"), "quorum", "Live Migration"),
+        keywords=(msg("failover cluster"), "Hyper-V", *replication, "quorum", "Live Migration"),
         date=details.date,
         template=details.template,
     )
@@ -126,8 +128,9 @@ def _body(
     keys = {key: generated_chapter(key) for key in printed}
     wanted = tuple(filter(None, keys.values()))
     chapters: dict[str, tuple[Block, ...]] = {}
+    skipped = {Chapter.GLOSSARY, *(() if real_clusters(evidence.chosen.design) else _OF_CLUSTERS)}
     for key, chapter in keys.items():
-        generated = _chapter(chapter, evidence, profile, wanted) if chapter and chapter is not Chapter.GLOSSARY else ()
+        generated = _chapter(chapter, evidence, profile, wanted) if chapter and chapter not in skipped else ()
         chapters[key] = authored_chapter(key, generated, details, translator)
         if chapters[key] and profile is Profile.HLD and key in OPENS_PAGE:
             chapters[key] = (PageBreak(if_full=0.5), *chapters[key])
@@ -135,7 +138,7 @@ def _body(
             progress(len(chapters) / len(keys))
     if Chapter.GLOSSARY in wanted:  # built last, from the text of all other chapters
         others = tuple(chain.from_iterable(chapters.values()))
-        glossary = glossary_section(map(translator.render, texts_in(others)))
+        glossary = glossary_section(map(translator.render, texts_in(others)), evidence.chosen.design)
         chapters[Chapter.GLOSSARY] = authored_chapter(Chapter.GLOSSARY.value, (glossary,), details, translator)
     return tuple(chain.from_iterable(chapters.values()))
 
@@ -182,8 +185,10 @@ def _quorum(evidence: Evidence, profile: Profile, *, has_failure_modes: bool) ->
     return quorum_section(evidence.chosen, with_failures=not (profile is Profile.LLD and has_failure_modes))
 
 
-def _migration(evidence: Evidence, *, briefly: bool) -> Block:
+def _migration(evidence: Evidence, *, briefly: bool) -> Block | None:
     """The low-level design of a large cluster has no storyboard, to keep it short."""
+    if not evidence.chosen.design.is_stretched:
+        return planned_failover_section(evidence.chosen.assessment)
     section = migration_section(evidence, briefly=briefly)
     if briefly or len(evidence.chosen.design.vms) <= LONG_ROWS:
         return section
@@ -211,14 +216,6 @@ def _networks(evidence: Evidence) -> Block | None:
     design = evidence.chosen.design
     view = (view_figure(evidence, View.NETWORK),) if design.switches else ()
     return networks.networks_section(design, view)
-
-
-def _storage(evidence: Evidence) -> Block:
-    design = evidence.chosen.design
-    section = storage_section(evidence.chosen)
-    view: tuple[Block, ...] = (view_figure(evidence, View.STORAGE),) if design.luns and design.nodes else ()
-    details: tuple[Block, ...] = (volume_layout(design), *san_sections(design))
-    return replace(section, blocks=(*section.blocks, *view, *details))
 
 
 _TEST_PLANS: dict[Profile, Callable[[AnalysedDesign], Block | None]] = {
@@ -253,7 +250,7 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.BACKUP: lambda evidence: operations.backup_section(evidence.chosen.design),
     Chapter.MONITORING: lambda evidence: operations.monitoring_section(evidence.chosen.design),
     Chapter.CHANGES: changes_section,
-    Chapter.STORAGE: _storage,
+    Chapter.STORAGE: storage_chapter,
     Chapter.CABLING: lambda evidence: cabling_section(evidence.chosen.design),
     Chapter.VARIANTS: lambda evidence: target_section(evidence.chosen),
     Chapter.NODES: lambda evidence: infrastructure.node_records_section(evidence.chosen),

@@ -3,6 +3,7 @@
 from enum import StrEnum
 
 from designer.base.texts import Message, msg
+from designer.model.design import Design
 from designer.report.profile import Profile
 
 
@@ -194,6 +195,15 @@ HLD_TITLES = {
 def optional_chapters(profile: Profile) -> tuple[Chapter, ...]:
     """Return the profile's chapters that are printed only on request."""
     return _OPTIONAL.get(profile, ())
+
+
+def heading_in(design: Design | None, chapter: Chapter) -> Message:
+    """Return the heading that fits one site, or two clusters."""
+    if design is not None and design.is_single_site and chapter is Chapter.STORAGE:
+        return msg("Storage")
+    if design is not None and design.replica and chapter is Chapter.MIGRATION:
+        return msg("Planned failover")
+    return chapter.heading
 
 
 def variants_heading(profile: Profile) -> Message:

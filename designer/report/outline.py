@@ -4,10 +4,11 @@ from collections.abc import Collection, Sequence
 from itertools import count
 
 from designer.base.texts import Message, msg
+from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.authoring import OWN_PREFIX, ChapterText, Outline
 from designer.model.project_data.register import DocumentDetails
-from designer.report.chapter import HLD_TITLES, Chapter, chapters_of, optional_chapters, variants_heading
+from designer.report.chapter import HLD_TITLES, Chapter, chapters_of, heading_in, optional_chapters, variants_heading
 from designer.report.profile import Profile
 
 
@@ -53,8 +54,8 @@ def chapter_title(details: DocumentDetails, key: str) -> Message | str:
     return details.text_of(key).title or (msg("New chapter") if chapter is None else chapter.heading)
 
 
-def listed_title(project: Project, profile: Profile, key: str) -> Message | str:
-    """Return the heading that the chapter has in the document."""
+def listed_title(project: Project, profile: Profile, key: str, design: Design | None = None) -> Message | str:
+    """Return the heading that the chapter has in the document about ``design``, or else about the main one."""
     details = project.document
     if title := details.text_of(key).title:
         return title
@@ -64,7 +65,8 @@ def listed_title(project: Project, profile: Profile, key: str) -> Message | str:
         return HLD_TITLES[Chapter(key)]
     if key == Chapter.SITES and Chapter.NETWORKS in set(chapters_of(profile)) - omitted_chapters(details, profile):
         return msg("Sites, nodes and VMs")
-    return chapter_title(details, key)
+    chapter = generated_chapter(key)
+    return chapter_title(details, key) if chapter is None else heading_in(design or project.main_design(), chapter)
 
 
 def arranged(

@@ -74,7 +74,7 @@ def _cluster(design: Design, found: CollectedCluster) -> Iterator[Check]:
         "SameSubnet": (beat.same_subnet_delay_ms, beat.same_subnet_threshold),
         "CrossSubnet": (beat.cross_subnet_delay_ms, beat.cross_subnet_threshold),
     }
-    if _is_since(design, Era.W2016):
+    if _is_since(design, Era.W2016) and design.is_stretched:
         beats["CrossSite"] = beat.cross_site_delay_ms, beat.cross_site_threshold
     for reach, (delay_ms, threshold) in beats.items():
         yield of.time(f"{reach}Delay", delay_ms, seen.number(f"{reach}Delay"))
@@ -85,7 +85,7 @@ def _cluster(design: Design, found: CollectedCluster) -> Iterator[Check]:
 
 def _since_2016(design: Design, of: Subject, seen: Facts) -> Iterator[Check]:
     preferred, resiliency = design.cluster.quorum.preferred_site, design.cluster.resiliency
-    if not spans_racks(design):
+    if design.is_stretched and not spans_racks(design):
         site = (seen.text("PreferredSite") or "") if "PreferredSite" in seen.properties else None
         yield of.word(field_label("preferred_site"), design.name_of(preferred) if preferred else "", site)
     isolation = _ISOLATION.get(seen.text("ResiliencyLevel") or "")

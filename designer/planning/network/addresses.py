@@ -143,7 +143,7 @@ def _devices(design: Design, subnets: _Subnets, taken: set[Address]) -> Iterator
 
 def _cluster_addresses(design: Design, management: Network, subnets: _Subnets) -> dict[str, str]:
     """Return what was entered for the cluster name in each subnet that has nodes, by the subnet's first site."""
-    if design.replica is not None:
+    if not design.is_stretched:
         clusters = (cluster for cluster in each_cluster(design) if cluster.nodes and not is_single_host(cluster))
         return {cluster.nodes[0].site: cluster.cluster.access_point.address for cluster in clusters}
     entered, sites = design.cluster.access_point.address, dict[Subnet, str]()

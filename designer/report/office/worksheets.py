@@ -9,7 +9,9 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.model.workload import VirtualMachine
+from designer.replica.sizing import replicated_vms
 from designer.report.chapter import Chapter
+from designer.report.clusters import with_replicas
 from designer.report.content import Align, Cell, Column, Row, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.failures import failure_list
@@ -70,10 +72,14 @@ def _vms(design: Design) -> Table:
         *(Column(title, Align.RIGHT) for title in sizes),
         *map(Column, (msg("Volumes"), msg("Priority"), msg("Preferred owners"), msg("Operating system"))),
     )
-    return Table("", columns, tuple(_vm(design, vm) for vm in design.vms))
+    if design.replica is None:
+        return Table("", columns, tuple(_vm(design, vm) for vm in design.vms))
+    replicated = {vm.id for vm in replicated_vms(design)}
+    rows = tuple((*_vm(design, vm), msg("yes") if vm.id in replicated else msg("no")) for vm in design.vms)
+    return Table("", (*columns, Column(msg("Replicated"))), rows)
 
 
-def _vm(design: Design, vm: VirtualMachine) -> Row:
+def _vm(design: Design, vm: VirtualMachine) -> tuple[Text, ...]:
     group = design.group_of(vm.id)
     return (
         vm.name,
@@ -92,6 +98,11 @@ def _vm(design: Design, vm: VirtualMachine) -> Row:
 
 
 def _volumes(design: Design) -> Table:
+    first, *others = (_cluster_volumes(cluster) for cluster in with_replicas(design))
+    return replace(first, rows=(*first.rows, *(row for table in others for row in table.rows)))
+
+
+def _cluster_volumes(design: Design) -> Table:
     """Join the volume layout with the copies and the state in the LUN map, and add the use."""
     layout, copies, usage = volume_layout(design, compact=False), lun_map(design), volume_usage(design)
     titles: list[Text] = [column.title for column in copies.columns]

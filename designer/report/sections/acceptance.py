@@ -31,8 +31,10 @@ def installation_section(studied: AnalysedDesign) -> Section:
     return Section(msg("Installation register"), (Table(msg("Installed equipment"), columns, tuple(rows)),))
 
 
-def validation_section(studied: AnalysedDesign) -> Section:
-    """The record of the document's simulation run, so that it can be repeated and compared."""
+def validation_section(studied: AnalysedDesign) -> Section | None:
+    """The record of the simulated cross-site migration, so that it can be repeated and compared."""
+    if not studied.design.is_stretched:
+        return None
     run = studied.migration
     blocks: list[Block] = []
     if run is not None:

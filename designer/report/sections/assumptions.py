@@ -1,5 +1,7 @@
 """The assumptions chapter: every assumed duration and setting, with its value and evidence grade."""
 
+from collections.abc import Iterator
+
 from designer.analysis.caveats import caveats
 from designer.analysis.lookups import swaps_roles
 from designer.base.texts import Message, msg, msg_n
@@ -10,8 +12,10 @@ from designer.model.policy import MigrationSettings, MigrationTransport, Precopy
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
 from designer.report.by_kind import texts_for
+from designer.report.clusters import real_clusters
 from designer.report.content import Align, Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
+from designer.report.sections.replica.replication import change_rate_text
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.resync import entered_mib_s
@@ -51,18 +55,30 @@ _REVERSAL: dict[str, Message] = {
     "role_change_ms": msg("Reversal of replication"),
     "role_change_per_device_ms": msg("Reversal of replication, per additional volume"),
 }
+_BETWEEN_SITES = frozenset(
+    (
+        *_REVERSAL,
+        "disk_off_ms",
+        "disk_on_ms",
+        "takeover_link_up_ms",
+        "takeover_link_down_ms",
+        "storage_per_group_ms",
+        "manual_storage_ms",
+    )
+)
+_OF_HOSTS = frozenset({"vm_boot_ms", "disk_io_timeout_ms", "manual_decision_ms"})
 
 
 def assumptions_section(studied: AnalysedDesign) -> Section:
     design = studied.design
+    is_clustered = bool(real_clusters(design))
+    moves = (GroupRow(msg("Migrations")), *_timing_rows(design, _MIGRATION_TIMINGS), *_migration_rows(design))
     rows: list[Row] = [
-        GroupRow(msg("Migrations")),
-        *_timing_rows(design, _MIGRATION_TIMINGS),
-        *_migration_rows(design),
+        *(moves if is_clustered else ()),
         GroupRow(msg("Failures")),
         *_timing_rows(design, _FAILURE_TIMINGS),
-        *_cluster_rows(design),
-        *_resiliency_rows(design),
+        *((*_cluster_rows(design), *_resiliency_rows(design)) if is_clustered else ()),
+        *((title, value, _ESTIMATED) for title, value in replica_assumptions(design)),
         *_product_rows(design),
         *_pool_rows(design),
         *_writes_rows(design),
@@ -95,12 +111,26 @@ def timing_titles(design: Design) -> dict[str, Message]:
     """Return the titles of the timings that the design uses, by their field names."""
     unused = [texts_for(product).unused_timings for product in products_of(design)]
     own = {} if swaps_roles(design) else _REVERSAL
+    if not design.is_stretched:
+        unused = [
+            _BETWEEN_SITES if real_clusters(design) else frozenset({*_MIGRATION_TIMINGS, *_FAILURE_TIMINGS}) - _OF_HOSTS
+        ]
+        own = {"manual_decision_ms": msg("Administrator decides and acts")}
     return {
         name: own.get(name, title)
         for name, title in (_MIGRATION_TIMINGS | _FAILURE_TIMINGS).items()
         if not unused or any(name not in timings_of_kind for timings_of_kind in unused)
         if name != "arbitration_ms" or design.witness is not None
     }
+
+
+def replica_assumptions(design: Design) -> Iterator[tuple[Message, Message]]:
+    if (settings := design.replica) is None:
+        return
+    yield msg("Failover of one VM to its replica"), exact_duration_text(settings.failover_ms * 1000)
+    if settings.changes_addresses:
+        yield msg("Clients find the new address"), exact_duration_text(settings.readdress_ms * 1000)
+    yield msg("Change rate"), change_rate_text(settings)
 
 
 def _timing_rows(design: Design, names: dict[str, Message]) -> list[Row]:
@@ -157,7 +187,7 @@ def _cluster_rows(design: Design) -> list[Row]:
             _DOCUMENTED if is_published_default(design, "same_subnet_threshold") else _ESTIMATED,
         )
     ]
-    if not (has_racks(design) and any(network.stretched for network in design.networks)):
+    if design.is_stretched and not (has_racks(design) and any(network.stretched for network in design.networks)):
         rows.append(
             (
                 msg("Heartbeat threshold and interval, across subnets"),
@@ -183,9 +213,9 @@ def _resiliency_rows(design: Design) -> list[Row]:
     if limit_us := max((pause_us(design, vm) for vm in design.vms), default=0):
         grade = _grade(resiliency, "storage_timeout_s", _DOCUMENTED)
         rows.append((msg("Longest pause of a VM whose CSV does not respond"), exact_duration_text(limit_us), grade))
-        rows.append(
-            (msg("Paused VM after a manual, asynchronous or lossy storage failover"), msg("restarts"), _ESTIMATED)
-        )
+        if design.is_stretched:
+            title = msg("Paused VM after a manual, asynchronous or lossy storage failover")
+            rows.append((title, msg("restarts"), _ESTIMATED))
     return rows
 
 

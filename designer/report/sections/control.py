@@ -82,7 +82,9 @@ def contents_section(profile: Profile = Profile.HLD) -> Section:
 
 def title_of(project: Project) -> Text:
     """Return the document title, falling back to the project title and then to a generic one."""
-    return project.document.title or project.title or msg("Two-site failover cluster")
+    is_stretched = all(design.is_stretched for design in project.designs)
+    usual = msg("Two-site failover cluster") if is_stretched else msg("Hyper-V failover cluster")
+    return project.document.title or project.title or usual
 
 
 def watermark(details: DocumentDetails) -> Message | str:

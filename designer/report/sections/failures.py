@@ -205,6 +205,8 @@ def _data_lost(design: Design, row: FailureRow, effect: Effect) -> Cell:
 
 def _explanation(design: Design, verdict: Verdict) -> Message:
     """Explain the verdict; for a race the worse ending, and another ending if only that one loses data."""
+    if design.replica is not None:
+        return verdict.reason
     if not verdict.branches:
         return _reason(design, verdict)
     worse = worse_ending(verdict)

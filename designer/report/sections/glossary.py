@@ -5,6 +5,7 @@ from collections.abc import Iterable
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.model.design import Design
 from designer.report.content import Facts, Paragraph, Section
 
 
@@ -20,6 +21,7 @@ class _Term:
 _TERMS = (
     _Term("active-active", msg("two arrays that both present the same volume, and keep its copies identical")),
     _Term("blackout", msg("the pause during a live migration in which the virtual machine does not respond")),
+    _Term("broker", msg("the clustered role that receives replication for a cluster and knows where each replica is")),
     _Term(
         "Cluster Enabler",
         msg("storage vendor software that coordinates array replication with cluster failover between sites"),
@@ -32,6 +34,10 @@ _TERMS = (
     _Term("failover", msg("the restart of a workload on another component after a failure")),
     _Term("HBA", msg("host bus adapter: connects a server to its storage")),
     _Term("heartbeat", msg("periodic messages that cluster nodes exchange to detect failures")),
+    _Term(
+        "Hyper-V Replica",
+        msg("the Hyper-V feature that copies a VM's changes, at intervals, to a replica that is switched off"),
+    ),
     _Term("Live Migration", msg("moving a running virtual machine to another server")),
     _Term("LUN", msg("logical unit number: a volume that the storage presents to the servers")),
     _Term(
@@ -56,12 +62,17 @@ _TERMS = (
         msg("an additional quorum vote that belongs to no node; it breaks the tie when the sites lose contact"),
     ),
 )
+_WITHIN_A_SITE = {
+    "fabric": msg("the storage network between servers and arrays"),
+    "witness": msg("an additional quorum vote that belongs to no node; it breaks a tie between the nodes"),
+}
 
 
-def glossary_section(texts: Iterable[str]) -> Section:
+def glossary_section(texts: Iterable[str], design: Design | None = None) -> Section:
     """List the terms that occur in the rendered texts, alphabetically."""
     text = "\n".join(texts)
-    known = tuple((term.name, term.meaning) for term in _TERMS if _occurs_in(term, text))
+    meanings = {} if design is None or design.is_stretched else _WITHIN_A_SITE
+    known = tuple((term.name, meanings.get(term.name, term.meaning)) for term in _TERMS if _occurs_in(term, text))
     return Section(msg("Glossary"), (Paragraph(msg("This document uses the following technical terms.")), Facts(known)))
 
 

@@ -9,8 +9,10 @@ from designer.inventory.as_built.checks import Check, Topic
 from designer.inventory.as_built.collected import CollectedCluster
 from designer.inventory.as_built.collected import Facts as Properties
 from designer.inventory.as_built.comparison import compare
+from designer.inventory.readers.host_names import short_name
 from designer.model.design import Design
 from designer.report.chapter import Chapter
+from designer.report.clusters import by_cluster, is_host, with_replicas
 from designer.report.content import (
     Block,
     Callout,
@@ -36,24 +38,37 @@ _NAMES_IN_A_ROW = 40
 
 
 def installed_state_section(design: Design, collected: CollectedCluster | None) -> Section:
-    """List the differences, then every setting as designed and as found."""
+    """List the differences, then every setting as designed and as found. The collector reads one cluster."""
+    clusters = tuple(cluster for cluster in with_replicas(design) if cluster.nodes) or (design,)
+    seen = {short_name(node.name) for node in (collected and (collected.nodes or collected.hosts)) or ()}
+    read = max(clusters, key=lambda cluster: sum(short_name(node.name) in seen for node in cluster.nodes))
+    blocks = by_cluster(design, clusters, lambda cluster: _state(cluster, collected if cluster is read else None))
+    return Section(Chapter.INSTALLED_STATE.heading, blocks)
+
+
+def _checks(cluster: Design, collected: CollectedCluster) -> tuple[Check, ...]:
+    return tuple(
+        check for check in compare(cluster, collected) if check.topic is not Topic.CLUSTER or not is_host(cluster)
+    )
+
+
+def _state(design: Design, collected: CollectedCluster | None) -> tuple[Block, ...]:
     if collected is None:
         text = msg(
             "No collector output was supplied, so this document does not confirm the installation. Fill in the "
             "installed values below, or run hyper-v.ps1 on a cluster node and generate the document with its output."
         )
         note = Callout(msg("The installed state has not been collected"), text, Tone.CAUTION)
-        settings = _settings(compare(design, _names_only(design)), by_hand=True)
-        return Section(Chapter.INSTALLED_STATE.heading, (note, _scope(design), settings))
-    checks = compare(design, collected)
-    blocks = (
+        settings = _settings(_checks(design, _names_only(design)), by_hand=True)
+        return note, _scope(design), settings
+    checks = _checks(design, collected)
+    return (
         Paragraph(_origin(collected)),
         _counts(checks),
         _scope(design),
         Section(msg("Differences from the design"), (_differences(checks),)),
         Section(msg("All settings"), (_settings(checks, by_hand=False),)),
     )
-    return Section(Chapter.INSTALLED_STATE.heading, blocks)
 
 
 def _names_only(design: Design) -> CollectedCluster:

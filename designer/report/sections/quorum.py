@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
+from designer.report.clusters import by_cluster, real_clusters
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import failed_sites, merge_failure_rows, merge_identical_rows
@@ -28,9 +29,10 @@ _MOST_FAILURES_APART = 60
 
 
 def quorum_section(studied: AnalysedDesign, *, with_failures: bool = True) -> Section:
+    """The votes after each failure are left out for two clusters, which share no vote."""
     design = studied.design
-    blocks: list[Block] = [Paragraph(_intro(design)), *arbitration_paragraphs(design), _votes(design)]
-    relevant = [row for row in studied.failures if _affects_quorum(design, row.verdict.quorum)]
+    blocks = list(by_cluster(design, real_clusters(design), _assignment))
+    relevant = [row for row in studied.failures if not design.replica and _affects_quorum(design, row.verdict.quorum)]
     rows = _rows(design, list(merge_failure_rows(design, relevant)))
     if rows and with_failures:
         blocks.append(
@@ -56,6 +58,10 @@ def quorum_section(studied: AnalysedDesign, *, with_failures: bool = True) -> Se
             )
         )
     return Section(msg("Cluster and quorum"), tuple(blocks))
+
+
+def _assignment(cluster: Design) -> tuple[Block, ...]:
+    return Paragraph(_intro(cluster)), *arbitration_paragraphs(cluster), _votes(cluster)
 
 
 def _intro(design: Design) -> Message:

@@ -93,7 +93,7 @@ def _with_references(runbook: Runbook, evidence: Evidence, printed: Collection[C
     def referring(step: Step) -> Step:
         if step.schedule is None or (chapter := _CHAPTERS[step.schedule]) not in printed:
             return step
-        title = listed_title(evidence.project, Profile.LLD, chapter)
+        title = listed_title(evidence.project, Profile.LLD, chapter, evidence.chosen.design)
         reference = msg("The values are in the chapter “{title}”.", title=title)
         return replace(step, points=(reference, *(point for point in step.points if point not in step.scheduled)))
 

@@ -10,6 +10,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
+from designer.assessment.outcome_words import lost_data_note
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.risks import main_risks
 from designer.assessment.targets import rto_text
@@ -25,6 +26,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.site import SiteRole
 from designer.report.chapter import Chapter
+from designer.report.clusters import is_host
 from designer.report.content import (
     Block,
     Callout,
@@ -41,7 +43,10 @@ from designer.report.content import (
     texts_in,
 )
 from designer.report.evidence import Evidence
+from designer.report.sections.replica.overview import failover_text, layout_text, servers_text
 from designer.report.sections.requirements import errors_note
+from designer.report.sections.variants import site_loss_text
+from designer.storage.failover_table import DataLoss
 
 MOST_WORDS = 280
 """With the page's header and footer, this stays within 300."""
@@ -127,7 +132,7 @@ class _Page:
         return (
             Paragraph(own.need or _need(design)),
             Paragraph("", Look.LEAD, label=self._headline()),
-            Paragraph(sentences(*self._case(own.reason, is_brief=is_brief))),
+            Paragraph(sentences(_site_loss(self._chosen), *self._case(own.reason, is_brief=is_brief))),
             *self._tables,
             Callout(msg("Decision requested"), own.decision or self._approval()),
         )
@@ -170,8 +175,21 @@ class _Page:
             yield self._suggestion.sentence
 
 
+def _site_loss(chosen: Assessment) -> Message | None:
+    """Say first what a reader might otherwise expect of a stretched cluster."""
+    if chosen.design.replica is not None:
+        return failover_text(chosen)
+    return site_loss_text(chosen.design) if chosen.design.is_single_site and chosen.design.vms else None
+
+
 def _need(design: Design) -> Message:
     vms = role_counts(design.vms, spelled_out=True)
+    if design.replica is not None:
+        return msg("The design must bring {vms} back when a server fails or the primary site is lost.", vms=vms)
+    if is_host(design):
+        return msg("The design must run {vms}.", vms=vms)
+    if design.is_single_site:
+        return msg("The cluster must keep {vms} in service when a server fails.", vms=vms)
     return worded_for(
         SiteText(
             msg("The cluster must keep {vms} in service when a server fails or a site is lost.", vms=vms),
@@ -182,6 +200,10 @@ def _need(design: Design) -> Message:
 
 
 def _layout(design: Design) -> Message:
+    if design.replica is not None:
+        return layout_text(design)
+    if design.is_single_site:
+        return msg("{servers} at one site", servers=servers_text(design))
     sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
     primary, secondary = (0 if site is None else len(design.nodes_in(site.id)) for site in sites)
     if primary == secondary:
@@ -271,7 +293,9 @@ def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
         first=how if effect.is_automatic else msg_in("recovery", "manual"),
         second=rto_text(worst.slowest),
     )
-    if worst.rpo_s:
+    if worst.lossiest.data_loss is DataLoss.INTERVAL:
+        text = msg("{first}, {second}", first=text, second=lost_data_note(worst.rpo_s))
+    elif worst.rpo_s:
         text = msg("{first}, {second}", first=text, second=msg("data may be lost"))
     return Cell(text, Tone.BAD if worst.rto_s == inf or effect.is_harmful else Tone.PLAIN)
 

@@ -2,7 +2,7 @@
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import memory_text
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
 from designer.drawing.graphics.geometry import Rect
@@ -11,6 +11,7 @@ from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
+from designer.report.clusters import is_host
 from designer.report.content import (
     Block,
     Facts,
@@ -26,6 +27,7 @@ from designer.report.content import (
 from designer.report.evidence import AnalysedDesign
 from designer.report.paper import LANDSCAPE, PORTRAIT, SMALLEST_TEXT
 from designer.report.sections.inventory.products import explained_products, product_names
+from designer.report.sections.replica.overview import extent_text, servers_text
 from designer.report.terms import QUORUM_MODE, outage_text
 from designer.storage.selection import has_racks
 
@@ -74,7 +76,7 @@ def _variant(studied: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Blo
     if design.description:
         parts.append(Paragraph(design.description))
     elif design.nodes:
-        parts.append(Paragraph(_layout_text(design)))
+        parts.append(Paragraph(layout_sentences(design)))
     if not brief:
         parts.append(KeyFigures(_figures(design)))
     if studied.scene.items:
@@ -115,8 +117,9 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
     vms = msg("virtual machines; also {roles}", roles=role_counts(others)) if others else msg("virtual machines")
     votes = sum(node.votes for node in design.nodes)
     witness = msg("no witness") if design.witness is None else design.witness.name
-    return (
-        KeyFigure(_nodes(design), msg("nodes at the primary and the secondary site"), Origin.TYPED),
+    nodes = msg("nodes") if design.is_single_site else msg("nodes at the primary and the secondary site")
+    figures = (
+        KeyFigure(_nodes(design), nodes, Origin.TYPED),
         KeyFigure(str(len(design.vms) - len(others)), vms, Origin.TYPED),
         KeyFigure(memory_text(memory), msg("total node memory"), Origin.TYPED),
         KeyFigure(
@@ -129,9 +132,12 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
             Origin.TYPED,
         ),
     )
+    return figures[:-1] if design.replica or is_host(design) else figures
 
 
 def _nodes(design: Design) -> str:
+    if design.is_single_site:
+        return str(len(design.nodes))
     counts = []
     for role in (SiteRole.PRIMARY, SiteRole.SECONDARY):
         site = design.site_with_role(role)
@@ -156,8 +162,14 @@ def alt_text(design: Design) -> Text:
     return msg("Variant {label}: {sites}.", label=design.label, sites=sites) if sites else design.label
 
 
-def _layout_text(design: Design) -> Message:
+def layout_sentences(design: Design) -> Message:
     """Say how many nodes each site or rack has, and where the witness is."""
+    if design.replica is not None:
+        return extent_text(design)
+    if design.is_single_site:
+        return sentences(
+            msg("The design is {servers} at one site.", servers=servers_text(design)), site_loss_text(design)
+        )
     primary, secondary = (
         msg_n("{n} node", "{n} nodes", 0 if site is None else len(design.nodes_in(site.id)))
         for site in map(design.site_with_role, (SiteRole.PRIMARY, SiteRole.SECONDARY))
@@ -166,6 +178,13 @@ def _layout_text(design: Design) -> Message:
     if has_racks(design):
         return msg("{primary} in the first rack and {secondary} in the second, {witness}.", **parts)
     return msg("{primary} at the primary site and {secondary} at the secondary site, {witness}.", **parts)
+
+
+def site_loss_text(design: Design) -> Message:
+    """Say what a single site does not survive."""
+    if design.arrays:
+        return msg("Losing the site or its array means a restore from backup.")
+    return msg("Losing the site or its storage means a restore from backup.")
 
 
 def witness_phrase(design: Design) -> Message:
@@ -177,5 +196,9 @@ def witness_phrase(design: Design) -> Message:
     if witness.kind is WitnessKind.DISK:
         return msg("with a disk witness")
     if witness.site is None:
-        return msg("with a file share witness outside both sites")
+        return (
+            msg("with a file share witness outside both sites")
+            if design.is_stretched
+            else msg("with a file share witness")
+        )
     return msg("with a file share witness {where}", where=at_site_text(design.name_of(witness.site)))

@@ -14,6 +14,10 @@ _CAPTIONS = {
     View.NETWORK: msg("Network view: switches, ports, teams and routes"),
     View.STORAGE: msg("Storage view: paths, volumes and their copies"),
 }
+_UNSTRETCHED_CAPTIONS = {
+    View.NETWORK: msg("Network view: switches, ports and teams"),
+    View.STORAGE: msg("Storage view: paths and volumes"),
+}
 
 
 def view_figure(evidence: Evidence, view: View) -> Block:
@@ -26,4 +30,5 @@ def view_figure(evidence: Evidence, view: View) -> Block:
     options = PictureOptions(least_text=LARGEST_TEXT)
     scene = compose_view(chosen.design, view, evidence.ruler, evidence.translator, options=options)
     scale = min(1.0, fitting_scale(scene.bounds, PORTRAIT.room_width, PORTRAIT.room_height - _CAPTION_ROOM))
-    return Figure(scene, _CAPTIONS[view], _CAPTIONS[view], scale)
+    caption = (_CAPTIONS if chosen.design.is_stretched else _UNSTRETCHED_CAPTIONS)[view]
+    return Figure(scene, caption, caption, scale)

@@ -15,13 +15,16 @@ from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import QuorumMode
+from designer.replica.clusters import each_cluster
+from designer.replica.sizing import replica_load
+from designer.report.clusters import is_host, real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.hld.topics import Topic, clauses, lines, topics_table
 from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.inventory.products import product_names
-from designer.report.sections.variants import witness_phrase
+from designer.report.sections.variants import layout_sentences, witness_phrase
 from designer.report.terms import EDITION, ENABLER, QUORUM_MODE
 from designer.resilience.cluster.votes import initial_votes
 from designer.storage.capacity.logs import log_volumes
@@ -38,7 +41,9 @@ def architecture_section(
     if design.nodes:
         topics = (*_equipment(studied), *_links(design), *_operation(studied))
         blocks += [
-            Paragraph(sentences(_extent(design), *_protection(studied))),
+            Paragraph(
+                sentences(_extent(design), *_protection(studied)) if design.is_stretched else layout_sentences(design)
+            ),
             *diagram,
             topics_table(msg("Part"), msg("Design"), topics),
         ]
@@ -99,6 +104,8 @@ def _equipment(studied: AnalysedDesign) -> Iterator[Topic]:
     if drives := sum(node.drives for node in design.nodes if design.pools):
         stores.append(msg_n("{n} drive in the servers", "{n} drives in the servers", drives))
     enabler = (ENABLER[design.cluster.enabler.product],) if enabler_pairs(design) else ()
+    if not design.is_stretched and any(not design.arrays_in(node.site) for node in design.nodes) and not drives:
+        stores.append(msg("the host's own disks"))
     if stores:
         yield msg("Storage"), clauses(*stores, *product_names(design), *enabler)
 
@@ -107,6 +114,10 @@ def _links(design: Design) -> Iterator[Topic]:
     ids = {site.id for site in cluster_sites(design)}
     rates = Counter(link.rate_mbit for link in design.network_links if {link.a, link.b} <= ids)
     each = tuple(msg("{n} × {rate}", n=count, rate=rate_text(rate)) for rate, count in rates.items())
+    if design.replica is not None and each:
+        need = rate_text(replica_load(design).needed_mbit)
+        yield msg("Between the sites"), msg("WAN {rates}; replication needs {need}", rates=each, need=need)
+        return
     parts = [msg("LAN {rates}", rates=each)] if each else []
     own = [link for link in design.replication_links if not carriers_of(design, link)]
     if own:
@@ -119,8 +130,12 @@ def _links(design: Design) -> Iterator[Topic]:
 
 def _operation(studied: AnalysedDesign) -> Iterator[Topic]:
     design, assessment = studied.design, studied.assessment
-    yield msg("Quorum"), _quorum(studied)
-    if (pause_s := assessment.blackout.time_s) is not None:
+    for cluster in real_clusters(design):
+        title = msg("Quorum of {name}", name=cluster.cluster.name) if design.replica else msg("Quorum")
+        yield title, _quorum(cluster, assessment)
+    if not design.is_stretched:
+        yield msg("Maintenance"), _maintenance(design)
+    elif (pause_s := assessment.blackout.time_s) is not None:
         pause = duration_text(microseconds(pause_s))
         yield msg("Maintenance"), msg("VMs move while they run, and pause for up to {time}", time=pause)
     elif is_stretched(design) and design.vms:
@@ -129,8 +144,17 @@ def _operation(studied: AnalysedDesign) -> Iterator[Topic]:
         yield msg("Changed defaults"), lines(*map(_setting, changed))
 
 
-def _quorum(studied: AnalysedDesign) -> Text:
-    design = studied.design
+def _maintenance(design: Design) -> Message:
+    if not is_host(each_cluster(design)[0]):
+        return msg("VMs move to another node of their cluster while they run")
+    return (
+        msg("a planned failover, or the VMs stop with their host")
+        if design.replica
+        else msg("the VMs stop with their host")
+    )
+
+
+def _quorum(design: Design, assessment: Assessment) -> Text:
     if design.cluster.quorum.mode is QuorumMode.DISK_ONLY:
         return QUORUM_MODE[QuorumMode.DISK_ONLY]
     votes = initial_votes(design)
@@ -141,7 +165,7 @@ def _quorum(studied: AnalysedDesign) -> Text:
     ]
     if design.witness is not None and not votes.witness:
         parts.append(msg("the witness has no vote in normal operation"))
-    if any(effect.splits_brain for effect in studied.assessment.singles.of()):
+    if design.is_stretched and any(effect.splits_brain for effect in assessment.singles.of()):
         parts.append(msg("a brief split brain is possible when the sites lose contact"))
     return clauses(*parts)
 

@@ -16,8 +16,9 @@ from designer.model.project_data.reliability import PartKind
 from designer.model.reference.limits import Standing
 from designer.report.by_kind import texts_for
 from designer.report.chapter import HLD_TITLES, Chapter
+from designer.report.clusters import real_clusters
 from designer.report.content import Align, Bullets, Column, Section, Table
-from designer.report.sections.assumptions import timing_titles
+from designer.report.sections.assumptions import replica_assumptions, timing_titles
 from designer.report.sections.hld.topics import Topic
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 from designer.storage.selection import has_racks
@@ -30,7 +31,7 @@ def assumptions_section(assessment: Assessment) -> Section | None:
     design = assessment.design
     if not design.vms:
         return None
-    rows = (*_times(design), *_reliability(assessment), *_writes(assessment))
+    rows = (*_times(design), *replica_assumptions(design), *_reliability(assessment), *_writes(assessment))
     note = msg("The figures rest mainly on these values, which were not measured on this cluster.")
     return Section(
         HLD_TITLES[Chapter.ASSUMPTIONS],
@@ -56,7 +57,8 @@ def _times(design: Design) -> Iterator[Topic]:
 def _reliability(assessment: Assessment) -> Iterator[Topic]:
     design, known = assessment.design, reliability(assessment.reliability)
     assumed = assumptions_of(known)
-    yield msg("Automatic failovers that succeed"), msg("{value}\u00a0%", value=_short(100 * assumed.coverage))
+    if real_clusters(design):
+        yield msg("Automatic failovers that succeed"), msg("{value}\u00a0%", value=_short(100 * assumed.coverage))
     yield msg("Patching, per node and month"), msg("{value}\u00a0h", value=_short(assumed.window_h))
     titles: dict[PartKind, Message] = {
         PartKind.SERVER: msg("Server hardware"),

@@ -10,9 +10,12 @@ from designer.base.units import milliseconds_text, rate_text
 from designer.help.network_names import networks_text
 from designer.model.design import Design
 from designer.model.link import Network, NetworkLink, ReplicationLink
+from designer.model.replica import ReplicaAuthentication
 from designer.model.witness import WitnessKind
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of
 from designer.planning.network.routing import Router, has_ring, planned_networks, router_of
+from designer.replica.clusters import clusters_of, each_cluster
+from designer.replica.sizing import replica_load
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
 from designer.report.terms import medium_text
 from designer.storage.selection import has_racks
@@ -57,10 +60,14 @@ def client_topics(design: Design) -> Iterator[_Row]:
         is_diverse = len({link.route or link.id for link in design.network_links}) > 1 or any(
             independent_paths((link,)) > 1 for link in design.replication_links
         )
-        text = sentences(
-            msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
-            msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
-            msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
+        text = (
+            _wan(design)
+            if design.replica
+            else sentences(
+                msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
+                msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
+                msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
+            )
         )
         yield msg("Between the racks") if has_racks(design) else msg("From the carrier"), text
     if design.switches:
@@ -74,6 +81,16 @@ def client_topics(design: Design) -> Iterator[_Row]:
     else:
         yield msg("Network"), msg("Redundant switches and cabling for the nodes.")
     yield from _services(design)
+
+
+def _wan(design: Design) -> Message:
+    port = clusters_of(design).settings.authentication.tcp_port
+    return msg(
+        "A routed WAN of {rate}, of which replication needs {need}, with TCP {port} open between the hosts.",
+        rate=rate_text(int(replica_load(design).link_mbit)),
+        need=rate_text(replica_load(design).needed_mbit),
+        port=str(port),
+    )
 
 
 def _latencies(links: Sequence[NetworkLink | ReplicationLink]) -> Message:
@@ -108,7 +125,8 @@ def _gateways(design: Design) -> Iterator[_Row]:
         ),
     ):
         if networks:
-            yield msg("Gateway"), msg("{networks}: {holder}.", networks=networks_text(networks), holder=holder)
+            held_by = msg("the core routers") if design.is_single_site else holder
+            yield msg("Gateway"), msg("{networks}: {holder}.", networks=networks_text(networks), holder=held_by)
 
 
 def _loop_prevention(design: Design) -> Iterator[Message]:
@@ -153,7 +171,9 @@ def _networks_on(design: Design, cable: Cable) -> list[Network]:
 
 def _routing(design: Design) -> Iterator[_Row]:
     if networks := _routed_by(design, Router.CORE):
-        yield msg("Gateways"), msg("A router at each site for {networks}.", networks=networks_text(networks))
+        names = networks_text(networks)
+        at_each = msg("A router at each site for {networks}.", networks=names)
+        yield msg("Gateways"), msg("A router for {networks}.", networks=names) if design.is_single_site else at_each
     if behind := [network for network in _routed_by(design, Router.SWITCHES) if network.gateway]:
         text = msg(
             "A route to each site's subnet of {networks}, through that site's switches on the transit VLAN.",
@@ -163,6 +183,10 @@ def _routing(design: Design) -> Iterator[_Row]:
 
 
 def _circuits(design: Design) -> Iterator[_Row]:
+    if design.replica is not None and design.network_links:
+        yield "WAN", _wan(design)
+        if not any(link.switches for link in design.network_links):
+            return
     between = [cable for cable in cables_of(design) if cable.use in BETWEEN_SITES]
     for link in design.network_links + design.replication_links:
         for is_fibre_channel in (False, True):
@@ -189,23 +213,39 @@ def _circuits(design: Design) -> Iterator[_Row]:
         )
 
 
+def _name_services(design: Design) -> Message:
+    if design.is_single_site:
+        return msg("A domain controller and a DNS server that do not depend on these servers.")
+    if has_racks(design):
+        return msg("A domain controller and a DNS server that each rack reaches when the other is lost.")
+    return msg("A domain controller and a DNS server that each site reaches when the other is lost.")
+
+
+def _witnesses(design: Design) -> Iterator[_Row]:
+    for cluster in each_cluster(design):
+        witness = cluster.witness
+        title = msg("Witness of {name}", name=cluster.cluster.name) if design.replica else msg("Witness")
+        if witness is not None and witness.kind is WitnessKind.CLOUD:
+            yield title, msg("An Azure storage account that every node reaches on TCP 443.")
+        elif witness and witness.kind is WitnessKind.FILE_SHARE and (host := witness.hosted_by or witness.site):
+            yield title, msg("A file share ({host}) that every node reaches on TCP 445.", host=design.name_of(host))
+
+
 def _services(design: Design) -> Iterator[_Row]:
-    yield (
-        msg("Active Directory and DNS"),
-        msg("A domain controller and a DNS server that each rack reaches when the other is lost.")
-        if has_racks(design)
-        else msg("A domain controller and a DNS server that each site reaches when the other is lost."),
-    )
-    witness = design.witness
-    if witness is not None and witness.kind is WitnessKind.CLOUD:
-        yield msg("Witness"), msg("An Azure storage account that every node reaches on TCP 443.")
-    elif witness is not None and witness.kind is WitnessKind.FILE_SHARE and (host := witness.hosted_by or witness.site):
-        text = msg("A file share ({host}) that every node reaches on TCP 445.", host=design.name_of(host))
-        yield msg("Witness"), text
+    yield msg("Active Directory and DNS"), _name_services(design)
+    yield from _witnesses(design)
+    if design.replica is not None and design.replica.authentication is ReplicaAuthentication.CERTIFICATE:
+        yield msg("Certificates"), msg("One for each host and each broker, from a root that both sites trust.")
+    if design.is_single_site:
+        yield msg("Backup"), msg("A copy kept at another location, and a tested way to restore it.")
     if (mediator := mediator_host(design)) is not None:
         yield msg("Mediator"), msg("A host that both arrays' management ports reach: {host}.", host=mediator)
     if sites := tuple(dict.fromkeys(design.name_of(path.site) for path in design.witness_paths)):
         yield (
             msg("Paths to the witness") if mediator is None else msg("Paths to witness and mediator"),
-            msg("From {sites}, through each site's own uplinks, also when all inter-site links are cut.", sites=sites),
+            msg("Through the uplinks.")
+            if design.is_single_site
+            else msg(
+                "From {sites}, through each site's own uplinks, also when all inter-site links are cut.", sites=sites
+            ),
         )

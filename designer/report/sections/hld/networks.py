@@ -15,11 +15,17 @@ from designer.report.sections.hld.core_network import core_network_blocks, core_
 from designer.report.sections.hld.topics import Topic, topics_table
 from designer.report.sections.inventory.infrastructure import network_tables
 from designer.report.sections.lld.hosts import host_networking_section, vlan_text
+from designer.report.sections.replica.replication import addresses_text
 from designer.report.terms import NETWORK_ROLE
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.storage.selection import has_racks
 from designer.topology.carriers import carriers_of
+
+_WAN = msg(
+    "Each site has its own subnets. The routed WAN carries replication and management, and no cluster traffic. If it "
+    "is cut, the VMs keep running and their replicas fall behind."
+)
 
 
 def networks_section(design: Design, view: tuple[Block, ...] = ()) -> Section | None:
@@ -46,7 +52,7 @@ def short_networks_section(design: Design, view: tuple[Block, ...] = ()) -> Sect
         return None
     opening = () if design.switches else (Paragraph(sentences(*_switching(design))), _traffic_table(design))
     topics = [*_teams(design), *_routes(design), *core_network_topics(design)]
-    if addresses := tuple(_subnets(design)):
+    if design.replica is None and (addresses := tuple(_subnets(design))):
         topics.append((msg("VM addresses"), sentences(*addresses)))
     guides = [text for product in products_of(design) if design.switches for text in texts_for(product).network()]
     table = topics_table(msg("Part"), msg("Design"), topics, sentences(*guides) if guides else "")
@@ -69,7 +75,7 @@ def _traffic_table(design: Design) -> Table:
         Column("VLAN"),
         Column(msg("Stretched subnet")),
     )
-    shown = (True, True, any(network.vlan for network in design.networks), True)
+    shown = (True, True, any(network.vlan for network in design.networks), design.is_stretched)
     return Table("", tuple(compress(columns, shown)), tuple(tuple(compress(row, shown)) for row in rows))
 
 
@@ -81,6 +87,9 @@ def _teams(design: Design) -> Iterator[Topic]:
 def _routes(design: Design) -> Iterator[Topic]:
     links = design.network_links
     if not links:
+        return
+    if design.replica is not None:
+        yield msg("Between the sites"), _WAN
         return
     count = len({link.route or link.id for link in links})
     routes = (
@@ -131,6 +140,9 @@ def _teaming(design: Design) -> Iterator[Message]:
 
 
 def _subnets(design: Design) -> Iterator[Message]:
+    if design.replica is not None:
+        yield addresses_text(design.replica)
+        return
     clients = _client_networks(design)
     if clients and design.switches:
         clients = [network for network in design.networks if network.is_for_vms] or clients
@@ -154,6 +166,9 @@ def _subnets(design: Design) -> Iterator[Message]:
 
 def _paths(design: Design) -> Iterator[Message]:
     if not design.network_links:
+        return
+    if design.replica is not None:
+        yield _WAN
         return
     delay_ms, threshold = heartbeat_between_sites(design)
     time = exact_duration_text(delay_ms * threshold * US_PER_MS)

@@ -5,7 +5,9 @@ from designer.base.units import MIB_PER_GIB, memory_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.project_data.estate import EstateSummary, LeftOutReason
+from designer.replica.clusters import each_cluster
 from designer.report.chapter import Chapter
+from designer.report.clusters import cluster_title, is_host
 from designer.report.content import Align, Block, Bullets, Cell, Column, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
 
@@ -29,6 +31,13 @@ def scope_section(design: Design) -> Section | None:
         vms=role_counts(design.vms, spelled_out=True),
         sites=tuple(site.name for site in design.sites if design.nodes_in(site.id)),
     )
+    if design.replica or is_host(design):
+        covered = msg(
+            "This document covers {systems} for {vms}: the servers, their storage and networks, and the behaviour of "
+            "the whole when a part fails.",
+            systems=tuple(cluster_title(cluster) for cluster in each_cluster(design) if cluster.nodes),
+            vms=role_counts(design.vms, spelled_out=True),
+        )
     limit = msg("Its recovery times apply to the infrastructure; applications need their own time to start.")
     return Section(msg("Scope"), (Paragraph(sentences(covered, limit)),))
 

@@ -14,6 +14,7 @@ from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import each_cluster
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.row_grouping import name_ranges
@@ -90,7 +91,8 @@ def _needed_mib(design: Design, vms: Sequence[VirtualMachine]) -> int:
 def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
     """Yield the memory in each case. The headroom's own sum stands for the case that it is taken from."""
     design, room = assessment.design, assessment.headroom
-    yield msg("Normal operation"), tightest_pool(design, design.node_ids, design.vms)
+    production = each_cluster(design)[0]
+    yield msg("Normal operation"), tightest_pool(production, production.node_ids, production.vms)
     node_failures = survivors_after(design, FailureKind.NODE)
     whole = msg("After a rack failure") if has_racks(design) else msg("After a site failure")
     for title, survivors, is_node in (

@@ -9,28 +9,30 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.products import product_of, products_of
 from designer.report.by_kind import texts_for
-from designer.report.chapter import Chapter
+from designer.report.chapter import Chapter, heading_in
 from designer.report.citations import citations
+from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Section, Table, Text, Tone
 from designer.report.row_grouping import abbreviated_names
 from designer.report.sections.hld.bandwidth import bandwidth_table
 from designer.report.sections.inventory.products import explained_products, product_names
 from designer.report.sections.inventory.storage import storage_intro
+from designer.report.sections.replica.replication import replication_blocks
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of
-from designer.storage.capacity.usage import volume_usage
+from designer.storage.capacity.usage import VolumeUsage, volume_usage
 from designer.storage.lookup import kind_of
 
 
 def storage_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Section | None:
     """Return None if the design has no volumes."""
     design = assessment.design
-    if not design.luns:
+    if not design.luns and design.replica is None:
         return None
     return Section(
-        Chapter.STORAGE.heading,
+        heading_in(design, Chapter.STORAGE),
         (
-            Paragraph(sentences(*_principle(design))),
+            *(replication_blocks(design) if design.replica else (Paragraph(sentences(*_principle(design))),)),
             _volumes_table(assessment),
             _pools_table(design),
             *(bandwidth_table(design, load) for load in assessment.demand.links),
@@ -52,10 +54,12 @@ def _principle(design: Design) -> Iterator[Message | None]:
 
 def _volumes_table(assessment: Assessment) -> Table:
     design = assessment.design
-    logs, usage = log_volumes(design), volume_usage(design)
+    logs, usage = log_volumes(design), dict[str, VolumeUsage]()
     alike: defaultdict[Text, list[LunPair]] = defaultdict(list)
-    for lun in design.luns:
-        alike[msg("log volume") if lun.id in logs else _protection(design, lun)].append(lun)
+    for cluster in with_replicas(design):
+        usage |= volume_usage(cluster)
+        for lun in cluster.luns:
+            alike[msg("log volume") if lun.id in logs else _protection(design, lun)].append(lun)
     rows = []
     for protection, luns in alike.items():
         sizes = [lun.r1.size_gib for lun in luns]
@@ -73,7 +77,8 @@ def _volumes_table(assessment: Assessment) -> Table:
             )
         )
     titles = (msg("Count"), msg("Size"), msg("Total"), msg("VM disks"))
-    columns = (Column(msg("Volumes"), share=3), Column(msg("Protection")), *(Column(t, Align.RIGHT) for t in titles))
+    second = msg("Protection") if design.is_stretched else msg("Array")
+    columns = (Column(msg("Volumes"), share=3), Column(second), *(Column(t, Align.RIGHT) for t in titles))
     shown = None if any(row[-1] != "–" for row in rows) else -1
     note = (
         sentences(
@@ -91,6 +96,9 @@ def _volumes_table(assessment: Assessment) -> Table:
 
 
 def _protection(design: Design, lun: LunPair) -> Text:
+    """Without mirroring, the volumes differ only in their array."""
+    if not design.is_stretched:
+        return design.name_of(lun.r1.array)
     if not kind_of(design, lun).is_protected:
         return msg("not replicated")
     return texts_for(product_of(design, lun)).mode(design, lun)

@@ -9,6 +9,7 @@ from designer.drawing.dependencies.figure import tree_figure
 from designer.drawing.dependencies.tree import DependencyTree, dependency_tree
 from designer.drawing.graphics.lettering import Lettering
 from designer.model.design import Design
+from designer.report.clusters import real_clusters
 from designer.report.content import Align, Block, Cell, Column, Figure, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.row_grouping import abbreviated_names
@@ -41,7 +42,7 @@ def _classes(design: Design) -> list[tuple[DependencyTree, list[str]]]:
     """Return the tree of each class's first group with the names of all its groups, the largest class first."""
     trees: dict[Hashable, DependencyTree] = {}
     names: defaultdict[Hashable, list[str]] = defaultdict(list)
-    for group in design.groups:
+    for group in (group for cluster in real_clusters(design) for group in cluster.groups):
         tree = dependency_tree(design, group)
         shape = (
             design.vm(group.vm).kind,

@@ -23,6 +23,7 @@ from designer.model.policy import AccessPoint, EnablerProduct
 from designer.model.reference.limits import PORTS
 from designer.model.site import SiteRole
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.report.clusters import by_cluster, real_clusters
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names, merge_identical_rows, rows_of_equals
@@ -64,7 +65,8 @@ def network_tables(design: Design, *, with_subnets: bool = True) -> tuple[Table,
     """The cluster networks and the inter-site IP links with their firewall ports, where the design has any."""
     is_listed = design.networks and (with_subnets or not design.switches)  # else with the hosts' adapters
     networks = (_networks(design, with_subnets=with_subnets),) if is_listed else ()
-    return (*networks, _network_links(design), _ports(design)) if design.network_links else networks
+    ports = () if design.replica else (_ports(design),)
+    return (*networks, _network_links(design), *ports) if design.network_links else networks
 
 
 def node_records_section(studied: AnalysedDesign) -> Section:
@@ -95,6 +97,11 @@ def _shared_record(record: _Record, names: list[str]) -> Section:
 def groups_section(studied: AnalysedDesign) -> Section:
     """Owners, dependencies and failover policy of each VM's cluster group."""
     design = studied.design
+    clusters = tuple(cluster for cluster in real_clusters(design) if cluster.groups or design.replica is None)
+    return Section(msg("Resource groups"), by_cluster(design, clusters, _groups))
+
+
+def _groups(design: Design) -> tuple[Block, ...]:
     alike: defaultdict[tuple[Text, ...], list[str]] = defaultdict(list)
     for group in design.groups:
         cells = (
@@ -125,7 +132,7 @@ def groups_section(studied: AnalysedDesign) -> Section:
     if design.luns and all(design.lun(lun_id).csv for vm in design.vms for lun_id in vm.luns):
         plain = msg("In every group the VM depends on its configuration. Cluster Shared Volumes belong to no group.")
     order = Paragraph(enabled if any(has_enabler(design, group) for group in design.groups) else plain)
-    return Section(msg("Resource groups"), (order, Table(msg("Group owners and failover policy"), columns, rows)))
+    return order, Table(msg("Group owners and failover policy"), columns, rows)
 
 
 def _preferred_owners(design: Design, group: ResourceGroup) -> Text:
@@ -142,22 +149,25 @@ def _owners(design: Design, group: ResourceGroup) -> Text:
 def settings_section(studied: AnalysedDesign, *, briefly: bool = False) -> Section | None:
     """The settings that differ from Windows' defaults and, unless ``briefly``, the others; None if that is nothing."""
     changed = (*studied.assessment.settings, *operating_settings(studied.design))
-    blocks: list[Block] = [] if briefly else [Facts(tuple(_settings(studied.design)))]
+    clusters = () if briefly else real_clusters(studied.design)
+    blocks: list[Block] = []
     if changed:
         intro = msg(
             "These design decisions change Windows' defaults. The figures in this document hold only if they are "
             "applied."
         )
         blocks += [Paragraph(intro), _changed_settings(changed)]
-    return Section(msg("Cluster settings"), tuple(blocks)) if blocks else None
+    own = by_cluster(studied.design, clusters, lambda cluster: (Facts(tuple(_settings(cluster))),))
+    shown = (*blocks, *own) if studied.design.replica else (*own, *blocks)
+    return Section(msg("Cluster settings"), shown) if shown else None
 
 
 def operating_settings(design: Design) -> Iterator[ChangedSetting]:
     """Yield what the runbook changes besides the settings that enter the assessment."""
-    if not design.nodes:
+    if not design.nodes or not real_clusters(design):
         return
     sites = sum(site.role is not SiteRole.THIRD for site in design.sites)
-    if sites > 1 and supports_resiliency(design):
+    if sites > 1 and design.is_stretched and supports_resiliency(design):
         balancing = msg("Windows would move VMs off busy nodes, so they would not be where this document has them.")
         yield ChangedSetting("AutoBalancerMode", "0", "2", balancing)
     point, default = design.cluster.access_point, AccessPoint()
@@ -191,7 +201,8 @@ def _settings(design: Design) -> Iterator[tuple[Text, Cell | Text]]:
     if (witness := design.witness) is not None:
         yield msg("Witness"), msg("{value} ({origin})", value=witness.name, origin=name_of_choice(witness.kind))
     yield msg("Same-subnet heartbeat"), _heartbeat(beat.same_subnet_delay_ms, beat.same_subnet_threshold)
-    yield msg("Cross-subnet heartbeat"), _heartbeat(beat.cross_subnet_delay_ms, beat.cross_subnet_threshold)
+    if design.is_stretched:
+        yield msg("Cross-subnet heartbeat"), _heartbeat(beat.cross_subnet_delay_ms, beat.cross_subnet_threshold)
     if is_site_aware(design):
         preferred = cluster.quorum.preferred_site
         yield msg("Cross-site heartbeat"), _heartbeat(beat.cross_site_delay_ms, beat.cross_site_threshold)
@@ -271,7 +282,7 @@ def _node_cells(design: Design, node: Node) -> tuple[Cell | Text, ...]:
         if _has_hbas(design)
         else str(len(node.ports or node.nics)),
         facts(node.os).label,
-        str(node.votes),
+        str(node.votes) if _cluster_of(design, node) else "–",
     )
 
 
@@ -340,7 +351,7 @@ def _networks(design: Design, *, with_subnets: bool) -> Table:
         Column("RDMA"): is_switched,
         Column(msg("Subnet"), share=2): with_subnets
         and any(network.subnet or network.subnets for network in design.networks),
-        Column(msg("Stretched subnet")): True,
+        Column(msg("Stretched subnet")): design.is_stretched,
     }
     shown = columns.values()
     return Table(
@@ -407,15 +418,20 @@ def _record(design: Design, node: Node) -> _Record:
         *(() if node.ports else network),
         (msg("Processor compatibility"), msg("on") if node.processor_compatibility else msg("off")),
         *_enabler(design, node),
-        (msg("Configured votes"), str(node.votes)),
+        *(((msg("Configured votes"), str(node.votes)),) if _cluster_of(design, node) else ()),
     )
+
+
+def _cluster_of(design: Design, node: Node) -> Design | None:
+    return next((cluster for cluster in real_clusters(design) if node.id in cluster.node_ids), None)
 
 
 def _load(design: Design, node: Node) -> _Record:
     vms = tuple(vm.name for vm in design.vms_on(node.id) if vm.is_vm)
     roles = tuple(vm.name for vm in design.vms_on(node.id) if not vm.is_vm)
+    cluster = _cluster_of(design, node)
     return (
-        (msg("Current votes"), str(initial_votes(design).of((node.id,)))),
+        *(((msg("Current votes"), str(initial_votes(cluster).of((node.id,)))),) if cluster else ()),
         (msg("Hosted VMs"), msg("{vms}", vms=vms) if vms else "–"),
         *(((msg("Other roles"), msg("{items}", items=roles)),) if roles else ()),
     )

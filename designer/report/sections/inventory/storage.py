@@ -12,8 +12,11 @@ from designer.model.array import Array, LunPair, PairState
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.products import product_of, products_of, words_of
+from designer.replica.clusters import each_cluster
 from designer.report.appendices import LONG_ROWS
 from designer.report.by_kind import texts_for
+from designer.report.chapter import Chapter, heading_in
+from designer.report.clusters import is_host
 from designer.report.content import Align, Block, Cell, Column, Origin, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names
@@ -23,7 +26,7 @@ from designer.report.terms import ENABLER, POLICY, pair_state_text
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
-from designer.storage.capacity.usage import VolumeUsage, volume_usage
+from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import kind_of, kinds_of, spans_racks
 from designer.storage.selection import has_racks
 from designer.topology.carriers import carried_links, carriers_of
@@ -40,7 +43,7 @@ def storage_section(studied: AnalysedDesign, *, briefly: bool = False) -> Sectio
     if not is_explained:
         blocks.append(intro)
     if design.arrays or not design.pools:
-        blocks.append(_arrays(design, demand))
+        blocks.append(arrays_table(design, demand))
     if design.replication_links:
         blocks.append(_links(design))
     if sizes := line_sizes(design):
@@ -51,9 +54,7 @@ def storage_section(studied: AnalysedDesign, *, briefly: bool = False) -> Sectio
         blocks.append(intro)
     if design.luns:
         blocks.append(lun_sizes(design) if briefly and len(design.luns) > MOST_ROWS else lun_map(design))
-    if usage := volume_usage(design):
-        blocks += _usage(design, usage)
-    return Section(msg("Storage and replication"), tuple(blocks))
+    return Section(heading_in(design, Chapter.STORAGE), (*blocks, *usage_tables(design)))
 
 
 def lun_map(design: Design) -> Table:
@@ -65,8 +66,7 @@ def lun_map(design: Design) -> Table:
         Column(msg("Size"), Align.RIGHT),
         *_copy_columns(design),
         *((Column(msg("Group")),) if grouped else ()),
-        Column(msg("Mode")),
-        Column(msg("State")),
+        *_pair_columns(design),
         Column(msg("VMs")),
         Column(msg("Preferred owners"), share=2),
     ]
@@ -81,7 +81,7 @@ def lun_sizes(design: Design) -> Table:
     """Summarise the LUNs by arrays, replication mode and pair state."""
     kinds: defaultdict[tuple[Text, ...], list[LunPair]] = defaultdict(list)
     for lun in design.luns:
-        kinds[*_copy_cells(design, lun, with_devices=False), _mode(design, lun), _state(design, lun)].append(lun)
+        kinds[*_copy_cells(design, lun, with_devices=False), *_pair_cells(design, lun)].append(lun)
     rows = tuple(
         (
             Cell(str(len(luns)), strong=True),
@@ -98,8 +98,7 @@ def lun_sizes(design: Design) -> Table:
         Column(msg("Size"), Align.RIGHT),
         Column(msg("Total"), Align.RIGHT),
         *_copy_columns(design),
-        Column(msg("Mode")),
-        Column(msg("State")),
+        *_pair_columns(design),
     )
     note = msg("The low-level design contains the full LUN map with VMs and owners.")
     return Table(msg("LUN summary"), columns, rows, note=note)
@@ -120,6 +119,12 @@ def storage_intro(design: Design) -> Message:
         if not csv
         else msg_n("{n} LUN is a Cluster Shared Volume.", "{n} LUNs are Cluster Shared Volumes.", csv)
     )
+    if is_host(design):
+        return (
+            msg("The VMs are stored on the array.") if design.luns else msg("The VMs are stored on the host's disks.")
+        )
+    if _has_one_copy(design):
+        return own
     explained = explained_products(design)
     if explained and explained == products_of(design) and enabler.product is EnablerProduct.NONE:
         return own
@@ -168,7 +173,7 @@ def _writes(demand: Demand) -> tuple[Paragraph, ...]:
     return (Paragraph(text),)
 
 
-def _arrays(design: Design, demand: Demand) -> Table:
+def arrays_table(design: Design, demand: Demand) -> Table:
     needs = {need.store: need for need in demand.storage}
     rows: tuple[tuple[Cell | Text, ...], ...] = tuple(
         (
@@ -176,7 +181,7 @@ def _arrays(design: Design, demand: Demand) -> Table:
             design.name_of(array.site),
             array.model,
             str(array.storage_processors),
-            str(sum(array.id in lun.arrays for lun in design.luns)),
+            str(sum(array.id in lun.arrays for cluster in each_cluster(design) for lun in cluster.luns)),
             _needed(needs[array.id]),
             "–" if array.usable_gib is None else msg("{value}\u00a0GiB", value=array.usable_gib),
         )
@@ -252,12 +257,23 @@ def _lun_row(design: Design, lun: LunPair, *, grouped: bool, with_devices: bool)
         Cell(msg("{value}\u00a0GiB", value=lun.r1.size_gib), origin=_TYPED),
         *_copy_cells(design, lun, with_devices=with_devices),
         *group_name,
-        _mode(design, lun),
-        _state(design, lun),
+        *_pair_cells(design, lun),
         abbreviated_names([vm.name for vm in vms]) if len(vms) > MOST_ROWS else ", ".join(vm.name for vm in vms) or "–",
         abbreviated_names([design.name_of(owner) for owner in owners]),
     )
     return cells
+
+
+def _has_one_copy(design: Design) -> bool:
+    return not design.is_stretched and all(lun.r2 is None for lun in design.luns)
+
+
+def _pair_columns(design: Design) -> tuple[Column, ...]:
+    return () if _has_one_copy(design) else (Column(msg("Mode")), Column(msg("State")))
+
+
+def _pair_cells(design: Design, lun: LunPair) -> tuple[Text, ...]:
+    return () if _has_one_copy(design) else (_mode(design, lun), _state(design, lun))
 
 
 def _copy_columns(design: Design) -> tuple[Column, ...]:
@@ -265,6 +281,8 @@ def _copy_columns(design: Design) -> tuple[Column, ...]:
     roles = {(product.words.source, product.words.target) for product in products_of(design)}
     if has_racks(design):
         return (Column(msg("Pool")),)
+    if _has_one_copy(design):
+        return (Column(msg("Array")),)
     if len(roles) > 1 or spans_racks(design) or any(map(lacks_preference, design.luns)):
         return Column(msg("First copy")), Column(msg("Second copy"))
     if roles <= {("R1", "R2")}:
@@ -278,7 +296,7 @@ def _copy_cells(design: Design, lun: LunPair, *, with_devices: bool) -> tuple[st
     if product_of(design, lun).words.source != "R1":
         copies.sort(key=lambda copy: copy.array != lun.writable_array)
     cells = [_copy_text(design, copy.array, copy.device if with_devices else "") for copy in copies]
-    return (*cells, "–")[: 1 if has_racks(design) else 2]
+    return (*cells, "–")[: 1 if has_racks(design) or _has_one_copy(design) else 2]
 
 
 def _mode(design: Design, lun: LunPair) -> Text:
@@ -294,8 +312,9 @@ def _state(design: Design, lun: LunPair) -> Text:
     return words.state(lun.state) if lun.r2 is not None and words.states else pair_state_text(lun)
 
 
-def _usage(design: Design, usage: dict[str, VolumeUsage]) -> tuple[Table, ...]:
+def usage_tables(design: Design) -> tuple[Table, ...]:
     """How full each Cluster Shared Volume is; nothing if there is none."""
+    usage = volume_usage(design)
     shared = [(lun, usage[lun.id]) for lun in design.luns if lun.csv and lun.id in usage]
     rows: tuple[Row, ...] = tuple(
         (

@@ -1,0 +1,40 @@
+"""The clusters that a document describes: one, or two with Hyper-V Replica."""
+
+from collections.abc import Callable
+
+from designer.base.texts import Message, msg
+from designer.model.design import Design
+from designer.replica.clusters import clusters_of, each_cluster, is_single_host
+from designer.report.content import Block, Section
+
+
+def is_host(cluster: Design) -> bool:
+    """Whether this part of a design is one server without a cluster."""
+    return cluster.is_single_site and is_single_host(cluster)
+
+
+def real_clusters(design: Design) -> tuple[Design, ...]:
+    """Leave out single hosts, and a site without nodes beside a cluster."""
+    return tuple(one for one in each_cluster(design) if not is_host(one) and (one.nodes or design.replica is None))
+
+
+def with_replicas(design: Design) -> tuple[Design, ...]:
+    """Return each cluster, the standby with its replicas as VMs."""
+    if design.replica is None:
+        return (design,)
+    return clusters_of(design).primary, clusters_of(design).failed_over
+
+
+def cluster_title(cluster: Design) -> Message:
+    name = cluster.nodes[0].name if is_host(cluster) else cluster.cluster.name
+    return msg("{value} ({origin})", value=name, origin=tuple(site.name for site in cluster.sites[:1]))
+
+
+def by_cluster(
+    design: Design, clusters: tuple[Design, ...], blocks_of: Callable[[Design], tuple[Block, ...]]
+) -> tuple[Block, ...]:
+    """Return the clusters' blocks; with Hyper-V Replica, those of each under its name."""
+    parts = [(cluster, blocks) for cluster in clusters if (blocks := blocks_of(cluster))]
+    if design.replica is None:
+        return tuple(block for _, blocks in parts for block in blocks)
+    return tuple(Section(cluster_title(cluster), blocks) for cluster, blocks in parts)

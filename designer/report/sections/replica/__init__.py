@@ -1,0 +1,1 @@
+"""What only a document about Hyper-V Replica says."""

@@ -1,0 +1,44 @@
+"""The planned failover, which takes the place of a live migration to the other site."""
+
+from designer.assessment.assess import Assessment
+from designer.base.texts import msg, sentences
+from designer.base.units import duration_text
+from designer.replica.clusters import clusters_of
+from designer.report.chapter import Chapter, heading_in
+from designer.report.citations import citations
+from designer.report.clusters import real_clusters
+from designer.report.content import Align, Cell, Column, Paragraph, Row, Section, Table, highlighted
+from designer.resilience.failover.replica_failover import planned_failovers
+
+
+def planned_failover_section(assessment: Assessment) -> Section | None:
+    """Show the stages of the VM that is down longest; None without VMs."""
+    design, switch = assessment.design, assessment.site_switch
+    if switch is None or not design.vms:
+        return None
+    title, failovers = heading_in(design, Chapter.MIGRATION), planned_failovers(clusters_of(design))
+    if not failovers:
+        return Section(title, (Paragraph(switch.reason),))
+    vm_id, slowest = max(failovers.items(), key=lambda item: item[1].downtime_us)
+    stages = (
+        (msg("The guest shuts down"), slowest.shutdown_us),
+        (msg("Its last changes are sent"), slowest.last_changes_us),
+        (msg("The replica takes over, and replication is reversed"), slowest.reversal_us),
+        (msg("The guest boots at the other site"), slowest.boot_us),
+        (msg("Clients find the new address"), slowest.readdress_us),
+    )
+    rows: tuple[Row, ...] = (
+        *((stage, duration_text(time_us)) for stage, time_us in stages if time_us),
+        highlighted(Cell(msg("Total"), strong=True), Cell(duration_text(slowest.downtime_us), strong=True)),
+    )
+    text = sentences(
+        msg("A running VM can move only within its cluster.") if real_clusters(design) else None,
+        switch.reason,
+        msg("Failback is the same in the other direction. A test failover starts an isolated copy, without downtime."),
+        *citations(("S271",)),
+    )
+    columns = (
+        Column(msg("Planned failover of {vm}", vm=design.name_of(vm_id)), share=5),
+        Column(msg("Duration"), Align.RIGHT),
+    )
+    return Section(title, (Paragraph(text), Table("", columns, rows)), whole=True)

@@ -1,0 +1,189 @@
+"""Hyper-V Replica in the storage chapter: its settings, the link that it needs, and how the ends are set up."""
+
+from collections.abc import Iterator
+from math import ceil, inf
+
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.units import US_PER_S, duration_text, exact_duration_text, microseconds, percent_text, rate_text
+from designer.model.design import Design
+from designer.model.replica import ReplicaAuthentication, ReplicaSettings
+from designer.planning.network.addresses import address_plan
+from designer.replica import sizing
+from designer.replica.clusters import broker_name, clusters_of, each_cluster, is_single_host
+from designer.replica.sizing import change_percent, production_vms, replica_load
+from designer.report.citations import citations
+from designer.report.clusters import cluster_title
+from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text, Tone
+from designer.report.row_grouping import rows_of_equals
+from designer.report.sections.hld.topics import Topic, topics_table
+from designer.resilience.evaluation.name_lists import named
+
+_LISTENER_RULES = {
+    ReplicaAuthentication.KERBEROS: "Hyper-V Replica HTTP Listener (TCP-In)",
+    ReplicaAuthentication.CERTIFICATE: "Hyper-V Replica HTTPS Listener (TCP-In)",
+}
+
+
+def replication_blocks(design: Design) -> tuple[Block, ...]:
+    """The principle, the settings and the link."""
+    principle = sentences(
+        msg(
+            "The hosts log each VM's writes and send the log to a replica at the standby site. Replication is "
+            "asynchronous, so it does not slow the VMs, and a site loss costs the writes that were not yet sent."
+        ),
+        *citations(("S270",)),
+    )
+    return Paragraph(principle), topics_table(msg("Replication"), msg("Design"), _topics(design)), _link_table(design)
+
+
+def setup_section(design: Design) -> Section:
+    """What an engineer sets at both ends, and the VMs that take no part."""
+    clusters = clusters_of(design)
+    authentication = clusters.settings.authentication
+    port = sentences(
+        msg("TCP {port} between all hosts, in both directions for the failback.", port=str(authentication.tcp_port)),
+        msg("On every host, enable the rule “{rule}”.", rule=_LISTENER_RULES[authentication]),
+        *citations(("S272",)),
+    )
+    topics = ((msg("Firewall"), port), (msg("Authentication"), _credentials(authentication)))
+    replicated = {vm.id for vm in clusters.replicated}
+    bare: dict[tuple[Text, ...], list[str]] = {}
+    for vm in production_vms(design):
+        if vm.id not in replicated:
+            bare.setdefault((msg("switched off in the design") if vm.is_vm else msg("not a VM"),), []).append(vm.name)
+    columns = Column(msg("Name"), share=3), Column(msg("Reason"))
+    return Section(
+        msg("Replica servers"),
+        (
+            _receivers(design),
+            topics_table(msg("Part"), msg("Design"), topics),
+            Table(msg("Without a replica"), columns, rows_of_equals(bare)),
+        ),
+    )
+
+
+def change_rate_text(settings: ReplicaSettings) -> Message:
+    rate = msg("{share}\u00a0% of the disks a day", share=Decimal(change_percent(settings), 2, keep_zeros=False))
+    origin = msg("assumed") if settings.change_percent is None else msg("entered by the architect")
+    return msg("{value} ({origin})", value=rate, origin=origin)
+
+
+def addresses_text(settings: ReplicaSettings) -> Message:
+    if settings.changes_addresses:
+        return msg("The VMs get other IP addresses at failover. DNS, firewall rules and load balancers must follow.")
+    return msg("The VMs keep their IP addresses, so the network team must move their subnet to the standby site.")
+
+
+def _topics(design: Design) -> Iterator[Topic]:
+    clusters, load = clusters_of(design), replica_load(design)
+    settings, replicated = clusters.settings, {vm.id for vm in clusters.replicated}
+    bare = [vm.id for vm in production_vms(design) if vm.id not in replicated]
+    count = msg(
+        "{n} of {total}, with {size} of disks.",
+        n=len(replicated),
+        total=len(replicated) + len(bare),
+        size=_gb(load.data_gb),
+    )
+    restored = msg("After a site loss, these must be restored from a backup: {vms}.", vms=named(design, bare))
+    yield msg("VMs replicated"), sentences(count, restored if bare else None)
+    yield msg("Interval"), exact_duration_text(settings.interval_s * US_PER_S)
+    yield (
+        msg("History"),
+        msg_n("The latest point and {n} hourly one.", "The latest point and {n} hourly ones.", settings.history_h)
+        if settings.history_h
+        else msg("The latest point only, so damage in a guest reaches the replica within an interval."),
+    )
+    yield msg("Change rate"), change_rate_text(settings)
+    yield (
+        msg("Log space"),
+        msg(
+            "Up to {size} beside the disks at the primary site. That covers a link outage of {time}; after a longer "
+            "one the VMs must be resynchronized.",
+            size=_gb(load.log_space_gb),
+            time=duration_text(microseconds(load.log_limit_s)),
+        ),
+    )
+    crash = msg(
+        "Its VMs are unprotected until they have been resynchronized, which by default waits for an off-peak window."
+    )
+    yield msg("After a host crashes"), sentences(crash, *citations(("S274",)))
+    yield msg("VM addresses"), addresses_text(settings)
+
+
+def _link_table(design: Design) -> Table:
+    load = replica_load(design)
+    share = percent_text(sizing.USABLE_PERCENT)
+    needed = msg(
+        "× {peak} (peak) × {growth} (growth) ÷ {usable} (usable share)",
+        peak=sizing.PEAK_FACTOR,
+        growth=Decimal(1 + sizing.GROWTH_PERCENT / 100, 1),
+        usable=Decimal(sizing.USABLE_PERCENT / 100, 1),
+    )
+    steps: tuple[tuple[Message, Text, Cell | Text], ...] = (
+        (
+            msg("Average changes"),
+            msg("{size} a day", size=_gb(load.data_gb * load.change_percent / 100)),
+            msg("{value}\u00a0Mbit/s", value=Decimal(load.mean_mbit, 1)),
+        ),
+        (msg("Needed"), needed, rate_text(load.needed_mbit)),
+        (
+            msg("Provided"),
+            "" if load.keeps_up else msg("Replication never catches up."),
+            Cell(rate_text(int(load.link_mbit)), Tone.BAD if load.link_mbit < load.needed_mbit else Tone.PLAIN),
+        ),
+        (
+            msg("First copy"),
+            msg("all disks over {share} of the link, beside the changes", share=share),
+            _time(load.first_copy_s),
+        ),
+        (msg("Data loss (RPO)"), msg("the interval, and the time to send its log at the peak"), _time(load.rpo_s)),
+    )
+    columns = (
+        Column(msg("Link"), least=105),
+        Column(msg("Calculation"), share=5),
+        Column(msg("Result"), Align.RIGHT),
+    )
+    note = msg(
+        "The factors are assumptions, and compression is not counted. Measure the change rate before ordering the link."
+    )
+    rows = tuple((Cell(name, strong=True), how, result) for name, how, result in steps)
+    return Table("", columns, rows if load.data_gb else (), note)
+
+
+def _receivers(design: Design) -> Table:
+    brokers = {device.site: device.planned.address for device in address_plan(design).devices if device.is_broker}
+    rows: list[Row] = []
+    for cluster in (cluster for cluster in each_cluster(design) if cluster.nodes):
+        address = brokers.get(cluster.nodes[0].site)
+        rows.append(
+            (
+                Cell(cluster_title(cluster), strong=True),
+                broker_name(cluster),
+                msg("the host itself") if is_single_host(cluster) else "Hyper-V Replica Broker",
+                "–" if address is None else msg("{value} (proposed)", value=str(address)),
+            )
+        )
+    columns = tuple(map(Column, (msg("Receiver"), msg("Name"), msg("Type"), msg("IP address"))))
+    note = sentences(
+        msg("Both ends receive, because a failback reverses the direction."),
+        msg("A broker is a clustered role with a computer account of its own.") if brokers else None,
+    )
+    return Table(msg("Replica servers"), columns, tuple(rows), note)
+
+
+def _credentials(authentication: ReplicaAuthentication) -> Message:
+    if authentication is ReplicaAuthentication.KERBEROS:
+        return msg("Kerberos, without encryption. All hosts are in the same domain or in trusted ones.")
+    return msg(
+        "Certificates, with encryption. Each host needs one for its own name and, in a cluster, one for its broker's: "
+        "with the private key, for client and server authentication, and from a root that both ends trust. The "
+        "revocation list must be reachable."
+    )
+
+
+def _gb(size: float) -> Message:
+    return msg("{value}\u00a0GB", value=ceil(size))
+
+
+def _time(time_s: float) -> Cell:
+    return Cell("∞", Tone.BAD) if time_s == inf else Cell(duration_text(microseconds(time_s)))
