@@ -20,6 +20,7 @@ from designer.model.layout import Layout
 from designer.report.diagram.files import DIAGRAM_KINDS, diagram
 from tests.support.builders import full_project, projects
 from tests.support.shipped import sample_project
+from tests.support.unstretched import replicated, single_site
 
 KINDS = pytest.mark.parametrize("kind", DIAGRAM_KINDS)
 NONSENSE = st.recursive(
@@ -35,6 +36,12 @@ _BEYOND_XML = re.compile("[^\t\n\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 def test_the_designs_of_the_samples_come_back(name: str, kind: str) -> None:
     for design in sample_project(name).designs:
         _comes_back(design, kind)
+
+
+@KINDS
+@pytest.mark.parametrize("design", [replicated(3, 2), replicated(1, 1), replicated(1, 3), single_site()])
+def test_two_clusters_and_a_single_site_come_back(design: Design, kind: str) -> None:
+    _comes_back(design, kind)
 
 
 @pytest.mark.slow

@@ -195,14 +195,14 @@ class _SceneBuilder:
         cards = {
             witness.id if home_of_witness(cluster) == home else standby_key(witness.id): cluster
             for cluster in reversed(each_cluster(self.design))
-            if cluster.witness
+            if cluster.witness and home_of_witness(cluster) in {home, *self.placing.sites}
         }
         hint = msg("{name} – {facts}", name=witness.name, facts=kind_name(witness.kind, mirrored=witness.mirrored))
         for key, cluster in (cards or {witness.id: self._witnessed}).items():
             votes, health = self._witness_votes(cluster), self.condition.health_of(self._witness_key(cluster))
             look = WitnessLook(witness.name, witness.kind, *votes, health, witness.mirrored)
             marks, site_id = witness_card(look, self.lettering), "" if key == witness.id else home_of_witness(cluster)
-            rect = self.placing.cards.get(key, self.placing.cards[witness.id])
+            rect = self.placing.cards[key]
             yield placed(
                 key, marks, rect, 8, element_id=witness.id, part_of=site_id or "", hint=hint, title=witness.name
             )
@@ -210,7 +210,7 @@ class _SceneBuilder:
     def _witness_key(self, cluster: Design) -> str:
         """Return the key of a cluster's witness in the condition."""
         own = cluster.witness.id if cluster.witness else ""
-        return own if cluster is each_cluster(self.design)[0] else standby_key(own)
+        return own if cluster == each_cluster(self.design)[0] else standby_key(own)
 
     def _witness_votes(self, cluster: Design) -> tuple[int, int]:
         """Return the vote of a cluster's witness, and the one that it has or holds in reserve if a node reaches it."""

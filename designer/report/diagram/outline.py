@@ -117,7 +117,10 @@ class _Sketch:
             box, facts = Box(rect.x, rect.y, rect.width, rect.height), ((KIND, Kind.FRAME.value),)
             yield Shape(_name(Kind.FRAME, site_id), name, (), box, self._names[site_id], facts)
         for cluster in each_cluster(design):
-            if (witness := cluster.witness) and (home := home_of_witness(cluster)) != home_of_witness(design):
+            if (witness := cluster.witness) and (home := home_of_witness(cluster)) not in {
+                None,
+                home_of_witness(design),
+            }:
                 box, copy = (
                     self._boxes[standby_key(witness.id)],
                     ((KIND, Kind.COPY.value), (COPY_OF, Kind.WITNESS.value)),
