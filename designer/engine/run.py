@@ -12,6 +12,7 @@ from designer.engine.kernel.schedule import Schedule
 from designer.engine.kernel.state import Act, ClusterState, Phase, Procedure, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.timeline import Outcome, SentRound, Step, Timeline
 from designer.engine.kernel.tracking.differences import exchanged
+from designer.engine.replica.run import TwoClusters
 from designer.engine.step import react
 from designer.engine.transfer.bandwidth import sent_part
 from designer.model.design import Design
@@ -24,13 +25,14 @@ STEP_LIMIT = 1_000_000
 
 def run(design: Design, scenario: Scenario) -> Timeline:
     """Run the scenario to its end. Raises :class:`SimulationRefused` or ``UnknownElement`` if it cannot start."""
-    plan, start = compile_design(design, scenario.begins_at_min)
+    simulation = _simulation(design, scenario)
+    plan, start = simulation.plan, simulation.start
     steps: list[Step] = []
     found: list[Violation] = []
     state = start
-    for step in _steps(plan, start, scenario):
+    for step in simulation.steps():
         _shorten_interrupted(steps, state, step)
-        found += violations(plan, state, step.state, step.n)
+        found += simulation.violations(state, step)
         steps.append(step)
         state = step.state
     rounds, sent = _memory_sent(plan, steps)
@@ -73,8 +75,25 @@ def iterate(design: Design, scenario: Scenario) -> Iterator[Step]:
 
     A step that is interrupted later keeps its planned duration; :func:`run` corrects that.
     """
-    plan, start = compile_design(design, scenario.begins_at_min)
-    yield from _steps(plan, start, scenario)
+    yield from _simulation(design, scenario).steps()
+
+
+class _OneCluster:
+    """One run of a design that is a single cluster."""
+
+    def __init__(self, design: Design, scenario: Scenario) -> None:
+        self.plan, self.start = compile_design(design, scenario.begins_at_min)
+        self._scenario = scenario
+
+    def steps(self) -> Iterator[Step]:
+        return _steps(self.plan, self.start, self._scenario)
+
+    def violations(self, before: ClusterState, step: Step) -> tuple[Violation, ...]:
+        return violations(self.plan, before, step.state, step.n)
+
+
+def _simulation(design: Design, scenario: Scenario) -> _OneCluster | TwoClusters:
+    return _OneCluster(design, scenario) if design.replica is None else TwoClusters(design, scenario, STEP_LIMIT)
 
 
 def outcome_of(scenario: Scenario, start: ClusterState, end: ClusterState) -> Outcome:

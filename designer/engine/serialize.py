@@ -109,12 +109,29 @@ def _end_json(timeline: Timeline, design: Design | None) -> dict[str, Any]:
             pair.id: pair_json(pair, account) | _pool_json(pair, end, design)
             for pair, account in zip(end.pairs, end.writes, strict=True)
         },
+        **_replica_json(timeline),
         "resources": {
             group.vm: {
                 timeline.resource_name(group.vm, resource.kind): resource.status.label for resource in group.resources
             }
             for group in end.groups
         },
+    }
+
+
+def _replica_json(timeline: Timeline) -> dict[str, Any]:
+    """Give the final state of Hyper-V Replica. ``lost_s`` is null where the loss has no bound."""
+    if (replica := timeline.end.replica) is None:
+        return {}
+    lost_us = replica.most_lost_us
+    return {
+        "replica": {
+            "state": replica.status.value,
+            "behind": list(replica.behind),
+            "resync_due": list(replica.resync_due),
+            "backlog_gb": replica.backlog_mb[1] / 1000,
+            "lost_s": None if lost_us is None else _seconds(lost_us),
+        }
     }
 
 

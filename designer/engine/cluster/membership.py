@@ -23,6 +23,7 @@ from designer.engine.kernel.link_quality import arbitration_us
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.queries import votes_of
 from designer.engine.kernel.stages import membership
+from designer.engine.kernel.state import CLUSTER as CLUSTER  # noqa: PLC0414 - a public name of this module
 from designer.engine.kernel.state import (
     ON_A_NODE,
     Act,
@@ -53,8 +54,6 @@ from designer.resilience.cluster.votes import Quorum, core_group_site, has_prefe
 from designer.resilience.failover.durations import detection_us
 from designer.storage.access import is_pool_split, reaches_witness
 from designer.topology.down import Down
-
-CLUSTER = "cluster"
 
 
 @record

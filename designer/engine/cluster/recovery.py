@@ -87,6 +87,8 @@ def _is_held(context: EventContext, vm: VirtualMachine) -> bool:
     A node failure moves every group, so it releases the hold.
     """
     group = context.group(vm.id)
+    if context.vm(vm.id).is_held_off:
+        return True
     if context.vm(vm.id).waits_for is Waiting.START:
         is_orphaned = group is not None and group.owner not in context.state.quorum.living
         return not (is_orphaned and is_started_by_hand(context.plan.design, vm))

@@ -44,9 +44,11 @@ class EventQueue:
     def __len__(self) -> int:
         return len(self._heap)
 
-    def enter(self, time_us: int, priority: Priority, event: Event, cause: int | None = None) -> None:
+    def enter(self, time_us: int, priority: Priority, event: Event, cause: int | None = None) -> int:
+        """Add an event and return its sequence number."""
         self._last_sequence = sequence = self._last_sequence + 1
         heappush(self._heap, Entry(time_us, priority, sequence, event, cause))
+        return sequence
 
     def take(self) -> Entry:
         """Remove and return the first event. Raises IndexError if the queue is empty."""

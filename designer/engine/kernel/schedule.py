@@ -65,8 +65,9 @@ class Schedule:
             self._failback = RequestMovement(movement)
             return
         if movement.kind is MovementKind.PLANNED_FAILOVER:
-            raise replica_needed(plan.design)
-        if movement.kind is MovementKind.DRAIN:
+            if plan.design.replica is None:
+                raise replica_needed(plan.design)
+        elif movement.kind is MovementKind.DRAIN:
             plan.design.node(movement.node or "")
         elif movement.kind is MovementKind.MOVE_VOLUME:
             plan.design.lun(movement.lun or "")

@@ -15,6 +15,9 @@ from designer.storage.failover_table import CopyAge
 SILENT = "silent"
 """Metadata key of a field that fingerprints omit at its default, so that adding it keeps old fingerprints."""
 
+CLUSTER, STANDBY_CLUSTER, REPLICA = "cluster", "standby-cluster", "hyper-v-replica"
+"""The subjects of steps that are about no element of the design."""
+
 _Value = TypeVar("_Value")
 
 
@@ -319,6 +322,7 @@ class VmState:
     features from its node in the design, else empty.
 
     While the VM is paused for storage, ``only_copies`` names each LUN with the only array that has all its writes.
+    ``is_held_off`` marks the copy of a VM with Hyper-V Replica that its cluster must not start.
     """
 
     id: str
@@ -332,6 +336,7 @@ class VmState:
     through: str = silent("")
     only_copies: tuple[tuple[str, str], ...] = silent(())
     booted_on: str = silent("")
+    is_held_off: bool = silent(False)
 
 
 @record
@@ -521,6 +526,42 @@ class Degraded:
     latency_us: int = 0
 
 
+class ReplicaStatus(StrEnum):
+    """What Hyper-V Replica does. It is ``STOPPED`` while every replicated VM is down."""
+
+    REPLICATING = "replicating"
+    STOPPED = "stopped"
+    BEHIND = "behind"
+    CATCHING_UP = "catching-up"
+    RESYNC_DUE = "resync-due"
+    RESYNCHRONIZING = "resynchronizing"
+    FAILED_OVER = "failed-over"
+    REVERSED = "reversed"
+
+
+@record
+class ReplicaState:
+    """Hyper-V Replica, and the quorum and the witness of the standby cluster.
+
+    ``behind`` names the VMs that log changes which they could not send, and ``resync_due`` those that have crashed.
+    ``backlog_mb`` is the size of these logs at the start and at the end of the latest stage of ``REPLICA``. ``lost``
+    gives each VM of an unplanned failover with the most time of changes that it lost, or None if that has no bound.
+    """
+
+    standby: QuorumState
+    standby_witness: PartState | None
+    status: ReplicaStatus = ReplicaStatus.REPLICATING
+    behind: tuple[str, ...] = ()
+    resync_due: tuple[str, ...] = ()
+    backlog_mb: tuple[int, int] = (0, 0)
+    lost: tuple[tuple[str, int | None], ...] = ()
+
+    @property
+    def most_lost_us(self) -> int | None:
+        times = [time_us for _, time_us in self.lost if time_us is not None]
+        return max(times, default=0) if len(times) == len(self.lost) else None
+
+
 @record
 class ClusterState:
     """The complete state at one instant. Tuples are in design order.
@@ -537,6 +578,8 @@ class ClusterState:
     ``mediator_down``, ``mediator_missed`` and ``witness_side`` are as in ``Down``. ``io_pauses`` names the LUNs whose
     I/O is paused while their arrays arbitrate.
     ``follows`` is the node to which the queued VMs follow their volume.
+
+    In the joined state of two clusters, ``replica`` is set, and ``quorum`` and ``witness`` are the primary's.
     """
 
     nodes: tuple[NodeState, ...]
@@ -565,6 +608,12 @@ class ClusterState:
     follows: str = ""
     pools_offline: tuple[str, ...] = ()
     switches_down: tuple[str, ...] = ()
+    replica: ReplicaState | None = None
+
+    @property
+    def quorums(self) -> tuple[QuorumState, ...]:
+        """The quorum of each cluster."""
+        return (self.quorum,) if self.replica is None else (self.quorum, self.replica.standby)
 
     def node(self, node_id: str) -> NodeState:
         return next(node for node in self.nodes if node.id == node_id)

@@ -165,5 +165,18 @@ class StepKind(StrEnum):
     POOL_REPAIR_BLOCKED = "pool-repair-blocked"
     POOL_REPAIRED = "pool-repaired"
 
+    # Hyper-V Replica
+    REPLICA_BEHIND = "replica-behind"
+    REPLICA_BACKLOG = "replica-backlog"
+    REPLICA_LOG_FULL = "replica-log-full"
+    REPLICA_CATCHING_UP = "replica-catching-up"
+    REPLICA_CAUGHT_UP = "replica-caught-up"
+    REPLICA_RESYNC_DUE = "replica-resync-due"
+    REPLICA_RESYNC_STARTED = "replica-resync-started"
+    FAILOVER_NEEDED = "failover-needed"
+    FAILOVER_STARTED = "failover-started"
+    PLANNED_FAILOVER_STARTED = "planned-failover-started"
+    OLD_COPIES_KEPT_OFF = "old-copies-kept-off"
+
     OTHER = "other"
     """The default for steps that a caller builds; the engine records none."""

@@ -130,9 +130,9 @@ def _follow_up(context: EventContext, *, contact_changed: bool) -> None:
 
 def _change_components(context: EventContext, down: Down, trigger: PartTrigger) -> None:
     context.set(
-        arrays=_changed(context.state.arrays, down.arrays, trigger),
-        sites=_changed(context.state.sites, down.sites, trigger),
-        links=_changed(context.state.links, down.links, trigger),
+        arrays=changed_parts(context.state.arrays, down.arrays, trigger),
+        sites=changed_parts(context.state.sites, down.sites, trigger),
+        links=changed_parts(context.state.links, down.links, trigger),
     )
     if down.switches:
         before = frozenset(context.state.switches_down)
@@ -186,7 +186,7 @@ def _record_race(context: EventContext, site_id: str, *, begins: bool) -> None:
     )
 
 
-def _changed(parts: tuple[PartState, ...], named: frozenset[str], trigger: PartTrigger) -> tuple[PartState, ...]:
+def changed_parts(parts: tuple[PartState, ...], named: frozenset[str], trigger: PartTrigger) -> tuple[PartState, ...]:
     if not named:
         return parts
     return tuple(replace(part, health=PART.after(part.health, trigger)) if part.id in named else part for part in parts)

@@ -1,0 +1,288 @@
+"""Step explanations for Hyper-V Replica. A step about many VMs is told once for all of them."""
+
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import duration_text, two_digits
+from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.step_kind import StepKind
+
+_OVERVIEW, _FAILOVER, _RESYNC = "S270", "S271", "S274"
+
+CANCELLED = msg("an administrator requested it")
+LINK_DOWN = msg("the link to the standby site is down")
+LINK_TOO_SLOW = msg("the link cannot keep up with the changes")
+NO_FAILBACK = msg("the way back is simulated only within a cluster")
+NO_MEMORY = msg("the standby site has no memory for them")
+NOT_CURRENT = msg("a failure has interrupted replication")
+NOTHING_DOWN = msg("no replicated VM is down")
+NOTHING_REPLICATED = msg("no running VM is replicated")
+RESYNC_DUE = msg("VMs have gone down and must be resynchronized first")
+STANDBY_DOWN = msg("the standby site cannot start the replicas")
+
+
+def other_cluster(node: str) -> Message:
+    return msg("{node} belongs to the other cluster; only a planned failover moves VMs between the sites", node=node)
+
+
+def backlog_text(gb: float) -> Message:
+    return msg("{value}\u00a0GB", value=two_digits(gb))
+
+
+def lost_text(lost_us: int | None) -> Message:
+    """Say what an unplanned failover loses."""
+    if lost_us is None:
+        return msg("The link never kept up, so the data loss has no bound.")
+    return msg("Up to {time} of changes are lost.", time=duration_text(lost_us))
+
+
+def explain_backlog_begins(count: int, limit_us: int) -> Narration:
+    return Narration(
+        msg_n("Replication of {n} VM stops", "Replication of {n} VMs stops", count),
+        msg(
+            "The VMs keep running and log their changes. After about {limit}, they would need a resynchronization.",
+            limit=duration_text(limit_us),
+        ),
+        msg("The replicas would stay within one interval of the VMs."),
+        f"{_RESYNC}; assumed",
+        StepKind.REPLICA_BEHIND,
+    )
+
+
+def explain_backlog(passed_us: int, gb: float) -> Narration:
+    return Narration(
+        msg("After {time}, the backlog is {size}", time=duration_text(passed_us), size=backlog_text(gb)),
+        msg("If the primary site were lost now, these changes would be lost too."),
+        msg("The replicas would stay within one interval of the VMs."),
+        f"{_OVERVIEW}; assumed",
+        StepKind.REPLICA_BACKLOG,
+    )
+
+
+def explain_log_limit(passed_us: int, gb: float) -> Narration:
+    return Narration(
+        msg(
+            "After {time}, the logs are at their limit of {size}", time=duration_text(passed_us), size=backlog_text(gb)
+        ),
+        msg("Beyond half the size of its disks, a VM stops logging and must be resynchronized."),
+        msg("The logs would fill the primary's volumes."),
+        _RESYNC,
+        StepKind.REPLICA_LOG_FULL,
+    )
+
+
+def explain_catching_up(gb: float, time_us: int) -> Narration:
+    return Narration(
+        msg("The backlog of {size} is sent", size=backlog_text(gb)),
+        msg("This takes about {time}, while the VMs go on writing.", time=duration_text(time_us)),
+        msg("The replicas would stay behind."),
+        f"{_OVERVIEW}; assumed",
+        StepKind.REPLICA_CATCHING_UP,
+    )
+
+
+def explain_resync(gb: float, time_us: int) -> Narration:
+    return Narration(
+        msg("An administrator resynchronizes the replicas"),
+        msg(
+            "The disks are compared block by block. Sending the {size} that differ takes at least {time}.",
+            size=backlog_text(gb),
+            time=duration_text(time_us),
+        ),
+        msg("The resynchronization would wait for its off-peak window."),
+        f"{_RESYNC}; assumed",
+        StepKind.REPLICA_RESYNC_STARTED,
+    )
+
+
+def explain_never_catching_up() -> Narration:
+    return Narration(
+        msg("The replicas never catch up"),
+        msg("The VMs write more than the link carries."),
+        msg("A faster link would clear the backlog."),
+        "assumed",
+        StepKind.REPLICA_BACKLOG,
+    )
+
+
+def explain_caught_up() -> Narration:
+    return Narration(
+        msg("Replication has caught up"),
+        msg("Changes are sent at every interval again."),
+        msg("The replicas would stay behind."),
+        _OVERVIEW,
+        StepKind.REPLICA_CAUGHT_UP,
+    )
+
+
+def explain_resync_due(count: int) -> Narration:
+    return Narration(
+        msg_n("{n} restarted VM is unprotected", "{n} restarted VMs are unprotected", count),
+        msg("After a crash, nothing is replicated until a resynchronization, which waits for its off-peak window."),
+        msg("The replica would miss the last writes before the crash."),
+        _RESYNC,
+        StepKind.REPLICA_RESYNC_DUE,
+    )
+
+
+def explain_failover_needed(count: int) -> Narration:
+    return Narration(
+        msg_n("{n} replica waits for an administrator", "{n} replicas wait for an administrator", count),
+        msg("Nothing fails over between the sites automatically."),
+        msg("After a link failure, the same VM could run at both sites."),
+        _OVERVIEW,
+        StepKind.FAILOVER_NEEDED,
+    )
+
+
+def explain_failover(count: int, site: str, lost_us: int | None) -> Narration:
+    return Narration(
+        msg_n(
+            "An administrator fails over {n} VM to {site}",
+            "An administrator fails over {n} VMs to {site}",
+            count,
+            site=site,
+        ),
+        lost_text(lost_us),
+        msg("The VMs would stay down until the primary is repaired."),
+        f"{_FAILOVER}; assumed",
+        StepKind.FAILOVER_STARTED,
+    )
+
+
+def explain_failover_rejected(reason: Message) -> Narration:
+    return Narration(
+        msg("Nothing is failed over: {reason}", reason=reason),
+        msg("A failover needs a VM that is down, and a standby with quorum and storage."),
+        msg("The same VM could run at both sites."),
+        _FAILOVER,
+        StepKind.OPERATION_REJECTED,
+    )
+
+
+def explain_no_memory(count: int, site: str) -> Narration:
+    return Narration(
+        msg_n("{n} replica finds no memory at {site}", "{n} replicas find no memory at {site}", count, site=site),
+        msg("VMs start in order of priority until the memory is used up."),
+        msg("The nodes would be overcommitted."),
+        "assumed",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_old_copies(count: int) -> Narration:
+    return Narration(
+        msg_n("{n} old copy is kept off at the primary site", "{n} old copies are kept off at the primary site", count),
+        msg("An administrator must keep them off, and then reverse replication to protect the VMs again."),
+        msg("The same VM could run at both sites."),
+        _FAILOVER,
+        StepKind.OLD_COPIES_KEPT_OFF,
+    )
+
+
+def explain_planned_failover(count: int, site: str) -> Narration:
+    return Narration(
+        msg_n(
+            "A planned failover of {n} VM to {site} begins",
+            "A planned failover of {n} VMs to {site} begins",
+            count,
+            site=site,
+        ),
+        msg("The VMs go one after another. Each is down from its shutdown until clients reach it again."),
+        msg("The VMs would stay at the primary site."),
+        _FAILOVER,
+        StepKind.PLANNED_FAILOVER_STARTED,
+    )
+
+
+def explain_planned_refusal(reason: Message) -> Narration:
+    return Narration(
+        msg("The planned failover is refused: {reason}", reason=reason),
+        msg("It must send the last changes to a current replica, so that no data is lost."),
+        msg("Data would be lost."),
+        f"{_FAILOVER}, {_RESYNC}",
+        StepKind.MOVE_REFUSED,
+    )
+
+
+def explain_left_at_primary(count: int, reason: Message) -> Narration:
+    return Narration(
+        msg_n(
+            "{n} VM stays at the primary site: {reason}",
+            "{n} VMs stay at the primary site: {reason}",
+            count,
+            reason=reason,
+        ),
+        msg("The planned failover had not begun for them."),
+        msg("They would be shut down needlessly."),
+        _FAILOVER,
+        StepKind.MOVE_CANCELLED,
+    )
+
+
+def explain_turned_back(vm: str) -> Narration:
+    return Narration(
+        msg("The planned failover of {vm} fails", vm=vm),
+        msg("It must send the last changes to a current replica, so that no data is lost."),
+        msg("Data would be lost."),
+        _FAILOVER,
+        StepKind.MOVE_FAILED,
+    )
+
+
+def explain_guest_shutdown(vm: str) -> Narration:
+    return Narration(
+        msg("{vm} shuts down", vm=vm),
+        msg("Memory is not replicated, so a VM cannot move to the other cluster while it runs."),
+        msg("It would go on changing its disks."),
+        _FAILOVER,
+        StepKind.VM_SHUT_DOWN,
+    )
+
+
+def explain_last_changes(vm: str) -> Narration:
+    return Narration(
+        msg("The last changes of {vm} are sent", vm=vm),
+        msg("The replica then equals the VM, so no data is lost."),
+        msg("Data would be lost."),
+        f"{_FAILOVER}; assumed",
+        StepKind.PENDING_WRITES_SENT,
+    )
+
+
+def explain_reversal(vm: str) -> Narration:
+    return Narration(
+        msg("Replication of {vm} is reversed", vm=vm),
+        msg("The copy at the primary site becomes the replica, and cannot be started."),
+        msg("The VM would run without a replica."),
+        f"{_FAILOVER}; assumed",
+        StepKind.REPLICATION_REVERSED,
+    )
+
+
+def explain_host_unusable(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("{vm} cannot start on {node}", vm=vm, node=node),
+        msg("The node is down, or lacks storage or memory."),
+        msg("It would boot there."),
+        "assumed",
+        StepKind.RESTART_ABORTED,
+    )
+
+
+def explain_new_address(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("{vm} runs on {node} with a new IP address", vm=vm, node=node),
+        msg("Clients reach it once DNS and their caches have the new address."),
+        msg("With its old address, it would be reachable at once."),
+        "assumed",
+        StepKind.VM_RUNNING,
+    )
+
+
+def explain_reachable(vm: str, outage_us: int) -> Narration:
+    return Narration(
+        msg("Clients reach {vm} after {time} of downtime", vm=vm, time=duration_text(outage_us)),
+        msg("DNS and the clients' caches have its new address."),
+        msg("Clients would still try the old address."),
+        "assumed",
+        StepKind.VM_RECONNECTED,
+    )

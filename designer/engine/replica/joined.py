@@ -1,0 +1,257 @@
+"""Two clusters on one clock: each has its own plan and state, and their steps are told over the whole design."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from heapq import heappush
+from itertools import count
+from typing import Any, TypeVar
+
+from designer.base.errors import SimulationRefused
+from designer.base.record import evolve
+from designer.base.texts import msg
+from designer.engine.kernel.compile import Plan, compile_design
+from designer.engine.kernel.event_context import EventContext, Narration, ScheduledEvent
+from designer.engine.kernel.event_queue import EventQueue
+from designer.engine.kernel.safety import Violation, violations
+from designer.engine.kernel.state import (
+    CLUSTER,
+    REPLICA,
+    STANDBY_CLUSTER,
+    ClusterState,
+    NodeCondition,
+    PartState,
+    Phase,
+    Procedure,
+    QuorumState,
+    ReplicaState,
+    ReplicaStatus,
+    ResourceState,
+    ResourceStatus,
+    VmCondition,
+    VmState,
+)
+from designer.engine.kernel.step_kind import StepKind
+from designer.engine.kernel.timeline import Step
+from designer.model.design import Design
+from designer.replica.clusters import Clusters, clusters_of, is_single_host
+
+Story = Iterator[int]
+"""Something that takes time. It acts, and yields the microseconds until it goes on."""
+
+_STANDBY_SERIALS = 1_000_000_000
+"""The standby numbers its procedures from here, so that a serial number names one procedure of the run."""
+_OF_THE_SCENARIO = frozenset({StepKind.FAULT, StepKind.REPAIR})
+_Joined = TypeVar("_Joined")
+
+
+@dataclass(eq=False)
+class Side:
+    """One cluster in a run. ``subject`` names it in the joined steps."""
+
+    plan: Plan
+    state: ClusterState
+    subject: str
+
+    def vm(self, vm_id: str) -> VmState:
+        return self.state.vms[self.plan.vm_index[vm_id]]
+
+    @property
+    def running_nodes(self) -> tuple[str, ...]:
+        return tuple(node.id for node in self.state.nodes if node.condition is not NodeCondition.DOWN)
+
+    @property
+    def counts_votes(self) -> bool:
+        """Whether there is a cluster to speak of: a single host has none, and neither has a site without nodes."""
+        return not is_single_host(self.plan.design) and bool(self.running_nodes)
+
+    @property
+    def quorum(self) -> QuorumState:
+        if self.counts_votes:
+            return self.state.quorum
+        nodes = self.running_nodes
+        partitions = (nodes,) if nodes else ()
+        return evolve(self.state.quorum, living=nodes, partitions=partitions, votes_held=len(nodes), settled=True)
+
+
+class JoinedRun:
+    """The mutable state of one run. ``failed_over`` names the VMs whose copy at the standby is the one that counts."""
+
+    def __init__(self, design: Design, begins_at_min: int) -> None:
+        self.design, self.clusters = design, clusters_of(design)
+        self.primary, self.standby = self.sides = _sides(self.clusters, begins_at_min)
+        self.failed_over: set[str] = set()
+        self.replica = ReplicaState(self.standby.quorum, self.standby.state.witness)
+        self.transfer: tuple[Procedure, ...] = ()
+        self.sites = tuple(PartState(site.id) for site in design.sites)
+        self.links = tuple(PartState(link.id) for link in design.links())
+        self.agenda = EventQueue()
+        self.side_of_entry: dict[int, Side] = {}
+        self.stories: list[tuple[int, int, Story]] = []
+        self.now_us = 0
+        self.steps: list[Step] = []
+        self.violations: list[Violation] = []
+        self.next_n = 1
+        """The kernel's number for the next step. Steps that are left out have one too."""
+        self._numbers: dict[int | None, int | None] = {None: None}
+        self._causes: dict[str, int] = {}
+        self._order = count()
+        self._parts: dict[str, tuple[tuple[object, ...], Any]] = {}
+
+    def side_of(self, vm_id: str) -> Side:
+        return self.primary if vm_id in self.primary.plan.vms and vm_id not in self.failed_over else self.standby
+
+    def begin(self, story: Story, delay_us: int = 0) -> None:
+        heappush(self.stories, (self.now_us + delay_us, next(self._order), story))
+
+    @contextmanager
+    def acting(self, side: Side) -> Iterator[EventContext]:
+        """Change one cluster as the kernel does. A step follows from the last about its VM, or about replication."""
+        context = EventContext(side.plan, side.state, now_us=self.now_us, next_n=self.next_n, cause=None)
+        yield context
+        causes, steps = self._causes, context.steps
+        caused = tuple(evolve(step, cause=causes.get(step.subject, causes.get(REPLICA))) for step in steps)
+        causes |= {step.subject: step.n for step in steps}
+        self.take(side, context.state, caused, tuple(context.calls))
+
+    def tell(self, narration: Narration, phase: Phase, *, subject: str = REPLICA, duration_us: int = 0) -> None:
+        """Record a step that belongs to neither cluster."""
+        before = self.steps[-1].state.replica if self.steps else None
+        old, new = before.status if before else ReplicaStatus.REPLICATING, self._replica().status
+        changes = {StepKind.FAULT: ("up", "down"), StepKind.REPAIR: ("down", "up")}
+        was, now = changes.get(narration.kind, (old.value, new.value))
+        with self.acting(self.primary) as context:
+            context.record(narration, phase=phase, subject=subject, before=was, after=now, duration_us=duration_us)
+
+    def take(self, side: Side, state: ClusterState, steps: tuple[Step, ...], calls: tuple[ScheduledEvent, ...]) -> None:
+        """Adopt what one cluster has done."""
+        for step in steps:
+            self.violations += violations(side.plan, side.state, step.state, len(self.steps) + 1)
+            side.state, cause = step.state, self._numbers[step.cause]
+            if self._is_left_out(side, step):
+                self._numbers[step.n] = cause
+                continue
+            self._numbers[step.n] = n = len(self.steps) + 1
+            if step.kind in _OF_THE_SCENARIO:
+                self._causes, cause = {REPLICA: step.n}, None
+            subject = side.subject if step.subject == CLUSTER else step.subject
+            self.steps.append(evolve(step, n=n, cause=cause, subject=subject, state=self.state))
+        side.state = state
+        self.next_n += len(steps)
+        for call in calls:
+            self.side_of_entry[self.agenda.enter(call.time_us, call.priority, call.event, call.cause)] = side
+
+    def _is_left_out(self, side: Side, step: Step) -> bool:
+        """Whether the step is about a copy that is off, about votes that nobody counts, or has been told already."""
+        if step.kind in _OF_THE_SCENARIO:
+            return side is self.standby and self._has_told(step.kind, step.subject)
+        if step.subject == CLUSTER:
+            return step.phase in {Phase.DETECT, Phase.REGROUP, Phase.MANUAL} and not side.counts_votes
+        return step.subject in side.plan.vms and self.side_of(step.subject) is not side
+
+    def _has_told(self, kind: StepKind, subject: str) -> bool:
+        """Whether this instant has such a step."""
+        for step in reversed(self.steps):
+            if step.time_us < self.now_us:
+                break
+            if step.kind in _OF_THE_SCENARIO and step.subject == subject:
+                return step.kind is kind
+        return False
+
+    @property
+    def state(self) -> ClusterState:
+        """The state of the whole design. Its quorum and its witness are the primary's."""
+        one, other, moves = self.primary.state, self.standby.state, len(self.failed_over)
+        nodes, quorum = (
+            (one.nodes, other.nodes),
+            self._kept("quorum", self._quorum, one.quorum, one.nodes, self.replica),
+        )
+        return evolve(
+            one,
+            nodes=self._kept("nodes", lambda: self._in_order("nodes"), *nodes),
+            arrays=self._kept("arrays", lambda: self._in_order("arrays"), one.arrays, other.arrays),
+            fabrics=self._kept("fabrics", self._fabrics, one.fabrics, other.fabrics),
+            sites=self.sites,
+            links=self.links,
+            quorum=quorum,
+            pairs=self._kept("pairs", lambda: self._in_order("pairs"), one.pairs, other.pairs),
+            writes=self._kept("writes", self._writes, one.writes, other.writes),
+            groups=self._kept("groups", self._groups, one.groups, other.groups, moves),
+            vms=self._kept("vms", self._vms, one.vms, other.vms, moves),
+            procedures=self._kept("work", self._procedures, one.procedures, other.procedures, self.transfer, *nodes),
+            queue=one.queue + other.queue,
+            moved=one.moved + other.moved,
+            degraded=tuple(dict.fromkeys(one.degraded + other.degraded)),
+            switches_down=one.switches_down + other.switches_down,
+            replica=self._replica(),
+        )
+
+    def _kept(self, name: str, join: Callable[[], _Joined], *sources: object) -> _Joined:
+        """Join a part only when its sources change, so that steps share what stays the same."""
+        known = self._parts.get(name)
+        if known is None or known[0] != sources:
+            known = self._parts[name] = sources, join()
+        joined: _Joined = known[1]
+        return joined
+
+    def _in_order(self, name: str) -> tuple[Any, ...]:
+        parts = {part.id: part for side in self.sides for part in getattr(side.state, name)}
+        for side in self.sides:
+            if name == "nodes" and not side.counts_votes:
+                parts |= {key: evolve(parts[key], condition=NodeCondition.UP) for key in side.running_nodes}
+        return tuple(parts[element.id] for element in getattr(self.design, "luns" if name == "pairs" else name))
+
+    def _fabrics(self) -> tuple[object, ...]:
+        return tuple(
+            fabric for side in self.sides for fabric in side.state.fabrics if side.plan.design.nodes_in(fabric.site)
+        )
+
+    def _writes(self) -> tuple[object, ...]:
+        accounts = {account.pair: account for side in self.sides for account in side.state.writes}
+        return tuple(accounts[lun.id] for lun in self.design.luns)
+
+    def _vms(self) -> tuple[VmState, ...]:
+        states = {vm.id: vm for vm in self.standby.state.vms}
+        states |= {vm.id: vm for vm in self.primary.state.vms if vm.id not in self.failed_over}
+        return tuple([states[vm.id] for vm in self.design.vms])
+
+    def _groups(self) -> tuple[object, ...]:
+        groups = {one.vm: one for side in self.sides for one in side.state.groups if self.side_of(one.vm) is side}
+        return tuple([groups[group.vm] for group in self.design.groups if group.vm in groups])
+
+    def _procedures(self) -> tuple[Procedure, ...]:
+        return self.transfer + tuple(
+            evolve(procedure, subject=side.subject) if procedure.subject == CLUSTER else procedure
+            for side in self.sides
+            for procedure in side.state.procedures
+            if procedure.subject != CLUSTER or side.counts_votes
+        )
+
+    def _quorum(self) -> QuorumState:
+        quorum = self.primary.quorum
+        return evolve(quorum, by_hand=True) if self.replica.lost or self.standby.quorum.by_hand else quorum
+
+    def _replica(self) -> ReplicaState:
+        replica, standby = self.replica, self.standby
+        is_idle = replica.status is ReplicaStatus.REPLICATING and all(
+            self.primary.vm(vm.id).condition is VmCondition.FAILED for vm in self.clusters.replicated
+        )
+        status = ReplicaStatus.STOPPED if is_idle else replica.status
+        return evolve(replica, standby=standby.quorum, standby_witness=standby.state.witness, status=status)
+
+
+def _sides(clusters: Clusters, begins_at_min: int) -> tuple[Side, Side]:
+    """Start both clusters. The standby knows the replicas as VMs that are held off."""
+    if not (clusters.primary.nodes and clusters.standby.nodes):
+        raise SimulationRefused("run-without-nodes", msg("Hyper-V Replica needs a node at each of the two sites."))
+    own = {vm.id: vm for vm in compile_design(clusters.standby)[1].vms}
+    plan, state = compile_design(clusters.failed_over, begins_at_min)
+    vms = tuple(own.get(vm.id) or VmState(vm.id, vm.node, VmCondition.OFF, 0, is_held_off=True) for vm in state.vms)
+    groups = tuple(
+        group
+        if group.vm in own
+        else evolve(group, resources=tuple(ResourceState(one.kind, ResourceStatus.OFFLINE) for one in group.resources))
+        for group in state.groups
+    )
+    standby = evolve(state, vms=vms, groups=groups, next_serial=_STANDBY_SERIALS)
+    return Side(*compile_design(clusters.primary, begins_at_min), CLUSTER), Side(plan, standby, STANDBY_CLUSTER)

@@ -1,0 +1,159 @@
+"""Run a scenario on two clusters: give each event to the cluster that it concerns."""
+
+from collections.abc import Iterator
+from heapq import heappop
+
+from designer.base.units import US_PER_MS
+from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.event_queue import Entry
+from designer.engine.kernel.events import CancelMovement, Event, Fail, Repair, RequestMovement
+from designer.engine.kernel.machines.link import PartTrigger
+from designer.engine.kernel.safety import Violation
+from designer.engine.kernel.schedule import Schedule
+from designer.engine.kernel.state import ClusterState, Phase
+from designer.engine.kernel.step_kind import StepKind
+from designer.engine.kernel.timeline import Outcome, Step
+from designer.engine.narration import replica as narration
+from designer.engine.narration.faults import explain_fault, explain_repair
+from designer.engine.narration.movement import explain_refusal
+from designer.engine.operations.faults import changed_parts
+from designer.engine.replica.failover import Failovers
+from designer.engine.replica.joined import JoinedRun, Side
+from designer.engine.replica.protection import Protection
+from designer.engine.step import react
+from designer.model.design import Design
+from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.replica.clusters import is_single_host
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, newly_down, newly_up
+from designer.resilience.failover.replica_failover import in_cluster
+
+
+class TwoClusters:
+    """One run of a design with Hyper-V Replica. Each cluster's invariants are checked on its own state."""
+
+    def __init__(self, design: Design, scenario: Scenario, step_limit: int) -> None:
+        self._run = run = JoinedRun(design, scenario.begins_at_min)
+        self.plan, self.start, self._step_limit = Plan(design), run.state, step_limit
+        self._schedule = Schedule(self.plan, scenario, run.agenda)
+        self._protection = Protection(run, max((action.at_ms for action in scenario.actions), default=0) * US_PER_MS)
+        self._failovers = Failovers(run, self._protection)
+        self._replicated = {vm.id for vm in run.clusters.replicated}
+        self._followed = self._outline()
+
+    def steps(self) -> Iterator[Step]:
+        run, told = self._run, 0
+        while run.next_n <= self._step_limit:
+            if run.agenda.next_us != run.now_us and (outline := self._outline()) != self._followed:
+                self._followed = outline
+                self._protection.follow()
+                self._failovers.follow()
+            self._schedule.enter_due(run.state, run.now_us)
+            next_us = run.agenda.next_us
+            is_over = next_us is None and not run.stories
+            if run.stories and (next_us is None or run.stories[0][0] < next_us):
+                run.now_us, _, story = heappop(run.stories)
+                if (delay_us := next(story, None)) is not None:
+                    run.begin(story, delay_us)
+            elif next_us is not None:
+                run.now_us = next_us
+                self._handle(run.agenda.take())
+            for step in run.steps[told:]:
+                told += 1
+                self._watch(step)
+                yield step
+            if is_over:
+                return
+
+    def violations(self, _before: ClusterState, step: Step) -> tuple[Violation, ...]:
+        return tuple(violation for violation in self._run.violations if violation.step == step.n)
+
+    def _outline(self) -> tuple[object, ...]:
+        """Return what the replicas' protection depends on, leaving out the progress of single VMs."""
+        run = self._run
+        sides = ((side.plan.down(side.state), side.state.quorum, bool(side.state.procedures)) for side in run.sides)
+        return *sides, run.links, run.sites
+
+    def _watch(self, step: Step) -> None:
+        """A VM that boots after anything but a crash of its guest has a broken log (S274)."""
+        if step.subject not in self._replicated or step.subject in self._run.failed_over:
+            return
+        if step.kind is StepKind.GUEST_CRASHED:
+            self._protection.spare_log(step.subject)
+        elif step.kind is StepKind.VM_BOOTING and step.phase is Phase.RESTART:
+            self._protection.break_log(step.state.vm(step.subject))
+        elif step.kind is StepKind.VM_RUNNING and not self._run.primary.counts_votes:
+            self._followed = ()  # a single host has no procedures whose end would show
+
+    def _handle(self, entry: Entry) -> None:
+        run, event = self._run, entry.event
+        match event:
+            case Fail(losses):
+                self._strike(entry, losses, PartTrigger.FAIL)
+            case Repair(losses):
+                self._strike(
+                    entry, tuple(loss for loss in losses if loss.kind is not LossKind.FAILOVER), PartTrigger.REPAIR
+                )
+                self._failovers.keep_old_copies_off()
+                if Loss(LossKind.FAILOVER) in losses:
+                    run.begin(self._failovers.unplanned())
+            case RequestMovement(movement):
+                self._request(entry, movement)
+            case CancelMovement(vm_id):
+                if not self._failovers.cancel(vm_id):
+                    moving = run.standby if run.standby.state.procedures else run.primary
+                    self._react(run.side_of(vm_id) if vm_id else moving, entry, event)
+            case _:
+                self._react(run.side_of_entry.pop(entry.sequence), entry, event)
+
+    def _react(self, side: Side, entry: Entry, event: Event) -> None:
+        effect = react(side.plan, side.state, entry._replace(event=event), self._run.next_n)
+        self._run.take(side, effect.state, effect.steps, effect.calls)
+
+    def _strike(self, entry: Entry, losses: Instant, trigger: PartTrigger) -> None:
+        """Fail or repair parts. What belongs to neither cluster, such as the link between them, is told first."""
+        run, fails = self._run, trigger is PartTrigger.FAIL
+        parts = (newly_down if fails else newly_up)(run.design, down_of(run.state), losses)
+        run.sites, run.links = (
+            changed_parts(run.sites, parts.sites, trigger),
+            changed_parts(run.links, parts.links, trigger),
+        )
+        own = {side: self._concerning(side, losses) for side in run.sides}
+        for loss in losses:
+            if not any(loss in its for its in own.values()):
+                told = (explain_fault if fails else explain_repair)(describe(run.design, ((loss,),)))
+                run.tell(told, Phase.DETECT, subject=loss.element or loss.kind.value)
+        for side, its in own.items():
+            if its:
+                self._react(side, entry, Fail(its) if fails else Repair(its))
+            if its and not fails and is_single_host(side.plan.design) and side.running_nodes:
+                self._failovers.power_on(side, side.plan.vms)
+
+    def _concerning(self, side: Side, losses: Instant) -> Instant:
+        """The failure of a VM, or of one of its resources, concerns the cluster that runs it."""
+        vms = {group.id: group.vm for group in self._run.design.groups} | {vm_id: vm_id for vm_id in side.plan.vms}
+        return tuple(
+            loss
+            for loss in in_cluster(side.plan.design, losses)
+            if loss.element not in vms or self._run.side_of(vms[loss.element]) is side
+        )
+
+    def _request(self, entry: Entry, movement: Movement) -> None:
+        run = self._run
+        if movement.kind is MovementKind.PLANNED_FAILOVER:
+            self._failovers.planned()
+            return
+        if movement.kind is MovementKind.FAILBACK and run.failed_over:
+            self._failovers.refuse(narration.NO_FAILBACK)
+            return
+        subject = movement.vm or movement.lun or movement.node or ""
+        side = run.standby if subject in run.clusters.standby.by_id else run.primary
+        if movement.to is None or movement.to in side.plan.nodes:
+            self._react(side, entry, entry.event)
+            return
+        with run.acting(side) as context:
+            context.conclude(subject, Outcome.REFUSED)
+            reason = narration.other_cluster(run.design.name_of(movement.to))
+            told = explain_refusal(
+                side.plan.name(subject), reason, is_vm=subject in side.plan.vms.keys() - side.plan.roles
+            )
+            context.record(told, phase=Phase.PRE_CHECK, subject=subject)
