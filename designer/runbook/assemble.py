@@ -13,15 +13,24 @@ from designer.model.era import facts
 from designer.model.policy import FailureCase
 from designer.model.products import mediator_of, products_of
 from designer.resilience.cluster.votes import initial_votes
-from designer.runbook import cmdlets
+from designer.runbook import cmdlets, unstretched
 from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.procedures.building import PRODUCT_NAMES, build, trials_of
 from designer.runbook.procedures.forcing import quorum_procedure, storage_procedure
 from designer.runbook.procedures.incident import link_failure_procedure, secondary_loss_procedure, take_over
 from designer.runbook.procedures.moving import failback_procedure, planned_migration_procedure
 from designer.runbook.products.replica import REPLICATION_SUBNET
-from designer.runbook.steps import AcceptanceTest, Procedure, Runbook, ScriptParameter
+from designer.runbook.steps import (
+    AcceptanceTest,
+    Procedure,
+    Runbook,
+    ScriptParameter,
+    is_plain_host,
+    name_of,
+    own_clusters,
+)
 from designer.runbook.timing.rehearsal import (
+    Moves,
     SitePair,
     cut_of,
     ends_of,
@@ -63,6 +72,9 @@ def assemble(design: Design, dialect: Dialect | None = None, *, on: str = "") ->
             "runbook-empty", msg("{design} has no nodes, so no runbook can be generated.", design=design.label)
         )
     used_dialect = dialect_of(design) if dialect is None else dialect
+    errors = tuple(_errors(design, used_dialect, on))
+    if not design.is_stretched:
+        return _unstretched(design, used_dialect, errors)
     ends = ends_of(design)
     building = build(design, used_dialect)
     blanks = tuple(blank for blank in _BLANKS if _is_used(blank, building))
@@ -83,9 +95,16 @@ def assemble(design: Design, dialect: Dialect | None = None, *, on: str = "") ->
             failback_procedure(design, ends, used_dialect, simulate_failback(serial, loss)),
         )
     known = tuple(_facts(design, used_dialect, ends))
-    return Runbook(
-        design, used_dialect, known, tuple(_errors(design, used_dialect, on)), blanks, (building, *moving), trials
-    )
+    return Runbook(design, used_dialect, known, errors, blanks, (building, *moving), trials)
+
+
+def _unstretched(design: Design, dialect: Dialect, errors: tuple[Message, ...]) -> Runbook:
+    procedures = (*unstretched.building_procedures(design, dialect), *unstretched.operating_procedures(design, dialect))
+    offered = (*_BLANKS, *unstretched.parameters(design))
+    blanks = tuple(blank for blank in offered if any(_is_used(blank, procedure) for procedure in procedures))
+    trials = trials_of(design, None, Moves()) if design.vms else ()
+    known = tuple(_facts(design, dialect, ends_of(design)))
+    return Runbook(design, dialect, known, errors, blanks, procedures, trials)
 
 
 def _secondary_loss(design: Design, ends: SitePair, dialect: Dialect) -> Procedure:
@@ -127,7 +146,7 @@ def _errors(design: Design, dialect: Dialect, on: str) -> Iterator[Message]:
 
 
 def _is_used(blank: ScriptParameter, procedure: Procedure) -> bool:
-    return any(blank.is_used(command) for step in procedure.steps for command in step.commands)
+    return any(blank.is_used(command) for step in procedure.steps for command in (*step.commands, *step.looks))
 
 
 def _nothing_to_move(design: Design) -> Procedure:
@@ -141,8 +160,12 @@ def _nothing_to_move(design: Design) -> Procedure:
 
 
 def _facts(design: Design, dialect: Dialect, ends: SitePair | None) -> Iterator[tuple[Message, Message | str]]:
-    cluster, votes = design.cluster, initial_votes(design)
-    yield msg("Cluster"), cluster.name
+    cluster = design.cluster
+    for own in own_clusters(design):
+        if design.replica is not None:
+            yield msg("{names}", names=design.name_of(own.nodes[0].site)), name_of(own)
+        else:
+            yield msg("Host") if is_plain_host(own) else msg("Cluster"), name_of(own)
     yield msg("Variant"), design.label
     systems = tuple(dict.fromkeys(facts(node.os).label for node in design.nodes))
     yield msg("Operating system"), msg("{systems}", systems=systems)
@@ -150,16 +173,16 @@ def _facts(design: Design, dialect: Dialect, ends: SitePair | None) -> Iterator[
     if design.arrays:
         yield msg("Arrays"), msg("{names}", names=tuple(f"{array.name} ({array.model})" for array in design.arrays))
     products = products_of(design)
-    if labels := tuple(product.label for product in products if product.is_identified):
+    if design.replica is not None:
+        yield msg("Replication"), "Hyper-V Replica"
+    elif labels := tuple(product.label for product in products if product.is_identified):
         yield msg("Replication") if design.arrays else msg("Storage"), msg("{products}", products=labels)
     if (mediator := mediator_of(design)) and mirrored_volumes(design):
         yield msg("Mediator"), mediator.name
     if cluster.enabler.product in PRODUCT_NAMES:
         yield msg("Cluster Enabler"), f"{PRODUCT_NAMES[cluster.enabler.product]} {cluster.enabler.version}"
-    yield msg("Current votes"), msg("{total}, {need} needed", total=votes.total, need=votes.need)
-    if design.witness is not None:
-        yield msg("Witness"), design.witness.name
-    targets = cluster.recovery_targets(FailureCase.SITE)
+    yield from _quorum_facts(design)
+    targets = cluster.recovery_targets(FailureCase.COMPONENT if design.is_single_site else FailureCase.SITE)
     yield msg("RTO target"), _target_text(targets.rto_s)
     yield msg("RPO target"), _target_text(targets.rpo_s)
     sites = single_effects(design).of(FailureKind.SITE) if ends is not None and design.vms else ()
@@ -169,6 +192,16 @@ def _facts(design: Design, dialect: Dialect, ends: SitePair | None) -> Iterator[
             msg("Calculated outage after a site failure (worst case)"),
             msg("{time} ({site})", time=time, site=worst.title),
         )
+
+
+def _quorum_facts(design: Design) -> Iterator[tuple[Message, Message | str]]:
+    clusters = [cluster for cluster in own_clusters(design) if not is_plain_host(cluster)]
+    for cluster in clusters:
+        votes = initial_votes(cluster)
+        label = msg("Current votes") if cluster is design else msg("Votes of {name}", name=cluster.cluster.name)
+        yield label, msg("{total}, {need} needed", total=votes.total, need=votes.need)
+    if design.witness is not None and clusters:
+        yield msg("Witness"), design.witness.name
 
 
 def _target_text(seconds: int | None) -> Message:

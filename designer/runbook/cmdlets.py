@@ -62,6 +62,14 @@ def add_features(dialect: Dialect, *, replica: bool = False) -> Command:
     return Command(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True, runs_on=EVERY_NODE)
 
 
+def add_hyper_v(dialect: Dialect) -> Command:
+    old, new = (
+        "Import-Module ServerManager\nAdd-WindowsFeature Hyper-V",
+        "Install-WindowsFeature Hyper-V -IncludeManagementTools",
+    )
+    return Command(new if dialect.knows_hyper_v_cmdlets else old, by_hand=True, runs_on=EVERY_NODE)
+
+
 def shares_disks(design: Design) -> bool:
     """Whether all nodes see every LUN as one disk."""
     return not any(kind.has_one_source for kind in kinds_of(design))
@@ -149,10 +157,10 @@ def set_heartbeat(design: Design, dialect: Dialect) -> Command:
         "CrossSubnetDelay": beat.cross_subnet_delay_ms,
         "CrossSubnetThreshold": beat.cross_subnet_threshold,
     }
+    if dialect is Dialect.W2016 and design.is_stretched:
+        values |= {"CrossSiteDelay": beat.cross_site_delay_ms, "CrossSiteThreshold": beat.cross_site_threshold}
     if dialect is Dialect.W2016:
         values |= {
-            "CrossSiteDelay": beat.cross_site_delay_ms,
-            "CrossSiteThreshold": beat.cross_site_threshold,
             "ResiliencyLevel": 2 if resiliency.isolation is Isolation.ALWAYS else 1,
             "ResiliencyDefaultPeriod": resiliency.period_s,
             "QuarantineThreshold": resiliency.quarantine_threshold,

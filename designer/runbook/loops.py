@@ -21,6 +21,14 @@ def array_of(names: Iterable[str]) -> str:
     return f"@({listed(names)})"
 
 
+def array_lines(items: Iterable[str]) -> str:
+    """Return an array of PowerShell expressions, on several lines if there are many."""
+    cells = list(items)
+    if len(cells) <= _CELLS_PER_LINE:
+        return f"@({', '.join(cells)})"
+    return "\n".join(("@(", *_packed(cells, _CELLS_PER_LINE), ")"))
+
+
 def when(condition: str, *body: str) -> tuple[str, ...]:
     return f"if ({condition}) {{", *(f"    {line}" for line in body), "}"
 

@@ -11,10 +11,14 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_S, duration_text
 from designer.model.design import Design
+from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
+from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.forcing import WHEN_QUORUM, WHEN_STORAGE
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE
 from designer.runbook.timing.rehearsal import SitePair, cut_of, ends_of
+from designer.runbook.two_clusters.setup import replication_procedure
+from designer.runbook.unstretched import has_replication, operating_procedures
 
 
 @record
@@ -29,6 +33,9 @@ class ProcedureOutline:
 def outline(design: Design) -> Iterator[ProcedureOutline]:
     """Yield the procedures that apply to the design, in the order of the runbook."""
     yield ProcedureOutline(msg("Build and validate"), msg("Once, at installation."))
+    if not design.is_stretched:
+        yield from _unstretched(design)
+        return
     ends = ends_of(design)
     if ends is None or not design.vms:
         return
@@ -65,6 +72,14 @@ def outline(design: Design) -> Iterator[ProcedureOutline]:
         msg("After the maintenance or the repair."),
         msg("about {time}, after any resync", time=moving) if moving_us else None,
     )
+
+
+def _unstretched(design: Design) -> Iterator[ProcedureOutline]:
+    dialect = dialect_of(design)
+    setting_up = [replication_procedure(clusters_of(design), dialect)] if has_replication(design) else []
+    for procedure in (*setting_up, *operating_procedures(design, dialect)):
+        time = msg("about {time}", time=duration_text(procedure.time_us)) if procedure.time_us else None
+        yield ProcedureOutline(procedure.title, procedure.about[0], time)
 
 
 def evacuation_us(design: Design, ends: SitePair) -> int:

@@ -7,6 +7,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
+from designer.replica.clusters import each_cluster, is_single_host
 from designer.runbook.dialect import Dialect
 
 
@@ -142,7 +143,8 @@ class Step:
 class Procedure:
     """An ordered list of steps. ``word`` is its name in the script; ``about`` says when to use it or why it is empty.
 
-    ``time_us`` is the total simulated duration, or None if unknown.
+    ``time_us`` is the total simulated duration, or None if unknown. The script runs the commands only on one of the
+    ``computers``, if any are named.
     """
 
     word: str
@@ -150,6 +152,7 @@ class Procedure:
     about: tuple[Message, ...]
     steps: tuple[Step, ...] = ()
     time_us: int | None = None
+    computers: tuple[str, ...] = ()
 
 
 @record
@@ -194,6 +197,30 @@ class Runbook:
     blanks: tuple[ScriptParameter, ...]
     procedures: tuple[Procedure, ...]
     trials: tuple[AcceptanceTest, ...]
+
+    @property
+    def subject(self) -> str:
+        """The name of the cluster, or those of both."""
+        return (
+            self.design.cluster.name
+            if self.design.is_stretched
+            else " + ".join(map(name_of, own_clusters(self.design)))
+        )
+
+
+def own_clusters(design: Design) -> tuple[Design, ...]:
+    """Return each cluster that has nodes."""
+    return tuple(cluster for cluster in each_cluster(design) if cluster.nodes)
+
+
+def is_plain_host(design: Design) -> bool:
+    """Whether a site's only node runs Hyper-V without a cluster."""
+    return design.is_single_site and is_single_host(design) and not design.groups
+
+
+def name_of(cluster: Design) -> str:
+    """Return the name of the cluster, or that of the single host."""
+    return cluster.nodes[0].name if is_plain_host(cluster) else cluster.cluster.name
 
 
 ANY_NODE = msg("any running node")

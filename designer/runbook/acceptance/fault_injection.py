@@ -30,6 +30,11 @@ _METHODS: Mapping[LossKind, Message] = {
     LossKind.MEDIATOR: msg("Block the traffic from both arrays to the mediator at the firewall."),
     LossKind.DRIVE: msg("Pull one capacity drive from the running server."),
 }
+_LOCAL_METHODS: Mapping[LossKind, Message] = {
+    LossKind.ARRAY: msg("Disable all host ports of the array at once, on the switches."),
+    LossKind.FABRIC: msg("Disable the host ports of all fabrics at this site."),
+}
+"""For arrays that do not replicate."""
 _WITNESS_METHODS: Mapping[WitnessKind, Message] = {
     WitnessKind.DISK: msg("Unmap the witness disk from all nodes."),
     WitnessKind.CLOUD: msg("Block HTTPS from all nodes to the storage account at the firewall."),
@@ -42,7 +47,9 @@ def fault_method(design: Design, losses: Instant) -> Message:
     if kind is LossKind.WITNESS and design.witness is not None:
         return _WITNESS_METHODS.get(design.witness.kind, msg("Stop sharing the witness folder."))
     steps = tuple(_on_switches(design, losses)) if design.switches else ()
-    return sentences(*steps) if steps else _METHODS[kind]
+    if steps:
+        return sentences(*steps)
+    return _METHODS[kind] if design.is_stretched else _LOCAL_METHODS.get(kind, _METHODS[kind])
 
 
 def _on_switches(design: Design, losses: Instant) -> Iterator[Message]:

@@ -1,5 +1,7 @@
 """The live migration that stands for all."""
 
+from collections.abc import Sequence
+
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg
 from designer.engine.kernel.timeline import Timeline
@@ -18,10 +20,18 @@ def typical_migration(design: Design) -> Scenario | None:
     It moves the first clustered VM of the primary site that fits on the target node, or the first VM if none fits.
     """
     primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
-    if primary is None or secondary is None:
+    if primary is None or secondary is None or not design.is_stretched:
         return None
-    homes = {node.id for node in design.nodes_in(primary.id)}
-    targets = design.nodes_in(secondary.id)
+    return _migration(design, design.nodes_in(primary.id), design.nodes_in(secondary.id))
+
+
+def local_migration(cluster: Design) -> Scenario | None:
+    """Choose the live migration that tests a cluster at one site: to its last node, from any other."""
+    return _migration(cluster, cluster.nodes[:-1], cluster.nodes[-1:])
+
+
+def _migration(design: Design, sources: Sequence[Node], targets: Sequence[Node]) -> Scenario | None:
+    homes = {node.id for node in sources}
     vms = [vm for vm in design.vms if vm.is_vm and vm.node in homes and design.group_of(vm.id) is not None]
     if not vms or not targets:
         return None
@@ -41,6 +51,10 @@ def simulate_migration(design: Design) -> tuple[Timeline | None, Message | None]
     scenario = typical_migration(design)
     if scenario is None:
         return None, msg("The design has no clustered VM at the primary site, or no node at the secondary site.")
+    return try_migration(design, scenario)
+
+
+def try_migration(design: Design, scenario: Scenario) -> tuple[Timeline | None, Message | None]:
     try:
         return run(design, scenario), None
     except SimulationRefused as refused:

@@ -5,6 +5,7 @@ from math import inf
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import effect_of
+from designer.assessment.site_link import site_switch
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import US_PER_MS, duration_text, microseconds
@@ -12,15 +13,20 @@ from designer.engine.kernel.timeline import Outcome as RunOutcome
 from designer.engine.kernel.timeline import Timeline
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.model.scenario import Scenario
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.fault_syntax import LossKind, down_by, parse_target
+from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row as FailureRow
 from designer.runbook.acceptance.fault_injection import fault_method
-from designer.runbook.acceptance.migration import typical_migration
+from designer.runbook.acceptance.migration import local_migration, try_migration, typical_migration
 from designer.storage.selection import has_racks
 from designer.topology.carriers import carriers_of
 
 MIGRATION = "migration"
 """The event of the live migration test."""
+_Test = tuple[str, Message, Message, Message]
+"""The event, the step, the expected result and the pass limit."""
 _TOLERANCE = 1.5
 """Without a target, a test passes within this multiple of the estimate. It is an assumption."""
 RULES = msg(
@@ -30,6 +36,23 @@ RULES = msg(
     "the target. Without one, or for several failures at once, it is at least {factor} times the estimate.",
     factor=Decimal(_TOLERANCE, 1),
 )
+
+
+_LOCAL_RULES = msg(
+    "Before each test, all nodes are up and all VMs are on their home nodes. After each test, repair the failure, "
+    "clear any quarantine and restore this state. During a test, a client writes numbered records to a VM, which shows "
+    "the outage and any lost write. The pass limit is the target. Without one, or for several failures at once, it is "
+    "at least {factor} times the estimate.",
+    factor=Decimal(_TOLERANCE, 1),
+)
+
+
+def rules_of(design: Design) -> Message:
+    """Return the conditions that apply to every test of the design."""
+    if design.is_stretched:
+        return RULES
+    healthy = msg("Every VM's replication must also be healthy, from the primary to the standby site.")
+    return sentences(_LOCAL_RULES, healthy if design.replica else None)
 
 
 @record
@@ -54,7 +77,7 @@ def plan_tests(design: Design, rows: Sequence[FailureRow], migration: Timeline |
     single = [row for row in rows if row.event in tested]
     repeated = set(_repetitions(design, single))
     failures = (_failure(design, row) for row in sorted(single, key=lambda row: row.event in repeated))
-    migrations = ((*test, None) for test in _migration(design, migration))
+    migrations = ((*test, None) for test in _planned_moves(design, migration))
     return tuple(
         PlannedTest(f"T-{number:02d}", event, step, expected, limit, event in repeated, method)
         for number, (event, step, expected, limit, method) in enumerate((*migrations, *failures), start=1)
@@ -102,8 +125,36 @@ def _further_nodes(design: Design, rows: list[FailureRow]) -> Iterator[str]:
         tested.add(site)
 
 
-def _migration(design: Design, run: Timeline | None) -> Iterator[tuple[str, Message, Message, Message]]:
-    scenario = typical_migration(design)
+def _planned_moves(design: Design, migration: Timeline | None) -> Iterator[_Test]:
+    if design.is_stretched:
+        yield from _migration(design, typical_migration(design), migration)
+        return
+    production = each_cluster(design)[0]
+    if (scenario := local_migration(production)) is not None:
+        yield from _migration(production, scenario, try_migration(production, scenario)[0])
+    if design.replica is not None:
+        yield from _failovers(design)
+
+
+def _failovers(design: Design) -> Iterator[_Test]:
+    clusters, switch = clusters_of(design), site_switch(design)
+    if not clusters.standby.nodes or switch is None or switch.downtime_s is None:
+        return
+    yield (
+        "test-failover",
+        msg("Run a test failover of all replicated VMs"),
+        msg("every test copy boots at the standby site; replication continues"),
+        msg("No VM restarts."),
+    )
+    limit = msg("Each VM is down for at most {time}.", time=duration_text(microseconds(switch.downtime_s * _TOLERANCE)))
+    expected = msg(
+        "each VM restarts at the other site after up to {time}; replication reverses",
+        time=duration_text(microseconds(switch.downtime_s)),
+    )
+    yield "planned-failover", msg("Run a planned failover, then a failback"), expected, sentences(limit, _loss_limit(0))
+
+
+def _migration(design: Design, scenario: Scenario | None, run: Timeline | None) -> Iterator[_Test]:
     if run is None or scenario is None or scenario.movement is None:
         return
     step = msg(
@@ -128,8 +179,19 @@ def _failure(design: Design, row: FailureRow) -> tuple[str, Message, Message, Me
     instants = parse_target(row.event, design)
     effect = effect_of(design, instants, row.verdict)
     method = fault_method(design, instants[0])
+    if design.replica is not None:
+        method = sentences(method, _follow_up(effect, row))
     step = msg("{base}\n{range}", base=row.title, range=method)
     return row.event, step, _expected(effect), _pass_limit(design, effect), method
+
+
+def _follow_up(effect: Effect, row: FailureRow) -> Message | None:
+    """Say what an administrator must do, because nothing fails over between two clusters by itself."""
+    if effect.outcome is Outcome.M_T:
+        return msg("Then run an unplanned failover; after the repair, protect the VMs again and fail back.")
+    if row.verdict.resync_due:
+        return msg("Then resynchronize the restarted VMs.")
+    return msg("After the repair, check that replication catches up.") if row.verdict.unprotected else None
 
 
 def _expected(effect: Effect) -> Message:

@@ -26,9 +26,10 @@ from designer.runbook.provisioning.migration_options import migration_steps
 from designer.runbook.provisioning.prerequisites import prerequisite_steps, witness_points
 from designer.runbook.provisioning.resources import resource_steps
 from designer.runbook.provisioning.roles import role_steps
+from designer.runbook.provisioning.single_host import host_vm_steps
 from designer.runbook.provisioning.vms import vm_steps
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import EVERY_NODE, AcceptanceTest, Command, Procedure, Role, Step
+from designer.runbook.steps import EVERY_NODE, AcceptanceTest, Command, Procedure, Role, Step, is_plain_host
 from designer.runbook.timing.rehearsal import Moves, SitePair
 from designer.runbook.tools import Tool
 from designer.storage.selection import array_pairs, mirrored_volumes, replica_volumes
@@ -42,11 +43,24 @@ def build(design: Design, dialect: Dialect) -> Procedure:
     # A node with ports reaches the domain through its virtual switch, which needs Hyper-V.
     networking = tuple(host_network_steps(design, dialect))
     features = (_features_step(design, dialect),)
-    steps = (
+    servers = (
         *prerequisite_steps(design, dialect),
         *((*features, *networking) if networking else ()),
         *hosts.domain_steps(design),
         *iscsi_steps(design, dialect),
+    )
+    if is_plain_host(design):
+        about = msg("Builds the Hyper-V host {name} as designed. It is in no cluster.", name=design.nodes[0].name)
+        own = (
+            *hosts.switch_step(design, dialect),
+            *disks.format_step(design, dialect),
+            *host_vm_steps(design, dialect),
+        )
+        return Procedure(
+            "Build", msg("Build and validate"), (about,), (*servers, *(() if networking else features), *own)
+        )
+    steps = (
+        *servers,
         *_storage_prerequisites(design, dialect),
         *(() if networking else features),
         *_cluster_steps(design, dialect),
@@ -60,7 +74,7 @@ def build(design: Design, dialect: Dialect) -> Procedure:
     return Procedure("Build", msg("Build and validate"), (about,), steps)
 
 
-def trials_of(design: Design, ends: SitePair, moves: Moves) -> tuple[AcceptanceTest, ...]:  # noqa: ARG001 - released
+def trials_of(design: Design, ends: SitePair | None, moves: Moves) -> tuple[AcceptanceTest, ...]:  # noqa: ARG001 - released
     """Return the tests of the design's plan, then a move of every role that is not a VM."""
     rows = [row(design, event) for event in tested_events(design, events_of(design))]
     planned = plan_tests(design, rows, simulate_migration(design)[0])
@@ -98,6 +112,9 @@ def _storage_prerequisites(design: Design, dialect: Dialect) -> Iterator[Step]:
 
 
 def _features_step(design: Design, dialect: Dialect) -> Step:
+    if is_plain_host(design):
+        installed = msg("The role is installed and still present after a restart.")
+        return Step(msg("Install Hyper-V"), (cmdlets.add_hyper_v(dialect),), seen=installed)
     replicas = bool(replica_volumes(design))
     return Step(
         msg("Install Hyper-V, failover clustering and Storage Replica on every node")

@@ -43,7 +43,9 @@ def routing_step(design: Design) -> Iterator[Step]:
     if points := tuple(msg("{name}: {value}", name=name, value=text) for name, text in items):
         yield Step(
             msg("Configure the gateways and routes"),
-            seen=msg("Every gateway answers from the other site, and with any one switch or router turned off."),
+            seen=msg("Every gateway answers, also with any one switch or router turned off.")
+            if design.is_single_site
+            else msg("Every gateway answers from the other site, and with any one switch or router turned off."),
             points=points,
             notes=(msg("Two devices share each address by VRRP or a similar protocol."),),
             owner=Role.NETWORK,
@@ -149,7 +151,7 @@ def _core_routing(design: Design, plan: AddressPlan) -> Iterator[tuple[Message, 
     core = msg("Core routers")
     for network in _routed_by(design, Router.CORE):
         own = {plan.subnets[key].subnet: router for key, router in plan.routers.items() if key[0] == network.id}
-        shared = msg("A router at each site holds it.") if network.stretched else None
+        shared = msg("A router at each site holds it.") if network.stretched and design.is_stretched else None
         yield from ((core, sentences(_gateway(network, router, subnet), shared)) for subnet, router in own.items())
     if reached := [network for network in _routed_by(design, Router.SWITCHES) if network.gateway]:
         for (via, site), hop in plan.next_hops.items():

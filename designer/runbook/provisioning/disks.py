@@ -11,7 +11,7 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import BuiltInGroup, Dialect
 from designer.runbook.loops import IF_ANY, repeated, unless_found, when
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import ANY_NODE, Command, Role, Step
+from designer.runbook.steps import ANY_NODE, Command, Role, Step, is_plain_host
 from designer.storage.lookup import kind_of
 from designer.storage.selection import array_volumes, mirrored_volumes, replica_volumes
 
@@ -57,7 +57,7 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         return
     commands: tuple[Command, ...] = ()
     if dialect.knows_hyper_v_cmdlets:
-        letter = " -AssignDriveLetter" if replica_volumes(design) else ""
+        letter = " -AssignDriveLetter" if replica_volumes(design) or is_plain_host(design) else ""
         lines = (
             "Set-Disk -Number '<NUMBER>' -IsOffline $false",
             *when(
@@ -74,14 +74,17 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[Step]:
         how = msg("For each new LUN, replace <NUMBER> with its number from Get-Disk and <LUN> with its name.")
     else:
         how = msg("Use Disk Management, and choose basic disks with NTFS.")
+    presenting = (
+        msg("Both copies of an active-active LUN are one disk; present them once they are synchronized.")
+        if mirrored_volumes(design)
+        else msg("Present the writable copies first, and each copy to the nodes of its own site only.")
+    )
     yield Step(
         msg("Present the LUNs and format them"),
         commands,
         seen=msg("Every LUN has one volume, labelled with the first 32 characters of its name."),
         notes=(
-            msg("Both copies of an active-active LUN are one disk; present them once they are synchronized.")
-            if mirrored_volumes(design)
-            else msg("Present the writable copies first, and each copy to the nodes of its own site only."),
+            *(() if design.is_single_site else (presenting,)),
             how,
             msg("Formatting erases the LUN. Only relabel a LUN that already holds data."),
         ),

@@ -34,7 +34,7 @@ def on_each(hosts: Sequence[HostNetwork], lines_of: Callable[[HostNetwork], Iter
     """Return one text for all nodes. Where their commands differ, each node picks its own by its name."""
     alike: dict[str, list[str]] = {}
     for host in hosts:
-        alike.setdefault("\n".join(filter(None, lines_of(host))), []).append(_computer_name(host.node))
+        alike.setdefault("\n".join(filter(None, lines_of(host))), []).append(computer_name(host.node.name))
     if len(alike) == 1:
         return next(iter(alike))
     return "\n".join(
@@ -157,7 +157,7 @@ def address_lines(hosts: Sequence[HostNetwork]) -> Iterator[str]:
     tables: dict[tuple[str, ...], list[str]] = {}
     for host in hosts:
         if static := {adapter.alias: adapter.interface for adapter in host.adapters if adapter.interface}:
-            line = f"    {quoted(_computer_name(host.node))} = {array_of(static.values())}"
+            line = f"    {quoted(computer_name(host.node.name))} = {array_of(static.values())}"
             tables.setdefault(tuple(static), []).append(line)
     for aliases, lines in tables.items():
         yield from (f"$Adapters = {array_of(aliases)}", "$Addresses = @{", *lines, "}[$env:COMPUTERNAME]")
@@ -215,7 +215,7 @@ def ping(address: Address, mtu: int) -> str:
 
 def name_guard(hosts: Sequence[HostNetwork]) -> str:
     """Report a server that has no name of the design, since the tables would have no line for it."""
-    names = array_of(_computer_name(host.node) for host in hosts)
+    names = array_of(computer_name(host.node.name) for host in hosts)
     return f"if ({names} -notcontains $env:COMPUTERNAME) {{ throw 'This server has no name of the design.' }}"
 
 
@@ -246,5 +246,5 @@ def _enable(feature: str, names: str) -> str:
     return f"Get-NetAdapter{feature} -Name {names} | Where-Object {{ -not $_.Enabled }} | Enable-NetAdapter{feature}"
 
 
-def _computer_name(node: Node) -> str:
-    return node.name.partition(".")[0][:_NETBIOS_LENGTH]
+def computer_name(node: str) -> str:
+    return node.partition(".")[0][:_NETBIOS_LENGTH]

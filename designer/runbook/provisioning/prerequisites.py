@@ -132,8 +132,9 @@ def _port_list(uses: Collection[PortUse]) -> tuple[str, ...]:
 def _network(design: Design, network: Network, subnets: Collection[Subnet]) -> Message:
     """With switches, a later step says who holds each gateway."""
     gateway = msg("It has a default gateway.") if network.gateway else msg("It has no default gateway.")
+    reach = msg("One subnet spans the sites.") if network.stretched else msg("Each site has its own subnet.")
     return sentences(
-        msg("One subnet spans the sites.") if network.stretched else msg("Each site has its own subnet."),
+        None if design.is_single_site else reach,
         msg("VLAN: {vlans}.", vlans=str(network.vlan)) if network.vlan else None,
         msg("Subnet: {subnet}.", subnet=tuple(map(str, subnets))) if subnets else None,
         msg("The VMs need a gateway on it; the nodes have no address on it.") if network.is_for_vms else None,
@@ -206,7 +207,8 @@ def _storage_points(design: Design) -> Iterator[Message]:
     luns = array_volumes(design)
     every = msg("Every LUN")
     yield from merged((_with_devices(lun), _copies(design, lun)) for lun in luns)
-    yield from merged(((lun.name, _replication(design, lun)) for lun in luns), every)
+    if design.is_stretched:
+        yield from merged(((lun.name, _replication(design, lun)) for lun in luns), every)
     yield from merged(
         (lun.name, msg("in consistency group {group}.", group=design.name_of(lun.consistency_group)))
         for lun in luns

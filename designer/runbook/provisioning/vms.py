@@ -53,7 +53,11 @@ def vm_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
         yield from _manual_creation(
             design, dialect, node.name, [member for member in manual if member[0].node == node.id]
         )
-    vms = [vm for vm, _ in members]
+    yield from configuration_steps(design, dialect, [vm for vm, _ in members])
+
+
+def configuration_steps(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[Step]:
+    """Yield the steps between the creation of the VMs and their start."""
     yield _hardware(design, dialect, vms)
     yield from _vlan_step(design, dialect, vms)
     yield from encryption_step(design, dialect, vms)
@@ -87,6 +91,11 @@ def _create(design: Design, members: Sequence[_Member], *, is_shared: bool) -> s
     else:
         label = "$Volume" if all(row["Label"] == row["Volume"] for row in rows) else "$Label"
         find = (*TAKE_AVAILABLE_STORAGE, "Start-ClusterResource -Name $Volume", _DISK_PATH.format(label=label))
+    return _add_roles(rows, *find, *creation_lines(design, rows))
+
+
+def creation_lines(design: Design, rows: Sequence[Row]) -> tuple[str, ...]:
+    """Return the lines that create the VM of a row, with its disk, in ``$Path``."""
     sizes = {row["Size"] for row in rows}
     disk = when("$Size", *_NEW_VHD) if "0" in sizes else _NEW_VHD
     switches = {row["VSwitch"] for row in rows}
@@ -95,9 +104,7 @@ def _create(design: Design, members: Sequence[_Member], *, is_shared: bool) -> s
     if has_generations(design):
         new += " -Generation $Generation"
     lacks_switch = quoted("") in switches
-    return _add_roles(
-        rows,
-        *find,
+    return (
         *unless_found("Get-VM -ComputerName $Node -Name $Name", new if lacks_switch else f"{new} -SwitchName $VSwitch"),
         *((f"if ($VSwitch) {{ {connect} }}",) if lacks_switch else ()),
         *(disk if sizes != {"0"} else ()),
@@ -105,15 +112,20 @@ def _create(design: Design, members: Sequence[_Member], *, is_shared: bool) -> s
 
 
 def _creation_row(design: Design, vm: VirtualMachine, group: ResourceGroup) -> Row:
-    node, lun = design.node(vm.node), design.lun(vm.luns[0])
+    lun = design.lun(vm.luns[0])
+    volume = {"Volume": quoted(resource_name(design, lun)), "Label": quoted(lun.name[:LABEL_LENGTH])}
+    return vm_row(design, vm, volume, Role=quoted(group.name))
+
+
+def vm_row(design: Design, vm: VirtualMachine, place: Row, **role: str) -> Row:
+    node = design.node(vm.node)
     return {
         "Name": quoted(vm.name),
         "Node": quoted(node.name),
-        "Volume": quoted(resource_name(design, lun)),
-        "Label": quoted(lun.name[:LABEL_LENGTH]),
+        **place,
         "Size": f"{vm.disk_gib}GB" if _has_known_disk(vm) else "0",
         "VSwitch": quoted(node.virtual_switch),
-        "Role": quoted(group.name),
+        **role,
         "Generation": str(vm_generation(vm)),
     }
 

@@ -6,7 +6,7 @@ from itertools import groupby
 
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.base.units import duration_text
-from designer.runbook.acceptance.plan import RULES
+from designer.runbook.acceptance.plan import rules_of
 from designer.runbook.steps import PREAMBLE, WHERE, Procedure, Role, Runbook, Step, source_of, where_text
 from designer.runbook.writers.sources import publications_of
 
@@ -27,7 +27,7 @@ class _Writer:
 
     def lines(self) -> Iterator[str]:
         runbook = self._runbook
-        yield f"# {self._text(msg('Runbook for {cluster}', cluster=runbook.design.cluster.name))}"
+        yield f"# {self._text(msg('Runbook for {cluster}', cluster=runbook.subject))}"
         yield ""
         head, *facts = runbook.facts
         yield from self._table(head, facts)
@@ -48,12 +48,11 @@ class _Writer:
         columns = (msg("Role"), msg_in("person", "Name"), msg("Telephone"), msg("Alternate contact"))
         yield from self._table(columns, ((role.label, "", "", "") for role in Role))
         yield from self._vms()
-        building, *others = runbook.procedures
-        yield from self._procedure(1, building)
-        if runbook.trials:
-            yield from self._acceptance_tests()
-        for number, procedure in enumerate(others, start=2):
+        built = sum(procedure.word.startswith("Build") for procedure in runbook.procedures)
+        for number, procedure in enumerate(runbook.procedures, start=1):
             yield from self._procedure(number, procedure)
+            if number == built and runbook.trials:
+                yield from self._acceptance_tests()
         yield from self._log()
         yield from self._sources()
 
@@ -124,13 +123,13 @@ class _Writer:
             groups = dict.fromkeys(design.name_of(lun.consistency_group) for lun in luns if lun.consistency_group)
             cells = (", ".join(lun.name for lun in luns), ", ".join(groups))
             rows.append((vm.name, design.name_of(vm.node), *(cell or "–" for cell in cells)))
-        yield from self._table(
-            (msg("VM") if only_vms else msg("Role"), msg("Runs on"), msg("LUNs"), msg("Consistency group")), rows
-        )
+        columns = (msg("VM") if only_vms else msg("Role"), msg("Runs on"), msg("LUNs"), msg("Consistency group"))
+        width = len(columns) if design.is_stretched else len(columns) - 1
+        yield from self._table(columns[:width], (row[:width] for row in rows))
 
     def _acceptance_tests(self) -> Iterator[str]:
         yield from self._heading(2, msg("Acceptance tests"))
-        yield self._text(RULES)
+        yield self._text(rules_of(self._runbook.design))
         yield ""
         columns = (msg("ID"), msg("Step"), msg("Expected"), msg("Pass limit"), msg("Result"), msg("Tester, date"))
         rows = ((test.id, test.title, test.expected, test.limit) for test in self._runbook.trials)

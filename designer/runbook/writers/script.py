@@ -6,9 +6,22 @@ from itertools import groupby
 from designer.base.texts import Language, Message, Translator, msg, sentences
 from designer.base.units import US_PER_S, duration_text
 from designer.runbook.cmdlets import patterns_in
+from designer.runbook.loops import array_of
 from designer.runbook.procedures.branch import Branch
+from designer.runbook.provisioning.host_commands import computer_name
 from designer.runbook.quoting import comment, listed, quoted
-from designer.runbook.steps import WHERE, Command, Procedure, Runbook, ScriptParameter, Step, source_of, where_text
+from designer.runbook.steps import (
+    WHERE,
+    Command,
+    Procedure,
+    Runbook,
+    ScriptParameter,
+    Step,
+    is_plain_host,
+    own_clusters,
+    source_of,
+    where_text,
+)
 from designer.runbook.writers.sources import publications_of
 
 _YES: dict[Language, tuple[str, ...]] = {"en": ("y", "yes"), "cs": ("a", "ano")}
@@ -58,7 +71,7 @@ function Invoke-Step {{
             throw ({stopped} + ' -From ' + $Number)
         }}
     }}
-    if ($Commands -or $Until -or $Looks) {{ Import-Module FailoverClusters }}
+    if ($Commands -or $Until -or $Looks) {{ Import-Module {module} }}
     if ($Commands) {{ & $Commands | Out-Host }}
     if ($Until) {{ Wait-State $Until $Limit ({exceeded} + ' -From ' + $Number + '. ' + $Otherwise) }}
     if ($Looks) {{ & $Looks | Out-Host }}
@@ -93,7 +106,7 @@ class _Writer:
     def lines(self) -> Iterator[str]:
         runbook = self._runbook
         yield f"#Requires -Version {runbook.dialect.least_powershell}"
-        yield self._comment(msg("Runbook for {cluster}", cluster=runbook.design.cluster.name))
+        yield self._comment(msg("Runbook for {cluster}", cluster=runbook.subject))
         for name, value in runbook.facts:
             yield self._comment(msg("{name}: {value}", name=name, value=value))
         yield self._comment(
@@ -121,12 +134,12 @@ class _Writer:
         for blank in self._runbook.blanks:
             kind = "string[]" if blank.is_list else "string"
             variable = blank.assignment if blank.default else f"${blank.name}"
-            declared.append(f"    {self._comment(blank.about)}\r\n    [{kind}] {variable}")
+            declared.append(f"    {self._comment(blank.about)}\n    [{kind}] {variable}")
         for_tests = self._comment(msg("Only for tests against mock cmdlets."))
-        declared.append(f"    {for_tests}\r\n    [switch] $AllowPowerShell7")
+        declared.append(f"    {for_tests}\n    [switch] $AllowPowerShell7")
         yield "[CmdletBinding(SupportsShouldProcess = $true, ConfirmImpact = 'High')]"
         yield "param("
-        yield ",\r\n".join(declared)
+        yield from ",\n".join(declared).split("\n")
         yield ")"
 
     def _edition_guard(self) -> Iterator[str]:
@@ -148,20 +161,24 @@ class _Writer:
 
     def _helpers(self) -> Iterator[str]:
         text = _STEP.format(
-            cluster=quoted(self._runbook.design.cluster.name),
+            cluster=quoted(self._runbook.subject),
+            module="Hyper-V" if self._has_plain_host() else "FailoverClusters",
             by_hand=self._quoted(msg("Run manually:")),
             condition=self._quoted(msg("This step is mandatory and cannot be skipped.")),
             question=self._quoted(msg("Is this confirmed? (y/n)")),
             yes=listed(_YES[self._translator.language]),
             no=listed(_NO[self._translator.language]),
-            consent=self._quoted(
-                msg("Carry out this step on {cluster}? (y/n)", cluster=self._runbook.design.cluster.name)
-            ),
+            consent=self._quoted(msg("Carry out this step on {cluster}? (y/n)", cluster=self._runbook.subject)),
             poll_s=_POLL_S,
             exceeded=self._quoted(msg("The time limit is exceeded. To resume at this step, add:")),
             stopped=self._quoted(msg("Stopped. To resume at this step, add:")),
         )
         yield from text.split("\n")
+
+    def _has_plain_host(self) -> bool:
+        """Such a host lacks the cluster cmdlets. Where they exist, PowerShell 3.0 and later load them on demand."""
+        runbook = self._runbook
+        return runbook.dialect.knows_hyper_v_cmdlets and any(map(is_plain_host, own_clusters(runbook.design)))
 
     def _procedure(self, procedure: Procedure) -> Iterator[str]:
         yield self._comment(procedure.title)
@@ -170,15 +187,17 @@ class _Writer:
             yield f"    Write-Host {self._quoted(about)}"
         for number, step in enumerate(procedure.steps, start=1):
             yield ""
-            yield from (f"    {line}".rstrip() for line in self._step(number, step))
+            yield from (f"    {line}".rstrip() for line in self._step(number, step, procedure.computers))
         yield "}"
         yield ""
 
-    def _step(self, number: int, step: Step) -> Iterator[str]:
+    def _step(self, number: int, step: Step, computers: tuple[str, ...]) -> Iterator[str]:
         if step.every_reference:
             yield self._comment(source_of(tuple(dict.fromkeys(step.every_reference))))
         commands = [(command, "") for command in step.commands if not self._is_by_hand(command)]
         looks = [(look, " | Out-Host") for look in step.looks if not self._is_by_hand(look)]
+        if computers and (commands or looks):
+            commands.insert(0, (self._computer_guard(computers), ""))
         words = [f"Invoke-Step {number} {self._quoted(step.title)}"]
         if step.is_condition:
             words.append("-IsCondition")
@@ -198,6 +217,12 @@ class _Writer:
         if isinstance(step, Branch) and step.question is not None:
             question = msg("{question} (y/n)", question=step.question)
             yield f"Select-Branch {number} {step.length} {self._quoted(question)}"
+
+    def _computer_guard(self, computers: tuple[str, ...]) -> Command:
+        """Cluster cmdlets act on the local cluster, which may be the wrong one of two."""
+        refusal = self._quoted(msg("Run this procedure on one of these: {nodes}.", nodes=computers))
+        names = array_of(map(computer_name, computers))
+        return Command(f"if ({names} -notcontains $env:COMPUTERNAME) {{ throw {refusal} }}")
 
     def _is_by_hand(self, command: Command) -> bool:
         return command.by_hand or self._has_pattern(command.text)

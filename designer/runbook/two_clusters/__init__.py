@@ -1,0 +1,1 @@
+"""The runbook of two clusters with Hyper-V Replica."""

@@ -1,0 +1,241 @@
+"""PowerShell commands for Hyper-V Replica.
+
+They look up each VM on the nodes of its cluster and pass it as an object, so each acts on the node that owns the VM.
+Only the parameter ``VMNames`` lists the VMs.
+"""
+
+from designer.base.texts import msg
+from designer.model.design import Design
+from designer.model.replica import ReplicaAuthentication, ReplicaSettings
+from designer.replica.clusters import Clusters, broker_name, is_single_host
+from designer.resilience.cluster.admission import in_start_order
+from designer.runbook.loops import array_lines, when
+from designer.runbook.quoting import quoted
+from designer.runbook.steps import Command, ScriptParameter, name_of
+
+_IN_ORDER = "Where-Object { $VMNames -contains $_.Name } | Sort-Object { [array]::IndexOf($VMNames, $_.Name) }"
+_SURELY = "-Confirm:$false -ErrorAction Stop"
+"""A pasted loop must stop at an error too: a failover after a failed preparation would lose data."""
+_COLUMNS = "Name, ComputerName, State, ReplicationMode, ReplicationState, ReplicationHealth"
+
+
+def parameters(clusters: Clusters) -> tuple[ScriptParameter, ...]:
+    names = (vm.name for vm in in_start_order(clusters.design, clusters.replicated))
+    return (
+        ScriptParameter("DnsSuffix", msg("DNS name of the domain"), default="$env:USERDNSDOMAIN"),
+        ScriptParameter("BrokerAddress", msg("IPv4 address of the cluster's Replica Broker")),
+        *(
+            ScriptParameter(_thumbprint(clusters, it), msg("thumbprint of the certificate for {name}", name=name))
+            for it in (clusters.primary, clusters.standby)
+            for name in (broker_name(it),)
+        ),
+        *(
+            ScriptParameter(
+                f"{_role(clusters, it)}Addresses",
+                msg("CSV file with the guests' addresses on {name}", name=name_of(it)),
+            )
+            for it in (clusters.primary, clusters.standby)
+        ),
+        ScriptParameter(
+            "VMNames", msg("the replicated VMs, in start order"), is_list=True, default=array_lines(map(quoted, names))
+        ),
+    )
+
+
+def fqdn(cluster: Design) -> str:
+    """Return the expression for the name by which the other end knows the cluster."""
+    name = broker_name(cluster)
+    return quoted(name) if "." in name else f"({quoted(f'{name}.')} + $DnsSuffix)"
+
+
+def certificate(clusters: Clusters, cluster: Design) -> str:
+    """Return the option that names the cluster's own certificate; empty with Kerberos."""
+    is_needed = clusters.settings.authentication is ReplicaAuthentication.CERTIFICATE
+    return f" -CertificateThumbprint ${_thumbprint(clusters, cluster)}" if is_needed else ""
+
+
+def authentication(settings: ReplicaSettings) -> str:
+    return settings.authentication.value.capitalize()
+
+
+def connection(clusters: Clusters, source: Design, target: Design) -> str:
+    settings = clusters.settings
+    return (
+        f"-ReplicaServerName {fqdn(target)} -ReplicaServerPort {settings.authentication.tcp_port} "
+        f"-AuthenticationType {authentication(settings)}{certificate(clusters, source)}"
+    )
+
+
+def find_hosts(cluster: Design) -> str:
+    """Set ``$Hosts`` to the nodes that run."""
+    if is_single_host(cluster):
+        return f"$Hosts = {quoted(name_of(cluster))}"
+    nodes = f"Get-ClusterNode -Cluster {quoted(name_of(cluster))}"
+    return f"$Hosts = ({nodes} | Where-Object {{ 'Up', 'Paused' -contains $_.State }}).Name"
+
+
+def find_vms(cluster: Design, variable: str = "VMs") -> tuple[str, str]:
+    """Set the variable to the cluster's copies of the replicated VMs, in start order."""
+    return find_hosts(cluster), f"${variable} = @(Get-VM -ComputerName $Hosts | {_IN_ORDER})"
+
+
+def for_vms(condition: str, *body: str, among: str = "VMs") -> tuple[str, ...]:
+    """Run ``body`` with each ``$VM`` that meets the condition, so that a step can be repeated."""
+    chosen = f" | Where-Object {{ {condition} }}" if condition else ""
+    return f"foreach ($VM in ${among}{chosen}) {{", *(f"    {line}" for line in body), "}"
+
+
+def command(*lines: str, source: str = "S271", by_hand: bool = False) -> Command:
+    return Command("\n".join(lines), ("S60", source), by_hand=by_hand)
+
+
+def show(cluster: Design) -> Command:
+    return command(*find_vms(cluster), f"$VMs | Format-Table {_COLUMNS}")
+
+
+def all_replicate(cluster: Design) -> str:
+    """Return the condition that every VM replicates."""
+    return "; ".join((*find_vms(cluster), "-not ($VMs | Where-Object { $_.ReplicationState -ne 'Replicating' })"))
+
+
+def start_test(standby: Design) -> Command:
+    return command(
+        *find_vms(standby),
+        "$Present = @(Get-VM -ComputerName $Hosts | ForEach-Object { $_.Name })",
+        *for_vms("$Present -notcontains ($_.Name + ' - Test')", "Start-VMFailover -VM $VM -AsTest -Confirm:$false"),
+        "$Copies = @(Get-VM -ComputerName $Hosts | Where-Object { $_.ReplicationMode -eq 'TestReplica' })",
+        *for_vms("$_.State -eq 'Off'", "Start-VM -VM $VM", among="Copies"),
+    )
+
+
+def stop_test(standby: Design) -> Command:
+    """The same cmdlet would cancel a real failover, so only replicas that have a test copy get it."""
+    return command(
+        *find_vms(standby),
+        "$Present = @(Get-VM -ComputerName $Hosts | ForEach-Object { $_.Name })",
+        *for_vms(
+            "$Present -contains ($_.Name + ' - Test') -and $_.ReplicationState -notlike 'FailedOver*'",
+            "Stop-VMFailover -VM $VM -Confirm:$false",
+        ),
+    )
+
+
+def planned_failover(clusters: Clusters, source: Design, target: Design) -> Command:
+    """Move one VM at a time, so that each is down only for its own failover."""
+    return command(
+        *find_vms(source, "Sources"),
+        *find_vms(target),
+        *for_vms(
+            "$_.State -eq 'Off'",
+            *when(
+                "$VM.ReplicationMode -eq 'Replica'",
+                "$Source = $Sources | Where-Object { $_.Name -eq $VM.Name }",
+                "if ($Source.State -ne 'Off') { Stop-VM -VM $Source -ErrorAction Stop }",
+                *when(
+                    "$Source.ReplicationState -ne 'PreparedForFailover'",
+                    f"Start-VMFailover -VM $Source -Prepare {_SURELY}",
+                ),
+                f"if ($VM.ReplicationState -notlike 'FailedOver*') {{ Start-VMFailover -VM $VM {_SURELY} }}",
+                f"Set-VMReplication -VM $VM -Reverse{certificate(clusters, target)} {_SURELY}",
+            ),
+            "Start-VM -VM $VM -ErrorAction Stop",
+        ),
+    )
+
+
+def unplanned_failover(standby: Design) -> Command:
+    """A VM that cannot start must not hold up the others."""
+    return command(
+        *find_vms(standby),
+        *for_vms(
+            "$_.ReplicationMode -eq 'Replica' -and $_.State -eq 'Off'",
+            "try {",
+            f"    if ($VM.ReplicationState -notlike 'FailedOver*') {{ Start-VMFailover -VM $VM {_SURELY} }}",
+            "    Start-VM -VM $VM -ErrorAction Stop",
+            "} catch { Write-Warning ($VM.Name + ': ' + $_) }",
+        ),
+    )
+
+
+def earlier_point() -> Command:
+    which = "-ComputerName '<NODE>' -VMName '<VM>'"
+    return command(
+        f"Stop-VM {which} -TurnOff",
+        f"Stop-VMFailover {which}",
+        f"Get-VMSnapshot {which} | Format-Table Name, CreationTime",
+        f"Get-VMSnapshot {which} -Name '<POINT>' | Start-VMFailover",
+        f"Start-VM {which}",
+        by_hand=True,
+    )
+
+
+def complete_failover(standby: Design) -> Command:
+    waiting = "$_.ReplicationState -eq 'FailedOverWaitingCompletion' -and $_.State -eq 'Running'"
+    return command(*find_vms(standby), *for_vms(waiting, "Complete-VMFailover -VM $VM -Confirm:$false"))
+
+
+def turn_off_old(clusters: Clusters) -> Command:
+    """Only a VM whose replica has been failed over is an old copy."""
+    return _with_old(clusters, "FailedOver*", "if ($Old.State -ne 'Off') { Stop-VM -VM $Old -TurnOff -Force }")
+
+
+def reverse_after_loss(clusters: Clusters) -> Command:
+    target = f"-ReplicaServerName {fqdn(clusters.primary)}{certificate(clusters, clusters.standby)}"
+    return _with_old(
+        clusters,
+        "FailedOver",
+        f"if ($Old.ReplicationMode -ne 'Replica') {{ Set-VMReplication -VM $Old -AsReplica {_SURELY} }}",
+        f"Set-VMReplication -VM $VM -Reverse {target} {_SURELY}",
+    )
+
+
+def first_copy(cluster: Design) -> Command:
+    ready = for_vms("$_.ReplicationState -eq 'ReadyForInitialReplication'", "Start-VMInitialReplication -VM $VM")
+    return command(*find_vms(cluster), *ready, source="S273")
+
+
+def resume(cluster: Design) -> Command:
+    stopped = "$_.ReplicationMode -eq 'Primary' -and 'Error', 'Suspended' -contains $_.ReplicationState"
+    due = "'WaitingForStartResynchronize', 'ResynchronizeSuspended' -contains $_.ReplicationState"
+    return command(
+        *find_vms(cluster),
+        *for_vms(stopped, "Resume-VMReplication -VM $VM"),
+        *for_vms(f"$_.ReplicationMode -eq 'Primary' -and {due}", "Resume-VMReplication -VM $VM -Resynchronize"),
+        source="S274",
+    )
+
+
+def failover_addresses(clusters: Clusters, cluster: Design) -> Command:
+    return command(
+        *find_vms(cluster),
+        f"foreach ($Line in Import-Csv -LiteralPath ${_role(clusters, cluster)}Addresses) {{",
+        *(
+            f"    {line}"
+            for line in for_vms(
+                "$_.Name -eq $Line.Name",
+                "Set-VMNetworkAdapterFailoverConfiguration -VM $VM -IPv4Address $Line.Address -IPv4SubnetMask "
+                "$Line.Mask -IPv4DefaultGateway $Line.Gateway -IPv4PreferredDNSServer $Line.Dns",
+            )
+        ),
+        "}",
+        source="S273",
+    )
+
+
+def _with_old(clusters: Clusters, state: str, *body: str) -> Command:
+    """Run ``body`` with each ``$VM`` of the standby that is in the state, and its ``$Old`` copy at the primary."""
+    return command(
+        *find_vms(clusters.primary, "Sources"),
+        *find_vms(clusters.standby),
+        *for_vms(
+            f"$_.ReplicationState -like '{state}'", "$Old = $Sources | Where-Object { $_.Name -eq $VM.Name }", *body
+        ),
+    )
+
+
+def _role(clusters: Clusters, cluster: Design) -> str:
+    return "Standby" if cluster.node_ids <= clusters.standby.node_ids else "Primary"
+
+
+def _thumbprint(clusters: Clusters, cluster: Design) -> str:
+    return f"{_role(clusters, cluster)}Thumbprint"

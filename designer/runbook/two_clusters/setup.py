@@ -1,0 +1,277 @@
+"""Build each of the two clusters, make it a Replica server, and start replication."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from math import inf
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import US_PER_H, US_PER_S, exact_duration_text, microseconds, rate_text
+from designer.model.design import Design
+from designer.model.replica import ReplicaAuthentication
+from designer.planning.network.addresses import address_plan, addressed_clusters
+from designer.planning.network.hosts import vm_vlans
+from designer.planning.network.routing import management_network
+from designer.replica.clusters import Clusters, broker_name, is_single_host
+from designer.replica.sizing import replica_links, replica_load
+from designer.runbook.dialect import Dialect
+from designer.runbook.loops import repeated, unless_found, when
+from designer.runbook.procedures.building import build
+from designer.runbook.provisioning.disks import CSV_PATH
+from designer.runbook.provisioning.single_host import FOLDER, host_path
+from designer.runbook.quoting import listed, quoted
+from designer.runbook.steps import EVERY_NODE, NETWORK_DEVICES, Procedure, Role, Step, Wait, name_of
+from designer.runbook.two_clusters import commands
+from designer.runbook.two_clusters.commands import command, find_vms, for_vms
+
+SET_UP = msg("Set up replication")
+EVERY_VM_REPLICATES = msg("Every VM is in the state Replicating, and its health is Normal.")
+
+
+def build_procedures(clusters: Clusters, dialect: Dialect) -> Iterator[Procedure]:
+    """Yield the build of each cluster that has nodes. Both receive, because failback reverses the direction."""
+    primary, standby = addressed_clusters(clusters.design)
+    for word, cluster, other in (("Build", primary, standby), ("BuildStandby", standby, primary)):
+        if cluster.nodes:
+            own, nodes = build(cluster, dialect), tuple(node.name for node in cluster.nodes)
+            where = msg("These steps concern only {nodes}. Set the variables to this site's values.", nodes=nodes)
+            steps = (*own.steps, *(_receiver_steps(clusters, cluster, other) if other.nodes else ()))
+            yield Procedure(word, build_title(cluster), (*own.about, where), steps, computers=nodes)
+
+
+def build_title(cluster: Design) -> Message:
+    return msg("Build and validate {name}", name=name_of(cluster))
+
+
+def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Iterator[Step]:
+    settings, nodes = clusters.settings, tuple(node.name for node in cluster.nodes)
+    has_certificates = settings.authentication is ReplicaAuthentication.CERTIFICATE
+    if not is_single_host(cluster):
+        yield _broker_step(clusters.design, cluster)
+    if has_certificates:
+        yield Step(
+            msg("Install the certificates"),
+            points=(
+                msg("Each node has a certificate for its own DNS name in its computer's Personal store."),
+                *(
+                    ()
+                    if is_single_host(cluster)
+                    else (msg("All nodes also have the same certificate for {name}.", name=broker_name(cluster)),)
+                ),
+                msg("Each has its private key and allows both client and server authentication."),
+                msg("Both sites trust the issuer and reach its revocation list."),
+                msg("The expiry dates are monitored: replication stops when a certificate expires."),
+            ),
+            references=("S272",),
+            runs_on=EVERY_NODE,
+        )
+    rule = f"'Hyper-V Replica {'HTTPS' if has_certificates else 'HTTP'} Listener (TCP-In)'"
+    kind, hosts = commands.authentication(settings), listed(nodes)
+    yield Step(
+        msg("Enable the firewall rule for replication"),
+        (command(f"Enable-NetFirewallRule -CimSession {hosts} -DisplayName {rule}", source="S272"),),
+        notes=(msg("If Windows is not in English, use the rule's translated name."),),
+    )
+    server = (
+        f"Set-VMReplicationServer -ReplicationEnabled $true -AllowedAuthenticationType {kind} "
+        f"-{kind}AuthenticationPort {settings.authentication.tcp_port}{commands.certificate(clusters, cluster)} "
+        "-ReplicationAllowedFromAnyServer $false -Force"
+    )
+    entry = unless_found(
+        "Get-VMReplicationAuthorizationEntry -AllowedPrimaryServer $Sender",
+        "New-VMReplicationAuthorizationEntry -AllowedPrimaryServer $Sender -ReplicaStorageLocation $Path "
+        "-TrustGroup 'Replica'",
+    )
+    yield Step(
+        msg("Accept replication from {name}", name=broker_name(other)),
+        (command(server, _first_path(cluster), f"$Sender = {commands.fqdn(other)}", *entry, source="S272"),),
+        (command(f"Get-VMReplicationServer -ComputerName {hosts}", source="S272"),),
+        msg("Replication is enabled on every node."),
+        notes=() if has_certificates else (msg("Kerberos needs one domain, or a trust, and does not encrypt."),),
+    )
+
+
+def _first_path(cluster: Design) -> str:
+    """New replicas arrive in one folder, which every node must see."""
+    volumes = [lun for lun in cluster.luns if lun.csv or is_single_host(cluster)]
+    if not volumes:
+        return f"$Path = ${FOLDER.name}"
+    if is_single_host(cluster):
+        return f"$Path = {host_path(cluster, volumes[-1])}"
+    return repeated([{"Volume": quoted(volumes[-1].name)}], CSV_PATH)
+
+
+def _broker_step(design: Design, cluster: Design) -> Step:
+    name, network = broker_name(cluster), management_network(cluster)
+    devices = address_plan(design).devices if design.switches else ()
+    planned = next((it.planned.address for it in devices if it.is_broker and cluster.nodes_in(it.site)), None)
+    address = quoted(str(planned)) if planned and planned.version == 4 else "$BrokerAddress"
+    lines = (
+        f"$Broker = {quoted(name)}",
+        f"$Network = Get-ClusterNetwork -Name {quoted(network.name)}"
+        if network
+        else "$Network = @(Get-ClusterNetwork | Where-Object { $_.Role -eq 3 })[0]",
+        *unless_found("Get-ClusterGroup -Name $Broker", "Add-ClusterGroup -Name $Broker -GroupType VMReplicaBroker"),
+        "$Below = ''",
+        "foreach ($Type in 'IP Address', 'Network Name', 'Virtual Machine Replication Broker') {",
+        "    $Resource = $Broker + ' ' + $Type",
+        *(
+            f"    {line}"
+            for line in unless_found(
+                "Get-ClusterResource -Name $Resource",
+                "Add-ClusterResource -Name $Resource -ResourceType $Type -Group $Broker",
+                "if ($Below) { Add-ClusterResourceDependency -Resource $Resource -Provider $Below }",
+            )
+        ),
+        "    $Below = $Resource",
+        "}",
+        *when(
+            "(Get-ClusterGroup -Name $Broker).State -ne 'Online'",
+            f"$Values = @{{ Network = $Network.Name; Address = {address}; SubnetMask = $Network.AddressMask }}",
+            "Get-ClusterResource -Name ($Broker + ' IP Address') | Set-ClusterParameter -Multiple $Values",
+            "$Values = @{ Name = $Broker; DnsName = $Broker }",
+            "Get-ClusterResource -Name ($Broker + ' Network Name') | Set-ClusterParameter -Multiple $Values",
+            "Start-ClusterGroup -Name $Broker",
+        ),
+    )
+    return Step(
+        msg("Create the Replica Broker {name}", name=name),
+        (command(*lines, source="S272"),),
+        seen=msg("The role {name} is Online, and its name resolves at both sites.", name=name),
+        points=(msg("Prestage its computer account, and give the cluster's account full control of it."),),
+    )
+
+
+def replication_procedure(clusters: Clusters, dialect: Dialect) -> Procedure:
+    primary, standby = clusters.primary, clusters.standby
+    copy_s = replica_load(clusters.design).first_copy_s
+    copy_us = None if copy_s == inf else microseconds(copy_s)
+    tests = (
+        command(
+            commands.find_hosts(source),
+            f"$Hosts | ForEach-Object {{ Test-VMReplicationConnection -ComputerName $_ {options} }}",
+            source="S272",
+        )
+        for source, target in ((primary, standby), (standby, primary))
+        for options in (commands.connection(clusters, source, target),)
+    )
+    steps = (
+        _link_step(clusters),
+        Step(
+            msg("Test the connection in both directions"),
+            looks=tuple(tests),
+            seen=msg("Every node reports a successful connection."),
+        ),
+        _enabling_step(clusters, dialect),
+        *_placement_step(clusters),
+        Step(
+            msg("Send the first copy"),
+            (commands.first_copy(primary),),
+            (commands.show(primary),),
+            EVERY_VM_REPLICATES,
+            copy_us,
+            notes=(msg("A VM is unprotected until its first copy is complete. Watch the free space of its volume."),),
+            wait=copy_wait(primary, copy_us),
+        ),
+        *_network_steps(clusters),
+    )
+    return Procedure("BuildReplication", SET_UP, (msg("Once, after both sites are built."),), steps, copy_us)
+
+
+def copy_wait(source: Design, expected_us: int | None) -> Wait:
+    """Allow twice the expected time, and at least an hour."""
+    otherwise = msg("Keep waiting while the copy advances. Otherwise check the link and the Hyper-V event logs.")
+    return Wait(
+        min(max(US_PER_H, 2 * (expected_us or 0)), 14 * 24 * US_PER_H), otherwise, commands.all_replicate(source)
+    )
+
+
+def _link_step(clusters: Clusters) -> Step:
+    design = clusters.design
+    links = (msg("{name}: {value}", name=it.name, value=rate_text(it.rate_mbit)) for it in replica_links(design))
+    return Step(
+        msg("Connect the sites"),
+        points=(
+            *links,
+            msg("The management networks of both sites are routed to each other, and all names resolve at both."),
+            msg(
+                "TCP port {port} is open between all nodes and brokers, in both directions.",
+                port=str(clusters.settings.authentication.tcp_port),
+            ),
+            msg("WinRM and RPC are open between the nodes of both sites, because these procedures manage both."),
+        ),
+        owner=Role.NETWORK,
+        runs_on=NETWORK_DEVICES,
+    )
+
+
+def _enabling_step(clusters: Clusters, dialect: Dialect) -> Step:
+    """Windows Server 2012 has no parameter for the interval, which is 300 seconds there."""
+    settings = clusters.settings
+    options = commands.connection(clusters, clusters.primary, clusters.standby)
+    if dialect is Dialect.W2016 or settings.interval_s != 300:
+        options += f" -ReplicationFrequencySec {settings.interval_s}"
+    enabling = f"Enable-VMReplication -VM $VM {options} -RecoveryHistory {settings.history_h}"
+    left_out = len(clusters.primary.vms) - len(clusters.replicated)
+    plan = sentences(
+        msg("Changes are sent every {time}.", time=exact_duration_text(settings.interval_s * US_PER_S)),
+        msg_n("{n} hourly recovery point is kept.", "{n} hourly recovery points are kept.", settings.history_h)
+        if settings.history_h
+        else msg("Only the latest recovery point is kept."),
+        msg_n("{n} VM has no replica.", "{n} VMs have no replica.", left_out) if left_out else None,
+    )
+    return Step(
+        msg_n("Enable replication for {n} VM", "Enable replication for {n} VMs", len(clusters.replicated)),
+        (command(*find_vms(clusters.primary), *for_vms("$_.ReplicationMode -eq 'None'", enabling), source="S273"),),
+        notes=(plan,),
+    )
+
+
+def _placement_step(clusters: Clusters) -> Iterator[Step]:
+    """The broker knows one folder and ignores the memory that the replicas will need."""
+    standby, rows = clusters.failed_over, []
+    for vm in standby.vms_by_id(vm.id for vm in clusters.replicated):
+        row = {"Name": quoted(vm.name), "Node": quoted(standby.name_of(vm.node)), "Cluster": quoted(name_of(standby))}
+        if vm.luns:
+            lun = standby.lun(vm.luns[0])
+            row["Volume"] = host_path(standby, lun) if is_single_host(standby) else quoted(lun.name)
+        rows.append(row)
+    body = []
+    if all("Volume" in row for row in rows):
+        shared = "(Get-ClusterSharedVolume -Cluster $Cluster -Name $Volume).SharedVolumeInfo[0].FriendlyVolumeName"
+        body += [
+            f"$Path = {'$Volume' if is_single_host(standby) else shared} + '\\' + $VM.Name",
+            "if (-not $VM.Path.StartsWith($Path)) { Move-VMStorage -VM $VM -DestinationStoragePath $Path }",
+        ]
+    if not is_single_host(standby):
+        body.append("if ($VM.ComputerName -ne $Node) { Move-ClusterGroup -Cluster $Cluster -Name $Name -Node $Node }")
+    if body:
+        yield Step(
+            msg("Place the replicas while they are still empty"),
+            (command(*find_vms(standby), repeated(rows, *for_vms("$_.Name -eq $Name", *body)), source="S273"),),
+            notes=(msg("All replicas arrive in one folder. This spreads them as the design is sized."),),
+        )
+
+
+def _network_steps(clusters: Clusters) -> Iterator[Step]:
+    standby = clusters.standby
+    switch, vlans = standby.nodes[0].virtual_switch, vm_vlans(standby)
+    step = Step(
+        msg("Connect the replicas to the network"),
+        seen=msg("Every replica's adapter is on the virtual switch, in the right VLAN."),
+        notes=(msg("A replica's adapters start disconnected. Later changes to a VM's settings are not replicated."),),
+    )
+    lines = (
+        f"Get-VMNetworkAdapter -VM $VM | Connect-VMNetworkAdapter -SwitchName {quoted(switch)}",
+        *(f"Set-VMNetworkAdapterVlan -VM $VM -Access -VlanId {vlan}" for vlan in vlans[:1]),
+    )
+    yield replace(step, commands=(command(*find_vms(standby), *for_vms("", *lines)),)) if switch else step
+    if clusters.settings.changes_addresses:
+        yield Step(
+            msg("Set the failover addresses"),
+            tuple(commands.failover_addresses(clusters, cluster) for cluster in (standby, clusters.primary)),
+            points=(
+                msg("Write a CSV file for each site, with the columns Name, Address, Mask, Gateway and Dns."),
+                msg("The Data Exchange integration service runs in every guest that is listed."),
+            ),
+            notes=(msg("The primary's addresses are for failback. Leave out the guests that use DHCP."),),
+        )
