@@ -6,7 +6,7 @@ from dataclasses import replace
 from designer.base.texts import msg
 from designer.report.content import Cell, Column, Landscape, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign
-from designer.runbook.acceptance.plan import RULES, PlannedTest, plan_tests
+from designer.runbook.acceptance.plan import PlannedTest, plan_tests, rules_of
 
 _BLANK = "\u00a0"
 _RESULT = Column(msg("Result"), share=0.2, least=60)
@@ -18,7 +18,7 @@ def planned_tests(studied: AnalysedDesign) -> tuple[PlannedTest, ...]:
 
 def plan_section(studied: AnalysedDesign) -> Landscape:
     """All tests, with blank cells for the result."""
-    return Landscape((Section(msg("Test plan"), (Paragraph(RULES), plan_table(studied))),))
+    return Landscape((Section(msg("Test plan"), (Paragraph(rules_of(studied.design)), plan_table(studied))),))
 
 
 def plan_table(studied: AnalysedDesign) -> Table:
@@ -34,7 +34,10 @@ def merged_plan_section(studied: AnalysedDesign) -> Section:
         is_shared = test.event.startswith(("node:", "switch:"))
         alike[(test.method, test.expected, test.limit) if is_shared else test.id].append(test)
     rows: tuple[Row, ...] = tuple((*_cells(_joined(studied, tests)), _BLANK) for tests in alike.values())
-    return Section(msg("Test plan"), (Paragraph(RULES), Table(msg("Acceptance tests"), (*_columns(), _RESULT), rows)))
+    return Section(
+        msg("Test plan"),
+        (Paragraph(rules_of(studied.design)), Table(msg("Acceptance tests"), (*_columns(), _RESULT), rows)),
+    )
 
 
 def _joined(studied: AnalysedDesign, tests: list[PlannedTest]) -> PlannedTest:
@@ -56,7 +59,9 @@ def brief_plan_section(studied: AnalysedDesign) -> Section | None:
     note = (
         msg("The low-level design adds the tests that repeat these on further nodes.") if len(rows) < len(tests) else ""
     )
-    return Section(msg("Test plan"), (Paragraph(RULES), Table(msg("Acceptance tests"), _columns(), rows, note)))
+    return Section(
+        msg("Test plan"), (Paragraph(rules_of(studied.design)), Table(msg("Acceptance tests"), _columns(), rows, note))
+    )
 
 
 def _columns() -> tuple[Column, ...]:
