@@ -61,8 +61,17 @@ CAVEATS: tuple[Caveat, ...] = (
     Caveat(
         "dns-update",
         _FAILOVER,
-        _changes_addresses,
+        lambda design: design.is_stretched and _changes_addresses(design),
         msg("The client network is not stretched: the time to re-address VMs and for DNS caches to expire is extra."),
+    ),
+    Caveat(
+        "replica-times",
+        _FAILOVER,
+        lambda design: design.replica is not None,
+        msg(
+            "The times to fail over and re-address a replica are assumptions. VMs are failed over one after another, "
+            "and have no common recovery point."
+        ),
     ),
     Caveat(
         "storage-replica",

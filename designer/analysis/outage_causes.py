@@ -31,6 +31,10 @@ class Cause(Enum):
 
 def cause_of(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause:
     """Return the first obstacle, in the evaluator's order."""
+    if vm.data_loss is not DataLoss.NONE and design.replica is not None:
+        return Cause.MANUAL_FAILOVER if vm.started else Cause.MEMORY
+    if not design.is_stretched and (cause := _of_lost_site(design, verdict, vm)) is not None:
+        return cause
     is_clustered = design.group_of(vm.vm) is not None
     is_stale = vm.data_loss in {DataLoss.SECONDS, DataLoss.SINCE_SUSPEND}
     obstacles = (
@@ -52,7 +56,29 @@ def cause_of(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause:
     return next((cause for applies, cause in obstacles if applies), Cause.MANUAL_FAILOVER)
 
 
-def remedy_for(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one return per cause
+def _of_lost_site(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause | None:
+    """Where the VM's site has no node or no array left, neither votes nor a clustered role would help."""
+    workload, down = design.vm(vm.vm), verdict.after.down
+    if all(node.id in down.nodes for node in design.nodes_in(design.node(workload.node).site)):
+        return Cause.NO_NODE
+    return Cause.NO_STORAGE if any(design.lun(key).arrays <= down.arrays for key in workload.luns) else None
+
+
+_AT_ONE_SITE = {
+    Cause.NO_NODE: msg("Plan to restore from backup on other servers."),
+    Cause.QUORUM: msg("Give the cluster a voting witness that does not fail with a node."),
+    Cause.NO_STORAGE: msg("Give every node redundant paths to the storage, and keep backups on separate storage."),
+    Cause.MANUAL_FAILOVER: msg("Rehearse the manual failover."),
+}
+
+
+def remedy_for(cause: Cause, design: Design | None = None) -> Message:
+    """Return the remedy that fits ``design``, by default a stretched cluster."""
+    is_local = design is not None and not design.is_stretched and cause in _AT_ONE_SITE
+    return _AT_ONE_SITE[cause] if is_local else _remedy(cause)
+
+
+def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one return per cause
     match cause:
         case Cause.NOT_CLUSTERED:
             return msg("Make these VMs clustered roles.")

@@ -14,6 +14,7 @@ from designer.analysis.rules import (
     cluster,
     groups,
     host_network,
+    hyper_v_replica,
     links,
     membership,
     memory,
@@ -35,7 +36,7 @@ from designer.base.record import record
 from designer.model.design import Design
 from designer.model.note import Waiver
 
-_FAMILIES = ("ST", "SD", "CL", "QU", "ME", "MG", "NE", "SF")
+_FAMILIES = ("ST", "SD", "HR", "CL", "QU", "ME", "MG", "NE", "SF")
 RULES: tuple[Rule, ...] = tuple(
     sorted(
         (
@@ -45,6 +46,7 @@ RULES: tuple[Rule, ...] = tuple(
             *storage_replica.RULES,
             *storage_pool.RULES,
             *active_active.RULES,
+            *hyper_v_replica.RULES,
             *settings.RULES,
             *cluster.RULES,
             *groups.RULES,

@@ -3,7 +3,8 @@
 from dataclasses import asdict
 
 from designer.analysis.bom.costs import cost_reason, costs
-from designer.analysis.bom.licences import Metric, licence_counts, processor_count
+from designer.analysis.bom.licences import Metric, licence_counts, processor_count, recovery_rights_text
+from designer.analysis.bom.sizing import replica_sizes
 from designer.analysis.figures.memory import MemoryAfter, NodeMemory, PressureLevel, memory_figures
 from designer.analysis.figures.replication_link import (
     LinkLoad,
@@ -18,6 +19,7 @@ from designer.cli.console import Console
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
+from designer.replica.sizing import replica_load
 
 EASE: dict[PressureLevel, Message] = {
     PressureLevel.COMFORTABLE: msg_in("memory of a node", "ample"),
@@ -53,6 +55,7 @@ def figure_facts(design: Design, console: Console, prices: PriceList = NO_PRICES
             for budget in (write_budget(design, link) for link in synchronous_links(design))
         ],
         "lines": [_link_facts(load, console) for load in link_loads(design)],
+        "replica": _replica_facts(design) if design.replica else None,
         "processors": {
             "sockets": processors.sockets,
             "cores": processors.cores,
@@ -75,6 +78,25 @@ def figure_facts(design: Design, console: Console, prices: PriceList = NO_PRICES
             "currency": None if cost is None else cost.currency,
             "reason": console.text(cost_reason(design, cost)),
         },
+    }
+
+
+def _replica_facts(design: Design) -> dict[str, object]:
+    """Times are null where the link never catches up."""
+    load = replica_load(design)
+    times = {
+        "first_copy_s": load.first_copy_s,
+        "catch_up_s": load.catch_up_s(limits.OUTAGE_S.value),
+        "rpo_s": load.rpo_s,
+    }
+    return {
+        "data_gb": load.data_gb,
+        "change_percent": load.change_percent,
+        "average_mbit": load.mean_mbit,
+        "required_mbit": load.needed_mbit,
+        "capacity_mbit": load.link_mbit,
+        "log_space_gb": load.log_space_gb,
+        **{key: time_s if load.keeps_up else None for key, time_s in times.items()},
     }
 
 
@@ -156,6 +178,9 @@ def print_figures(design: Design, console: Console, prices: PriceList = NO_PRICE
                 )
             )
         console.say(full_copy_text(design, load))
+    if rows := [(row.title, row.value or "–", row.reason) for row in replica_sizes(design)]:
+        console.line("")
+        console.table(("Hyper-V Replica", msg("value"), msg("reason")), rows)
     _print_licences(design, console, prices)
 
 
@@ -187,6 +212,8 @@ def _print_licences(design: Design, console: Console, prices: PriceList) -> None
     ]
     if rows:
         console.table((msg("licence"), msg("count"), msg("licensed by"), msg("reason")), rows)
+    if (rights := recovery_rights_text(design)) is not None:
+        console.say(rights)
     figure = costs(design, prices)
     if figure is not None:
         console.say(msg("Costs: {total}.", total=figure.text))

@@ -261,9 +261,12 @@ def _hours(value: float) -> Decimal:
 
 
 def _votes_text(availability: Availability) -> Message:
+    is_configured = availability.study.lived is availability.study.structure
+    if not (is_configured or availability.study.design.is_stretched):
+        return msg("Votes are counted as this Windows version assigns them in a healthy cluster.")
     votes = (
         msg("Votes count as configured.")
-        if availability.study.lived is availability.study.structure
+        if is_configured
         else msg(
             "Votes are counted as this Windows version assigns them in a healthy cluster. Where the cluster picks the "
             "node that loses its vote in a tie-break, it is assumed to be outside the preferred site, or else outside "
@@ -271,7 +274,7 @@ def _votes_text(availability: Availability) -> Message:
         )
     )
     design = availability.study.structure.judge.design
-    if design.witness is None:
+    if design.witness is None or not design.is_stretched:
         return votes
     era = oldest_era(design)
     race = (

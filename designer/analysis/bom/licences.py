@@ -176,7 +176,7 @@ def _windows(design: Design) -> Iterator[LicenceCount]:
             if max(guests) > covered:
                 reason = sentences(reason, _stacking_reason(covered, max(guests)))
         if len(hosts) < len(design.nodes):
-            reason = sentences(reason, recovery_rights_text(design))
+            reason = sentences(reason, msg("Standby hosts under disaster-recovery rights are left out."))
         yield LicenceCount(f"{facts(era).label} {edition.value.capitalize()}", metric, sum(units), reason)
 
 

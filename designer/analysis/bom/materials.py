@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterable
+from math import ceil
 from typing import Generic, TypeVar
 
 from designer.base.record import record
@@ -14,9 +15,11 @@ from designer.model.node import Node
 from designer.model.project_data.part_kinds import ethernet_rates
 from designer.model.site import Site
 from designer.model.switch import Switch
+from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, Cable, CableUse, cables_of
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
-from designer.replica.clusters import each_cluster
+from designer.replica.clusters import clusters_of, each_cluster, is_single_host
+from designer.replica.sizing import disks_gib, history_share
 from designer.topology.carriers import carriers_of
 
 _Part = TypeVar("_Part", Node, Array, Switch, ReplicationLink | NetworkLink)
@@ -140,6 +143,20 @@ def drives(design: Design) -> tuple[DriveLot, ...]:
         DriveLot(lot.example.drive_gib, sum(node.drives for node in lot.parts), tuple(node.id for node in lot.parts))
         for lot in _lots(holders, lambda node: node.drive_gib)
     )
+
+
+def own_disks_gib(design: Design) -> dict[str, int]:
+    """Return, by single host, the space that VMs and replicas without a LUN need on its own disks."""
+    if design.is_stretched:
+        return {}
+    disks, found = disks_gib(design), {}
+    history = history_share(design.replica) if design.replica else 0
+    for host in (clusters_of(design).primary, clusters_of(design).failed_over) if design.replica else (design,):
+        local = (vm for vm in host.vms if not vm.luns) if is_single_host(host) else ()
+        used = sum(disks[vm.id] * (1 if design.vm(vm.id).node == vm.node else 1 + history) for vm in local)
+        if used:
+            found[host.nodes[0].id] = ceil(used * 100 / VOLUME_FILL_PERCENT / 10) * 10
+    return found
 
 
 def fabric_sites(design: Design) -> tuple[Site, ...]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from enum import StrEnum
 
 from designer.analysis.bom.licences import licence_counts, unit_name
-from designer.analysis.bom.materials import arrays, fabric_sites, host_circuits, lines, servers, switches
+from designer.analysis.bom.materials import arrays, fabric_sites, host_circuits, lines, own_disks_gib, servers, switches
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
@@ -19,6 +19,7 @@ from designer.model.site import SiteRole
 from designer.model.switch import Switch
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.fabrics import fabric_switches
+from designer.replica.clusters import each_cluster
 
 FABRIC, MEDIATOR, OTHER = "fabric", "mediator", "other"
 
@@ -150,6 +151,12 @@ def _arrays(design: Design) -> Iterator[Part]:
         array = lot.example
         kind = spelled_kind("array", model_name(array), array.storage_processors, array.usable_gib)
         yield Part(kind, PartGroup.ARRAYS, _array_text(array), len(lot.parts), lot.ids, Price(once=array.cost))
+    for node_id, gib in own_disks_gib(design).items():
+        yield Part(spelled_kind("own-disks", gib), PartGroup.ARRAYS, own_disks_text(gib), 1, (node_id,))
+
+
+def own_disks_text(gib: int) -> Message:
+    return msg("Local disks of a single host, {size} usable", size=memory_text(gib * MIB_PER_GIB))
 
 
 def _array_text(array: Array) -> Message:
@@ -217,8 +224,9 @@ def _others(design: Design) -> Iterator[Part]:
         yield Part(FABRIC, PartGroup.OTHER, msg("Fibre Channel switch"), len(named))
     if design.mediator is not None:
         yield Part(MEDIATOR, PartGroup.OTHER, msg("Mediator"), 1)
-    if (witness := design.witness) is not None and (title := witness_text(witness)) is not None:
-        yield Part(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, 1, (witness.id,))
+    count = sum(cluster.witness is not None for cluster in each_cluster(design))
+    if count and (witness := design.witness) is not None and (title := witness_text(witness)) is not None:
+        yield Part(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
     if paths := tuple(path.id for path in design.witness_paths):
         yield Part("witness-link", PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
     yield Part(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")

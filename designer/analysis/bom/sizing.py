@@ -14,13 +14,15 @@ from designer.analysis.figures.replication_link import (
     synchronous_links,
     write_budget,
 )
+from designer.analysis.lookups import ids
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n
-from designer.base.units import duration_text, microseconds, two_digits
+from designer.base.units import duration_text, microseconds, percent_text, rate_text, two_digits
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
+from designer.replica.sizing import GROWTH_PERCENT, PEAK_FACTOR, USABLE_PERCENT, replica_links, replica_load
 from designer.resilience.evaluation.name_lists import named
 
 
@@ -40,8 +42,50 @@ class SizingRow:
 
 def line_sizes(design: Design) -> tuple[SizingRow, ...]:
     """Return the rows for write latency, needed bandwidth and resync time."""
+    if design.replica is not None:
+        return replica_sizes(design)
     loads = (*link_loads(design), *rack_loads(design))
     return (*_writes(design), *(row for load in loads for row in _load(design, load)))
+
+
+def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
+    """Return the link, the first copy, the log space and the RPO of Hyper-V Replica; none if nothing is replicated."""
+    load, links = replica_load(design), ids(replica_links(design))
+    if not load.data_gb:
+        return ()
+    hours = limits.OUTAGE_S.value // 3600
+
+    def timed(title: Message, time_s: float, reason: Message) -> SizingRow:
+        if load.keeps_up:
+            return SizingRow(title, duration_text(microseconds(time_s)), reason, links)
+        return SizingRow(title, None, msg("Replication never catches up."), links, is_short=True)
+
+    need = msg(
+        "{data}\u00a0GB change by {change} a day, which is {mean}\u00a0Mbit/s. Assumed: a peak of {peak} times that, "
+        "{growth} growth, {usable} of the link usable, and no compression.",
+        data=Decimal(load.data_gb, 0),
+        change=percent_text(load.change_percent, 1),
+        mean=two_digits(load.mean_mbit),
+        peak=PEAK_FACTOR,
+        growth=percent_text(GROWTH_PERCENT),
+        usable=percent_text(USABLE_PERCENT),
+    )
+    logs = msg(
+        "At most half the size of the disks. After {time} without the link, the VMs must be resynchronized.",
+        time=duration_text(microseconds(load.log_limit_s)),
+    )
+    rate = rate_text(int(load.link_mbit))
+    return (
+        SizingRow(msg("Link needed"), rate_text(load.needed_mbit), need, links, load.link_mbit < load.needed_mbit),
+        timed(msg("First copy"), load.first_copy_s, msg("Over a link of {rate}, while the VMs run.", rate=rate)),
+        timed(
+            msg("Catching up after a {hours}\u00a0h outage", hours=hours),
+            load.catch_up_s(limits.OUTAGE_S.value),
+            msg("The backlog is about {size}\u00a0GB.", size=two_digits(load.backlog_gb(limits.OUTAGE_S.value))),
+        ),
+        SizingRow(msg("Log space at the primary"), msg("{size}\u00a0GB", size=Decimal(load.log_space_gb, 0)), logs),
+        timed(msg("Data loss (RPO)"), load.rpo_s, msg("One interval, and the time to send its log at the peak.")),
+    )
 
 
 def equipment_sizes(design: Design) -> tuple[SizingRow, ...]:

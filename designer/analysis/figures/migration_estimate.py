@@ -146,6 +146,8 @@ def moves_of(design: Design) -> Moves:
 
 def _route(design: Design, vm: VirtualMachine, *, crosses: bool, any_cpu: bool = False) -> _Route | None:
     """Find the route to the first reachable possible owner with a compatible CPU, at another site or the same."""
+    if crosses and design.replica is not None:
+        return None
     group, source = design.group_of(vm.id), design.node(vm.node)
     for target in owners(design, group) if group is not None and vm.luns and vm.is_vm else ():
         is_wanted = target.id != source.id and (target.site != source.site) is crosses

@@ -27,7 +27,9 @@ def no_switches(design: Design) -> Iterator[Observation]:
         yield Observation(
             (),
             msg("The design has no switches, so it has no cable schedule and switch failures are not evaluated."),
-            msg("Choose a network layout to add switches, ports, VLANs and a second route."),
+            msg("Choose a network layout to add switches, ports, VLANs and a second route.")
+            if design.is_stretched
+            else msg("Choose a network layout to add switches, ports and VLANs."),
         )
 
 

@@ -64,6 +64,8 @@ def cluster_cannot_form(design: Design) -> Iterator[Observation]:
 
 
 def _how_to_connect(design: Design) -> Message:
+    if not design.is_stretched:
+        return msg("Give every node an adapter in the same cluster network.")
     for sites in map(ids, site_pairs(design)):
         if not connected_sites(design, Down(), *sites):
             return msg("Draw a LAN link between {sites}.", sites=named(design, sites))

@@ -113,6 +113,11 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
             msg(
                 "Provide a live migration network of at least {needed} on these nodes and on the inter-site link.",
                 needed=rate_text(limits.MIGRATION_MBIT.value),
+            )
+            if design.is_stretched
+            else msg(
+                "Provide a live migration network of at least {needed} on these nodes.",
+                needed=rate_text(limits.MIGRATION_MBIT.value),
             ),
         )
 

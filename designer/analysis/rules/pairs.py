@@ -70,7 +70,9 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
                 len(bare_vms),
                 vms=named(design, ids(bare_vms)),
             ),
-            msg("Give every VM of the cluster a LUN that is replicated to the other site."),
+            msg("Give every VM of the cluster a LUN that is replicated to the other site.")
+            if design.is_stretched
+            else msg("Give every VM of the cluster a LUN."),
         )
     held = {lun.id: _sites_with_copy(design, lun) for lun in design.luns}
     for group, vm in groups_with_vm(design):

@@ -94,7 +94,9 @@ def missing_disks(design: Design) -> Iterator[Observation]:
                 "No LUN is assigned to {roles}. A file server or SQL Server instance keeps its data on cluster disks.",
                 roles=named(design, lacking),
             ),
-            msg("Assign a replicated LUN to each of these roles."),
+            msg("Assign a replicated LUN to each of these roles.")
+            if design.is_stretched
+            else msg("Assign a LUN to each of these roles."),
         )
 
 

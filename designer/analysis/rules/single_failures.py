@@ -13,6 +13,7 @@ from designer.analysis.lookups import ids
 from designer.analysis.outage_causes import Cause, cause_of, remedy_for
 from designer.analysis.rule import FIGURES, MEMORY, VOTES, Observation, Rule
 from designer.analysis.rules import active_active, cluster, groups, links, membership, memory, pairs, products, quorum
+from designer.analysis.rules.site_losses import missed_recovery, unsurvivable
 from designer.analysis.single_verdicts import SingleFailure, route_failures, single_failures
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -65,18 +66,24 @@ class _Harm:
 
 
 def outage_after_node_failure(design: Design) -> Iterator[Observation]:
-    """SF01: after the failure of any one node, every VM must restart without an administrator or a repair."""
+    """SF01: after the failure of any one node, every VM must restart without an administrator or a repair.
+
+    For a single host it is a warning, and only if it misses a target.
+    """
     failures = (failure for failure in _failures(design) if isinstance(failure.element, Node))
     yield from _outages(design, failures, Severity.ERROR)
+    yield from missed_recovery(design, (element for element in unsurvivable(design) if isinstance(element, Node)))
 
 
 def outage_after_other_failure(design: Design) -> Iterator[Observation]:
     """SF02: one failed site, array, link, witness or mediator should not leave VMs down.
 
-    A race for the witness is judged by its worse ending.
+    A race for the witness is judged by its worse ending. Unless the cluster is stretched, the loss of its site or
+    array is reported only if it misses a target.
     """
     failures = (failure for failure in _failures(design) if not isinstance(failure.element, Node))
     yield from _outages(design, failures, Severity.WARNING)
+    yield from missed_recovery(design, (element for element in unsurvivable(design) if not isinstance(element, Node)))
 
 
 def writes_lost_after_failure(design: Design) -> Iterator[Observation]:
@@ -89,7 +96,7 @@ def writes_lost_after_failure(design: Design) -> Iterator[Observation]:
             elements=harm.failed,
             vms=named(design, harm.vms),
         )
-        yield _observation(harm, sentences(lost, harm.explanation))
+        yield _observation(design, harm, sentences(lost, harm.explanation))
 
 
 def _outages(design: Design, failures: Iterable[SingleFailure], severity: Severity) -> Iterator[Observation]:
@@ -101,13 +108,13 @@ def _outages(design: Design, failures: Iterable[SingleFailure], severity: Severi
             elements=harm.failed,
             vms=named(design, harm.vms),
         )
-        yield _observation(harm, sentences(outage, harm.explanation))
+        yield _observation(design, harm, sentences(outage, harm.explanation))
 
 
-def _observation(harm: _Harm, message: Message) -> Observation:
+def _observation(design: Design, harm: _Harm, message: Message) -> Observation:
     subjects = harm.elements if harm.cause is Cause.QUORUM else (*harm.elements, *harm.vms)
     waiver = msg("If this is intended, accept the risk.") if harm.cause in _MAY_BE_INTENDED else None
-    return Observation(subjects, message, sentences(remedy_for(harm.cause), waiver))
+    return Observation(subjects, message, sentences(remedy_for(harm.cause, design), waiver))
 
 
 def _restarted_with_loss(verdict: Verdict) -> tuple[VmVerdict, ...]:
@@ -117,10 +124,14 @@ def _restarted_with_loss(verdict: Verdict) -> tuple[VmVerdict, ...]:
 
 @cached_ignoring(*FIGURES - _HEEDS)
 def _failures(design: Design) -> tuple[SingleFailure, ...]:
-    """Evaluate the single failures in the order of the design's elements, and keep those that disturb a VM."""
-    failing = frozenset(ids(failing_elements(design))) if design.vms else frozenset()
-    failures = single_failures(design, (element for element in design.elements() if element.id in failing))
-    routes = route_failures(design) if design.vms else ()
+    """Evaluate the single failures in the order of the design's elements, and keep those that disturb a VM.
+
+    Of two clusters they are the primary's, whose own verdicts tell why it cannot recover.
+    """
+    own = each_cluster(design)[0]
+    failing = set(ids(failing_elements(own))).difference(ids(unsurvivable(design))) if own.vms else set()
+    failures = single_failures(own, (element for element in own.elements() if element.id in failing))
+    routes = route_failures(own) if own.vms else ()
     return tuple(failure for failure in (*failures, *routes) if affected(failure.verdict.vms))
 
 
@@ -131,11 +142,12 @@ def _harms(
     severity: Severity,
 ) -> Iterator[_Harm]:
     """Group the harmed VMs by cause, leaving out those that a specific rule reports."""
-    reported = cache(lambda cause: _reported_subjects(design, cause, severity))
+    own = each_cluster(design)[0]
+    reported = cache(lambda cause: _reported_subjects(own, cause, severity))
     by_cause: dict[tuple[Cause, bool], dict[str, tuple[SingleFailure, list[VmVerdict]]]] = {}
     for failure in failures:
         for vm in harmed(failure.verdict):
-            cause = cause_of(design, failure.verdict, vm)
+            cause = cause_of(own, failure.verdict, vm)
             involved = _places(failure.element) if cause is Cause.QUORUM else _parts(design, vm)
             if reported(cause).isdisjoint(involved):
                 alike = by_cause.setdefault((cause, bool(failure.route)), {})
@@ -161,7 +173,7 @@ def _harms(
 def _reported_subjects(design: Design, cause: Cause, severity: Severity) -> frozenset[str]:
     """Return the subjects of the specific findings about this cause that are at least this severe."""
     rules = (_RULE_BY_ID[rule] for rule in _SPECIFIC_RULES.get(cause, ()))
-    findings = (found for rule in rules for found in rule.findings(each_cluster(design)[0]))
+    findings = (found for rule in rules for found in rule.findings(design))
     return frozenset(
         subject for found in findings if found.severity.rank <= severity.rank for subject in found.subjects
     )
@@ -187,6 +199,8 @@ def _parts(design: Design, verdict: VmVerdict) -> Iterator[str]:
 
 
 def _explanation(design: Design, cause: Cause, failure: SingleFailure, vms: tuple[VmVerdict, ...]) -> Message:
+    if design.replica is not None:
+        return next(single_failures(design, (design.by_id[failure.element.id],))).verdict.reason
     if cause is Cause.NOT_CLUSTERED:
         return msg("The cluster restarts only VMs that are clustered roles.")
     if cause is Cause.NO_NODE:

@@ -189,6 +189,9 @@ def _print_result(
     spread: Range,
     course: MarkovResult | None,
 ) -> None:
+    if design.vms and not found.study.structure.judge.design.vms:
+        console.say(msg("No VM runs at the primary site, so there is no downtime to calculate."))
+        return
     if not design.vms:
         console.say(msg("The design {design} has no VMs, so there is no downtime to calculate.", design=design.label))
         return
@@ -212,7 +215,11 @@ def _print_result(
     for text in approximation_texts(found):
         console.say(text)
     console.line("")
-    rows = [(title, minutes_text(getattr(minutes, name))) for name, title in CLASSES.items()]
+    rows = [
+        (title, minutes_text(getattr(minutes, name)))
+        for name, title in CLASSES.items()
+        if name != "failover" or design.is_stretched
+    ]
     console.table((msg("cause"), msg("per year")), rows, right=(1,))
     warning = patching_warning(minutes)
     if warning is not None:

@@ -31,6 +31,7 @@ from tests.support.designs import changed, changed_all, sound, with_settings
 from tests.support.findings import found
 from tests.support.network_designs import NETWORK_CASES
 from tests.support.pool_designs import POOL_CASES
+from tests.support.replica_findings import REPLICA_CASES
 from tests.support.roles import with_role
 from tests.support.storage_findings import PRODUCT_CASES
 from tests.unit.analysis.rules.test_single_failures import CASES as FAILURE_CASES
@@ -249,6 +250,7 @@ Case = tuple[Callable[[], Design], Callable[[], Design]]
 CASES: dict[str, Case] = {
     **PRODUCT_CASES,
     **POOL_CASES,
+    **REPLICA_CASES,
     **FAILURE_CASES,
     "ST01": (lambda: product(EnablerProduct.SRDF_CE), lambda: product(EnablerProduct.MIRRORVIEW_CE)),
     "ST02": (
@@ -539,7 +541,7 @@ def test_every_rule_of_the_rule_book_is_kept():
     further |= {"QU16", "QU17", "QU18", "QU19", "ST51"}
     further |= {"CL30", "CL31", "CL32", "CL33", "CL34", "CL35"}
 
-    assert {rule.id for rule in RULES} == book - {"CL09"} | further
+    assert {rule.id for rule in RULES} == book - {"CL09"} | further | {f"HR{number:02}" for number in range(1, 15)}
 
 
 def test_sound_design_has_no_error():
@@ -911,11 +913,12 @@ def test_rules_have_the_severity_of_the_rule_book():
     errors = (
         "ST01 ST02 ST03 ST04 ST05 ST06 ST07 ST09 ST10 ST12 ST13 ST20 ST21 ST23 ST30 ST31 ST33 ST35 "
         "ST36 ST37 ST38 ST42 ST44 ST45 ST46 ST48 SD01 SD02 SD03 SD04 SD05 SD06 SD07 SD08 SD09 SD13 SD14 SD15 "
+        "HR01 HR02 HR04 HR05 HR08 HR09 "
         "CL01 CL02 CL03 CL04 "
         "CL07 CL08 CL21 CL30 CL31 CL34 CL35 QU01 QU02 QU03 QU07 QU08 QU10 QU20 QU21 ME01 ME05 ME06 ME09 MG01 MG03 "
         "NE03 NE09 NE12 NE13 NE14 NE15 NE16 SF01"
     )
-    infos = "ST28 ST43 ST47 SD11 CL15 CL18 CL20 QU05 QU15 QU19 ME03 ME10 MG09 NE02 NE05 NE20 NE23"
+    infos = "ST28 ST43 ST47 SD11 HR13 HR14 CL15 CL18 CL20 QU05 QU15 QU19 ME03 ME10 MG09 NE02 NE05 NE20 NE23"
 
     assert " ".join(rule.id for rule in RULES if rule.severity == "error") == errors
     assert {rule.id for rule in RULES if rule.severity == "info"} == set(infos.split())

@@ -1,0 +1,323 @@
+"""Rules for two clusters with Hyper-V Replica (docs/storage/hyper-v-replica.md)."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator
+from functools import wraps
+from math import ceil
+
+from designer.analysis.bom.materials import needed_gib
+from designer.analysis.figures.survivors import after_site_loss
+from designer.analysis.finding import Severity
+from designer.analysis.lookups import ids
+from designer.analysis.rule import MEMORY, VOTES, Check, Observation, Rule, eras_before
+from designer.base.texts import Message, msg, msg_n
+from designer.base.units import duration_text, exact_duration_text, memory_text, microseconds, rate_text
+from designer.model.design import Design
+from designer.model.era import Era, facts
+from designer.model.policy import EnablerProduct, FailureCase
+from designer.model.reference.limits import Standing
+from designer.model.replica import ReplicaAuthentication
+from designer.model.site import SiteRole
+from designer.model.workload import ServiceRole
+from designer.replica.clusters import Clusters, clusters_of, is_single_host
+from designer.replica.sizing import change_percent, disks_gib, production_vms, replica_links, replica_load
+from designer.resilience.cluster.admission import needed_mib
+from designer.resilience.evaluation.name_lists import named
+from designer.storage.capacity.usage import volume_usage
+from designer.topology.down import Down
+from designer.topology.reach import partitions
+
+_ONLY_INTERVAL_2012_S = 300
+_CONTROLLERS = frozenset({ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DOMAIN_CONTROLLER_AND_DNS})
+
+
+def _with_replica(check: Callable[[Design, Clusters], Iterator[Observation]]) -> Check:
+    @wraps(check)
+    def checked(design: Design) -> Iterator[Observation]:
+        return iter(()) if design.replica is None else check(design, clusters_of(design))
+
+    return checked
+
+
+@_with_replica
+def no_path(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR01: replication needs a node at each site, and a network between them."""
+    ends = (clusters.primary.node_ids, clusters.standby.node_ids)
+    sites = ids(site for site in design.sites if site.role is not SiteRole.THIRD)
+    if not all(ends):
+        yield Observation(
+            sites,
+            msg("Hyper-V Replica needs a node at the primary site and one at the standby site."),
+            msg("Add the missing node, or choose a design without replication."),
+        )
+    elif not any(all(end.intersection(nodes) for end in ends) for nodes in partitions(design, Down())):
+        yield Observation(
+            (*ids(replica_links(design)), *sites),
+            msg("No link carries replication between {sites}.", sites=named(design, sites)),
+            msg("Connect the sites with a link that carries the management network."),
+        )
+
+
+@_with_replica
+def never_catches_up(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR02: if the VMs change more than the link can send, the backlog and the RPO grow without bound."""
+    load = replica_load(design)
+    if clusters.replicated and load.link_mbit and not load.keeps_up:
+        yield Observation(
+            ids(replica_links(design)),
+            msg(
+                "The replicated VMs change {mean} on average, more than a link of {link} can send. Replication never "
+                "catches up.",
+                mean=rate_text(ceil(load.mean_mbit)),
+                link=rate_text(int(load.link_mbit)),
+            ),
+            _more_bandwidth(load.needed_mbit),
+        )
+
+
+@_with_replica
+def link_below_need(design: Design, _clusters: Clusters) -> Iterator[Observation]:
+    """HR03: the link should carry the peak change rate after growth. Both are the program's assumptions."""
+    load = replica_load(design)
+    if load.keeps_up and load.link_mbit < load.needed_mbit:
+        yield Observation(
+            ids(replica_links(design)),
+            msg(
+                "The link has {link}; the assumed peak and growth need {needed}. The first copy takes {copy}.",
+                link=rate_text(int(load.link_mbit)),
+                needed=rate_text(load.needed_mbit),
+                copy=duration_text(microseconds(load.first_copy_s)),
+            ),
+            _more_bandwidth(load.needed_mbit),
+        )
+
+
+def _more_bandwidth(needed_mbit: int) -> Message:
+    return msg("Provide {needed}, replicate fewer VMs, or enter a measured change rate.", needed=rate_text(needed_mbit))
+
+
+@_with_replica
+def standby_lacks_memory(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR04: all replicas must start at the standby site, beside its own VMs. It need not survive a node as well."""
+    site, nodes = design.site_with_role(SiteRole.PRIMARY), clusters.standby.nodes
+    if site is not None and (off := after_site_loss(design, site.id).left_out):
+        yield Observation(
+            (*ids(nodes), *ids(off)),
+            msg(
+                "After a failover, {nodes} cannot start {vms}: all VMs need {needed} to start and {available} is "
+                "available.",
+                nodes=named(design, ids(nodes)),
+                vms=named(design, ids(off)),
+                needed=memory_text(sum(map(needed_mib, clusters.failed_over.vms))),
+                available=memory_text(sum(node.available_mib for node in nodes)),
+            ),
+            msg("Add memory or a node at the standby site, or replicate fewer VMs."),
+        )
+
+
+@_with_replica
+def standby_lacks_storage(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR05: a standby cluster needs storage that all its nodes reach, with space for the replicas and their history.
+
+    A single host without an array uses its own disks.
+    """
+    standby = clusters.standby
+    if not clusters.replicated or (is_single_host(standby) and not standby.arrays):
+        return
+    attached = {link.node for link in standby.san_links if link.array == standby.arrays[0].id}
+    if bare := ids(node for node in standby.nodes if node.id not in attached):
+        yield Observation(
+            bare,
+            msg("There is no shared storage for the replicas on {nodes}.", nodes=named(design, bare)),
+            msg("Connect every standby node to the same array at its site."),
+        )
+    for array in standby.arrays:
+        if array.usable_gib is not None and (needed := needed_gib(design, array)) > array.usable_gib:
+            yield Observation(
+                (array.id,),
+                msg(
+                    "With the replicas and their history, {array} needs {needed}\u00a0GiB, but its usable capacity is "
+                    "{usable}\u00a0GiB.",
+                    array=array.name,
+                    needed=needed,
+                    usable=array.usable_gib,
+                ),
+                msg("Add capacity to the array, keep fewer recovery points, or replicate fewer VMs."),
+            )
+
+
+@_with_replica
+def little_log_space(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR06: the logs lie beside the VMs' disks and grow while the link is down. A volume should hold those of a day."""
+    disks, daily = disks_gib(design), Counter[str]()
+    for vm in clusters.replicated:
+        for lun_id in vm.luns:
+            daily[lun_id] += ceil(disks[vm.id] / len(vm.luns))
+    share = change_percent(clusters.settings) / 100
+    usage = volume_usage(clusters.primary).items()
+    if short := tuple(key for key, use in usage if 0 <= use.size_gib - use.used_gib < daily[key] * share):
+        yield Observation(
+            short,
+            msg(
+                "If the link is down, replication logs fill {luns} within a day. VMs pause when a volume is full.",
+                luns=named(design, short),
+            ),
+            msg("Enlarge these volumes. A VM's log can reach half the size of its disks."),
+        )
+
+
+@_with_replica
+def without_replica(design: Design, _clusters: Clusters) -> Iterator[Observation]:
+    """HR07: what has no replica must be restored from backup after a site loss. Only VMs can have one."""
+    production = production_vms(design)
+    if vms := ids(vm for vm in production if vm.is_vm and not vm.replicated):
+        yield Observation(
+            vms,
+            msg_n(
+                "{vms} is not replicated, and cannot start at the standby site.",
+                "{vms} are not replicated, and cannot start at the standby site.",
+                len(vms),
+                vms=named(design, vms),
+            ),
+            msg("Replicate these VMs, or plan to restore them from backup and accept the risk."),
+        )
+    if roles := ids(vm for vm in production if not vm.is_vm):
+        yield Observation(
+            roles,
+            msg("Hyper-V Replica copies only VMs, so it does not protect {roles}.", roles=named(design, roles)),
+            msg("Run these roles in VMs, or protect them with the application's own replication."),
+        )
+
+
+@_with_replica
+def disks_at_other_site(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR08: the two clusters share no storage."""
+    if vms := ids(vm for vm in design.vms if vm.luns and _own_luns(clusters, vm.node, vm.id) != vm.luns):
+        yield Observation(
+            vms,
+            msg_n(
+                "{vms} has disks that are not on an array at its own site.",
+                "{vms} have disks that are not on an array at their own site.",
+                len(vms),
+                vms=named(design, vms),
+            ),
+            msg("Move each VM to the site of its disks, or give it a volume at its own site."),
+        )
+
+
+def _own_luns(clusters: Clusters, node_id: str, vm_id: str) -> tuple[str, ...]:
+    return clusters.cluster_of(node_id).vm(vm_id).luns
+
+
+@_with_replica
+def version_too_old(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR09: Hyper-V Replica exists from Windows Server 2012 on, and the choice of interval from 2012 R2 on."""
+    if old := [node for node in design.nodes if node.os in eras_before(Era.W2012)]:
+        yield Observation(
+            ids(old),
+            msg("{os} on {nodes} has no Hyper-V Replica.", os=facts(old[0].os).label, nodes=named(design, ids(old))),
+            msg("Use Windows Server 2012 or later."),
+        )
+    fixed = ids(node for node in design.nodes if node.os is Era.W2012)
+    if fixed and clusters.settings.interval_s != _ONLY_INTERVAL_2012_S:
+        yield Observation(
+            fixed,
+            msg("Windows Server 2012 on {nodes} replicates only every 5 minutes.", nodes=named(design, fixed)),
+            msg("Choose that interval, or use Windows Server 2012 R2 or later."),
+        )
+
+
+@_with_replica
+def stretched_leftovers(design: Design, _clusters: Clusters) -> Iterator[Observation]:
+    """HR10: storage replication, a mediator, host paths to the other site and Cluster Enabler change no result."""
+    mirrored = (lun for lun in design.luns if lun.r2 is not None)
+    far = (link for link in design.san_links if design.node(link.node).site != design.site_of(link.array))
+    unused = ids((*design.replication_links, *design.mediators, *design.consistency_groups, *far, *mirrored))
+    has_enabler = design.cluster.enabler.product is not EnablerProduct.NONE
+    if unused or has_enabler:
+        yield Observation(
+            unused,
+            msg(
+                "Parts of a stretched cluster are left, and the results ignore them: {elements}.",
+                elements=(*(("Cluster Enabler",) if has_enabler else ()), *named(design, unused)),
+            ),
+            msg("Remove them; of a volume, remove only its second copy."),
+        )
+
+
+@_with_replica
+def rights_with_running_vms(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR11: disaster-recovery rights are understood to cover only hosts that run no VMs of their own."""
+    if clusters.settings.has_recovery_rights and (vms := clusters.standby.vms):
+        hosts = tuple(dict.fromkeys(vm.node for vm in vms))
+        yield Observation(
+            (*hosts, *ids(vms)),
+            msg(
+                "Disaster-recovery rights are stated, but the standby site runs {vms}. Licences are counted for "
+                "{nodes}; any other host that runs a VM needs them too.",
+                vms=named(design, ids(vms)),
+                nodes=named(design, hosts),
+            ),
+            msg("Keep these VMs on licensed hosts, and have a licensing partner confirm the rights."),
+        )
+
+
+@_with_replica
+def rpo_missed(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR12: an unplanned failover loses one interval, the time to send its log, and any backlog."""
+    target, load = design.cluster.recovery_targets(FailureCase.SITE).rpo_s, replica_load(design)
+    if clusters.replicated and load.keeps_up and target is not None and load.rpo_s > target:
+        yield Observation(
+            ids(replica_links(design)),
+            msg(
+                "The RPO target is {target}, but an unplanned failover loses up to {rpo} of writes.",
+                target=exact_duration_text(microseconds(target)),
+                rpo=exact_duration_text(microseconds(load.rpo_s)),
+            ),
+            msg("Shorten the interval, add bandwidth, or change the target. Hyper-V Replica is always asynchronous."),
+        )
+
+
+@_with_replica
+def unencrypted(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR13: with Kerberos, replication runs over HTTP; certificates use HTTPS."""
+    links = ids(replica_links(design))
+    if links and clusters.replicated and clusters.settings.authentication is ReplicaAuthentication.KERBEROS:
+        yield Observation(
+            links,
+            msg("With Kerberos, the VMs' disks cross {links} unencrypted.", links=named(design, links)),
+            msg("Use certificates unless the link is private or encrypted."),
+        )
+
+
+@_with_replica
+def no_standby_controller(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR14: a failover needs logons and DNS before the replicas run."""
+    controllers = ids(vm for vm in design.vms if vm.service_role in _CONTROLLERS)
+    is_served = design.cluster.name_services_outside or any(vm.id in controllers for vm in clusters.standby.vms)
+    if controllers and not is_served:
+        yield Observation(
+            controllers,
+            msg("All domain controllers run at the primary site: {vms}.", vms=named(design, controllers)),
+            msg("Run one at the standby site, for logons and DNS during a failover."),
+        )
+
+
+_E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
+_OURS, _UNCONFIRMED = Standing.JUDGEMENT, Standing.TO_VERIFY
+RULES: tuple[Rule, ...] = (
+    Rule("HR01", _E, msg("No path for replication"), no_path, ("S270",)),
+    Rule("HR02", _E, msg("Replication never catches up"), never_catches_up, ("S270",), _OURS),
+    Rule("HR03", _W, msg("Link below the need of Hyper-V Replica"), link_below_need, ("S270",), _OURS),
+    Rule("HR04", _E, msg("Too little memory for the replicas"), standby_lacks_memory, (), _OURS, heeds=VOTES | MEMORY),
+    Rule("HR05", _E, msg("No room for the replicas' disks"), standby_lacks_storage, ("S272",)),
+    Rule("HR06", _W, msg("Little space for replication logs"), little_log_space, ("S274",), _OURS),
+    Rule("HR07", _W, msg("VMs or roles without a replica"), without_replica, ("S270",)),
+    Rule("HR08", _E, msg("Disks outside the VM's site"), disks_at_other_site, ("S270",)),
+    Rule("HR09", _E, msg("Hyper-V Replica or its interval not available"), version_too_old, ("S270",)),
+    Rule("HR10", _W, msg("Unused parts of storage replication"), stretched_leftovers, (), _OURS),
+    Rule("HR11", _W, msg("Disaster-recovery rights with running VMs"), rights_with_running_vms, (), _UNCONFIRMED),
+    Rule("HR12", _W, msg("Replica misses the RPO target"), rpo_missed, ("S270",), _OURS),
+    Rule("HR13", _I, msg("Replication unencrypted"), unencrypted, ("S272",)),
+    Rule("HR14", _I, msg("No domain controller at the standby site"), no_standby_controller, (), _OURS),
+)
