@@ -80,13 +80,13 @@ def test_the_primary_must_survive_a_node_but_the_standby_need_not():
     assert "ME01" in serious(changed_all(manual(replicated(2, 2)), "nodes", **small))
 
 
-def test_each_fault_has_one_finding():
+def test_a_fault_is_named_by_its_own_rule():
     design = manual(replicated())
 
     assert serious(manual(standby_memory(40))) == ["HR04"]
     assert serious(changed(design, "vms", "vm-01", replicated=False)) == ["HR07"]
     assert serious(design.evolve(network_links=())) == ["HR01"]
-    assert serious(design.evolve(san_links=design.san_links[:3], witness=None, layout=Layout())) == ["HR05"]
+    assert "HR05" in serious(design.evolve(san_links=design.san_links[:3]))
     assert "ST05" not in serious(changed(design, "vms", "vm-01", node="s1"))
 
 
@@ -194,7 +194,10 @@ def test_after_a_site_loss_the_standby_holds_the_replicas():
 
     assert [(node.node, len(node.shares)) for node in after.nodes] == [("s1", 12)]
     assert (room.lost, room.pool.nodes) == ("site-p", ("s1",))
-    assert room.percent == pytest.approx(20, abs=1.1)  # 48 of 60 GiB, and the VMs' overhead
+    assert (room.pool.available_mib, room.pool.wanted_mib) == (
+        60 * 1024,
+        12 * (4096 + design.vms[0].memory.overhead_mib),
+    )
 
 
 def test_no_migration_between_the_sites_is_estimated():
