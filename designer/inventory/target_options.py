@@ -1,12 +1,16 @@
 """What the user asks of the new cluster, and the size of one variant."""
 
 from designer.base.record import record
+from designer.base.texts import Message, msg
 from designer.model.era import Era
 from designer.model.link import SanProtocol
+from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
+from designer.planning.labels import label_of
 from designer.planning.sizing.hardware import NodeSize
+from designer.planning.storage_choice import Variant
 
 MOST_GROWTH_PERCENT, MOST_HEADROOM_PERCENT = 1000, 90
 FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16
@@ -16,13 +20,14 @@ FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16
 class Target:
     """The new cluster. Whatever is None is chosen to suit the rest.
 
-    ``nodes`` gives the node counts of each variant at the primary and the secondary site; without any, the smallest
-    sufficient ones are proposed. ``node_memory_mib`` overrides the memory of ``node_size``. Growth applies to memory,
+    ``nodes`` gives the node counts of each variant at the primary and the secondary site, perhaps with a product of
+    its own; without any, the smallest sufficient ones are proposed.
+    ``node_memory_mib`` overrides the memory of ``node_size``. Growth applies to memory,
     vCPUs and disks. ``volumes`` counts the CSVs. Without a ``network`` layout the design has no switches, unless
     an iSCSI ``san`` needs them.
     """
 
-    nodes: tuple[tuple[int, int], ...] = ()
+    nodes: tuple[tuple[int, int] | Variant, ...] = ()
     era: Era | None = None
     storage: StorageProduct | None = None
     witness: WitnessPlace | None = None
@@ -42,7 +47,8 @@ class Sized:
 
     ``memory_percent`` is the share of the memory for VMs that is then in use. ``fits`` means that every VM starts and
     that the headroom and the vCPU ratio are kept. ``rests_on_defaults`` means that the inventory lacks a size of most
-    VMs, so that fitting proves nothing.
+    VMs, so that fitting proves nothing. Unless it is stretched, ``standby`` is the size of the secondary site's nodes,
+    and the load is the higher of theirs and that of the primary's after one of them fails.
     """
 
     primary: int
@@ -52,6 +58,8 @@ class Sized:
     vcpus_per_core: float
     fits: bool
     rests_on_defaults: bool = False
+    product: StorageProduct | None = None
+    standby: NodeSize | None = None
 
     @property
     def meets_targets(self) -> bool | None:
@@ -60,4 +68,14 @@ class Sized:
 
     @property
     def label(self) -> str:
-        return f"{self.primary}+{self.secondary}"
+        return label_of(self.primary, self.secondary, is_replica=self.product == HYPER_V_REPLICA)
+
+    @property
+    def size_text(self) -> Message:
+        if self.standby in {None, self.size}:
+            return self.size.label
+        return msg("{size}; standby {standby}", size=self.size.label, standby=(self.standby or self.size).label)
+
+    @property
+    def is_stretched(self) -> bool:
+        return self.secondary > 0 and self.product != HYPER_V_REPLICA

@@ -30,4 +30,4 @@ class Platform(Frozen):
 
     @property
     def label(self) -> Message:
-        return msg("{os} · {product}", os=facts(self.era).label, product=self.product.label)
+        return msg("{os} · {product}", os=facts(self.era).label, product=self.product.title)

@@ -7,7 +7,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import Era, facts
-from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.catalogue import HYPER_V_REPLICA, OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import layout_for
@@ -24,6 +24,7 @@ __all__ = [
     "check_fit",
     "products_for",
     "todays_blueprint",
+    "two_site_products",
     "usual_choice",
     "usual_era",
     "usual_witness",
@@ -56,6 +57,11 @@ def todays_blueprint(words: DefaultNames = ENGLISH_NAMES) -> Blueprint:
 def products_for(era: Era) -> tuple[StorageProduct, ...]:
     """Return the offered products that run on this Windows version."""
     return tuple(product for product in OFFERED if runs_on(product, era))
+
+
+def two_site_products(era: Era) -> tuple[StorageProduct, ...]:
+    """Return those, and Hyper-V Replica if the version has it."""
+    return tuple(product for product in (*OFFERED, HYPER_V_REPLICA) if runs_on(product, era))
 
 
 def usual_era(products: Collection[StorageProduct]) -> Era | None:

@@ -10,6 +10,7 @@ from designer.model.reference.limits import ENABLER_RELEASES, enabler_release
 from designer.model.site import SiteRole
 from designer.planning.network.layouts import with_following_network
 from designer.planning.storage_change import oldest_era
+from designer.planning.storage_choice import USUAL_INTERVAL_S, is_unstretched
 from designer.storage.lookup import spans_racks
 
 
@@ -55,6 +56,9 @@ def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
         known = [candidate for candidate in ENABLER_RELEASES if era in candidate.eras]
         enabler = enabler.evolve(version=known[0].text)
         notes.append(msg("Cluster Enabler {version}", version=enabler.version))
+    if era is Era.W2012 and settings.replica and settings.replica.interval_s != USUAL_INTERVAL_S:
+        settings = settings.evolve(replica=settings.replica.evolve(interval_s=USUAL_INTERVAL_S))
+        notes.append(msg("replication every 5 minutes"))
     moved = design.evolve(
         nodes=nodes,
         cluster=settings.evolve(quorum=quorum, heartbeat=heartbeat, enabler=enabler),
@@ -81,12 +85,11 @@ def _quorum_in(design: Design, quorum: QuorumSettings, old: Era, era: Era) -> Qu
     changes: dict[str, object] = {}
     if quorum.dynamic is before.dynamic_quorum:
         changes["dynamic"] = after.dynamic_quorum
+    has_two_sites = not (spans_racks(design) or is_unstretched(design))
     usual = None if primary is None else primary.id
     if before.preferred_site and not after.dynamic_witness and quorum.preferred_site == usual:
         changes["preferred_site"] = None
-    elif (
-        after.preferred_site and not before.preferred_site and quorum.preferred_site is None and not spans_racks(design)
-    ):
+    elif after.preferred_site and not before.preferred_site and quorum.preferred_site is None and has_two_sites:
         changes["preferred_site"] = usual
     return quorum.evolve(**changes)
 

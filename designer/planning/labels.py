@@ -1,12 +1,11 @@
 """The labels of variants that are named by their shape: 3+3, 3+2 Replica, and 3, one site."""
 
-from collections import Counter
 from collections.abc import Sequence
 
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.planning.storage_change import node_counts
-from designer.planning.storage_choice import storage_choice_of
+from designer.planning.storage_choice import is_unstretched, storage_choice_of
 
 
 def label_of(primary: int, secondary: int, *, is_replica: bool, words: DefaultNames = ENGLISH_NAMES) -> str:
@@ -15,18 +14,24 @@ def label_of(primary: int, secondary: int, *, is_replica: bool, words: DefaultNa
     return f"{primary}+{secondary} Replica" if is_replica else f"{primary}+{secondary}"
 
 
+def label_beside(design: Design, others: Sequence[Design], words: DefaultNames) -> str:
+    """Label a stretched variant by its product if another has its shape, and as stretched beside other kinds."""
+    choice, counts = storage_choice_of(design), node_counts(design)
+    if not design.is_stretched:
+        return design.label
+    twins = (storage_choice_of(other) for other in others if other.is_stretched and node_counts(other) == counts)
+    if choice and any(twin and twin.product != choice.product for twin in twins):
+        return f"{design.label} {choice.product.label}"
+    return words.stretched.replace("{nodes}", design.label) if any(map(is_unstretched, others)) else design.label
+
+
 def distinguished(designs: Sequence[Design], words: DefaultNames) -> tuple[Design, ...]:
-    """Tell new variants apart: by their product where the shape repeats, and as stretched beside others."""
-    labels, has_others = Counter(design.label for design in designs), not all(one.is_stretched for one in designs)
+    """Tell new variants apart by their labels. Where a shape repeats, the later id ends in its product."""
     named: dict[str, Design] = {}
     for design in designs:
-        choice, label = storage_choice_of(design), design.label
-        if design.is_stretched and choice and labels[label] > 1:
-            label = f"{label} {choice.product.label}"
-        elif design.is_stretched and has_others:
-            label = words.stretched.replace("{nodes}", "+".join(map(str, node_counts(design))))
+        choice = storage_choice_of(design)
         design_id = f"{design.id}-{choice.product.id}" if choice and design.id in named else design.id
-        named[design_id] = design.evolve(id=design_id, label=label)
+        named[design_id] = design.evolve(id=design_id, label=label_beside(design, designs, words))
     return tuple(named.values())
 
 

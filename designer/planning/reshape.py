@@ -5,38 +5,52 @@ VMs, links and settings stay, and a pool follows the node count. Added nodes cop
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import NamedTuple
 
 from designer.base.errors import DesignerError
 from designer.base.ids import next_id
 from designer.base.record import record
 from designer.base.texts import msg
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import SanLink, WitnessPath
 from designer.model.node import Node
 from designer.model.products import product_named, products_of
 from designer.model.site import Site, SiteRole
+from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.advice import products_for, usual_witness_of, witnesses_for
 from designer.planning.auto_layout import arrange
-from designer.planning.blueprint import MAX_NODES_PER_SITE, QUORUM_MODES, WitnessPlace, design_id_of
+from designer.planning.blueprint import (
+    MAX_NODES_PER_SITE,
+    QUORUM_MODES,
+    Blueprint,
+    WitnessPlace,
+    design_id_of,
+    site_misfit,
+)
+from designer.planning.labels import label_of
 from designer.planning.network.layouts import with_following_network
 from designer.planning.sizing.packing import local_owners
 from designer.planning.storage_change import (
+    main_sites,
     node_counts,
     oldest_era,
     with_fitting_pools,
     with_storage,
 )
 from designer.planning.storage_choice import (
+    StorageChoice,
     host_paths,
+    is_unstretched,
     misfit,
     storage_choice_of,
     usual_choice,
 )
 from designer.planning.storage_plans import plan_for, plan_of
+from designer.planning.unstretched import with_own_disks, with_roles
 from designer.storage.lookup import kinds_of
 
 
@@ -69,6 +83,9 @@ def shapes(design: Design, most_primary: int, most_secondary: int, storage: Sequ
     is unknown or needs a later Windows version.
     """
     _check_counts(most_primary, most_secondary)
+    if is_unstretched(design):
+        message = msg("Only stretched clusters can be explored, and {design} is not one.", design=design.label)
+        raise DesignerError("shape-sites", message, subjects=(design.id,))
     _main_sites(design)
     plans = {key: plan_for(_product_for(design, key)) for key in storage} or {"": plan_of(design)}
     return tuple(
@@ -85,8 +102,7 @@ def shapes(design: Design, most_primary: int, most_secondary: int, storage: Sequ
 
 def shape_of(design: Design) -> Shape:
     """Return the design's current configuration, whichever nodes of a site lack a vote."""
-    ends = _main_sites(design)
-    primary, secondary = design.nodes_in(ends.primary.id), design.nodes_in(ends.secondary.id)
+    primary, secondary, *_ = (*(design.nodes_in(site.id) for site in _main_sites(design)), ())
     return Shape(
         len(primary),
         len(secondary),
@@ -111,28 +127,67 @@ def witness_place(design: Design) -> WitnessPlace:
     )
 
 
-def reshape(design: Design, shape: Shape) -> Design:
+def reshape(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -> Design:
     """Return the design in another configuration, with a new layout and the matching blueprint id and label.
 
     Existing nodes are kept in order; added ones copy the last of their site. VMs stay at their site and are distributed
-    round-robin; owner lists follow, local nodes first. Raises ``DesignerError`` unless both sites have nodes and the
-    counts are in range.
+    round-robin; owner lists follow, local nodes first. Raises ``DesignerError`` unless its sites have nodes and the
+    counts are in range. Without secondary nodes the result is a single site.
     """
-    _check_counts(shape.primary, shape.secondary)
+    _check_counts(shape.primary, shape.secondary or 1)
+    _main_sites(design)
+    product = product_after(design, shape)
+    if (reason := site_misfit(product, shape.secondary, shape.witness)) is not None:
+        raise DesignerError("storage-misfit", reason, subjects=(design.id,))
+    if is_unstretched(design) or not shape.secondary or product == HYPER_V_REPLICA:
+        design = _restructured(design, shape, product if product and shape.secondary else NO_REPLICATION, words)
+    else:
+        design = _with_nodes(_on_product(design, product, words) if product and shape.storage else design, shape)
+    label = label_of(shape.primary, shape.secondary, is_replica=design.replica is not None, words=words)
+    return design.evolve(id=design_id_of(shape.primary, shape.secondary), label=label)
+
+
+def product_after(design: Design, shape: Shape) -> StorageProduct | None:
+    """Return the shape's product, or else the design's. A single site that gains a second is stretched as usual."""
     if shape.storage:
-        design = _on_product(design, _product_for(design, shape.storage))
+        return _product_for(design, shape.storage)
+    choice = storage_choice_of(design)
+    if choice is not None and choice.product == NO_REPLICATION and shape.secondary:
+        return products_for(oldest_era(design))[0]
+    return choice and choice.product
+
+
+def witness_after(design: Design, shape: Shape) -> WitnessPlace:
+    """Return the design's witness, unless it is the usual one and the shape is another kind of design."""
+    present, product, era = shape_of(design), product_after(design, shape), oldest_era(design)
+    before = Blueprint(present.primary, present.secondary, era=era, storage=storage_choice_of(design))
+    after = Blueprint(shape.primary, shape.secondary, era=era, storage=product and StorageChoice(product))
+    is_usual = present.witness in {usual_witness_of(before), WitnessPlace.SECONDARY}
+    fits = present.witness in witnesses_for(era, product) or not shape.storage
+    stays = fits and ((before.is_stretched and after.is_stretched) or not is_usual)
+    return present.witness if stays else usual_witness_of(after)
+
+
+def _restructured(design: Design, shape: Shape, product: StorageProduct, words: DefaultNames) -> Design:
+    """Reshape a design that is not stretched, or will not be. A site comes before its nodes, and storage after them."""
+    design = _on_product(design, product, words) if design.is_single_site and shape.secondary else with_roles(design)
+    present = shape_of(design)
+    design = _with_nodes(design, Shape(shape.primary, shape.secondary or present.secondary, present.witness))
+    design = with_quorum(_on_product(design, product, words), shape)
+    if is_unstretched(design):
+        design = with_following_network(design, with_own_disks(design))
+    return design.evolve(layout=arrange(design))
+
+
+def _with_nodes(design: Design, shape: Shape) -> Design:
     ends = _main_sites(design)
-    site_nodes = (
-        *_site_nodes(design, ends.primary, shape.primary, shape.silent_primary),
-        *_site_nodes(design, ends.secondary, shape.secondary, shape.silent_secondary),
-    )
-    elsewhere = tuple(node for node in design.nodes if node.site not in {ends.primary.id, ends.secondary.id})
+    counts = ((shape.primary, shape.silent_primary), (shape.secondary, shape.silent_secondary))
+    site_nodes = (node for site, count in zip(ends, counts, strict=False) for node in _site_nodes(design, site, *count))
+    elsewhere = tuple(node for node in design.nodes if design.site(node.site) not in ends)
     nodes = (*site_nodes, *elsewhere)
     vms = _distribute_vms(design, nodes)
     san_links, witness_parts = _san_links(design, nodes), _witness_parts(design, shape.witness, ends)
     reshaped = design.evolve(
-        id=design_id_of(shape.primary, shape.secondary),
-        label=shape.label,
         nodes=nodes,
         san_links=san_links,
         notes=tuple(note.evolve(about=None) for note in design.notes),
@@ -150,7 +205,7 @@ def reshape(design: Design, shape: Shape) -> Design:
 def with_quorum(design: Design, shape: Shape) -> Design:
     """Return the design with the shape's witness and votes. Its nodes, VMs and waivers stay as they are."""
     ends = _main_sites(design)
-    silent = {ends.primary: shape.silent_primary, ends.secondary: shape.silent_secondary}
+    silent = dict(zip(ends, (shape.silent_primary, shape.silent_secondary), strict=False))
     voting = {
         node.id: node
         for site, count in silent.items()
@@ -175,16 +230,16 @@ def _product_for(design: Design, product_id: str) -> StorageProduct:
     return product
 
 
-def _on_product(design: Design, product: StorageProduct) -> Design:
+def _on_product(design: Design, product: StorageProduct, words: DefaultNames) -> Design:
     """Return the design on this product, with its present options where the product has them."""
     if products_of(design) == (product,):
         return design
-    _main_sites(design)
-    choice, before = usual_choice(product, *node_counts(design)), storage_choice_of(design)
+    counts = node_counts(design)
+    choice, before = usual_choice(product, counts[0], counts[-1]), storage_choice_of(design)
     if before is not None:
         paths = before.paths if host_paths(before.product) else None
-        choice = replace(choice, volumes=before.volumes).keeping(paths, before.mediator)
-    return with_storage(design, choice)
+        choice = replace(choice, volumes=before.volumes, interval_s=before.interval_s).keeping(paths, before.mediator)
+    return with_storage(design, choice, words)
 
 
 def _with_fitting_lan(before: Design, design: Design) -> Design:
@@ -204,14 +259,13 @@ def _check_counts(*counts: int) -> None:
             )
 
 
-class _MainSites(NamedTuple):
-    primary: Site
-    secondary: Site
+_MainSites = tuple[Site, ...]
+"""The primary site and, unless it is the only one, the secondary."""
 
 
 def _main_sites(design: Design) -> _MainSites:
-    primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
-    if primary is None or secondary is None or not design.nodes_in(primary.id) or not design.nodes_in(secondary.id):
+    sites = main_sites(design)
+    if len(sites) < (1 if is_unstretched(design) and design.is_single_site else 2) or not all(node_counts(design)):
         raise DesignerError(
             "shape-sites",
             msg(
@@ -220,7 +274,7 @@ def _main_sites(design: Design) -> _MainSites:
             ),
             subjects=(design.id,),
         )
-    return _MainSites(primary, secondary)
+    return sites
 
 
 def _witnesses(design: Design) -> tuple[WitnessPlace, ...]:
@@ -327,7 +381,7 @@ def _witness_parts(design: Design, place: WitnessPlace, ends: _MainSites) -> dic
         case WitnessPlace.NONE:
             pass
         case WitnessPlace.DISK:
-            arrays = design.arrays_in(ends.primary.id)
+            arrays = design.arrays_in(ends[0].id) or (design.arrays if design.replica else ())
             witness = Witness(
                 name="Witness disk",
                 kind=WitnessKind.DISK,
@@ -346,7 +400,7 @@ def _witness_parts(design: Design, place: WitnessPlace, ends: _MainSites) -> dic
             sites = (*(site for site in sites if site.id != third.id), third)
             witness, paths = Witness(name="File share witness", site=third.id), _paths(design, ends)
         case WitnessPlace.PRIMARY | WitnessPlace.SECONDARY:
-            home = ends.primary if place is WitnessPlace.PRIMARY else ends.secondary
+            home = ends[0] if place is WitnessPlace.PRIMARY else ends[-1]
             witness = Witness(name="File share witness", site=home.id)
     return {
         "cluster": design.cluster.evolve(quorum=quorum),
@@ -374,6 +428,8 @@ def _paths(design: Design, ends: _MainSites) -> tuple[WitnessPath, ...]:
         return design.witness_paths
     taken = set(design.by_id)
     return tuple(
-        WitnessPath(id=next_id("path-", taken) if f"path-{letter}" in taken else f"path-{letter}", name=name, site=site)
-        for letter, name, site in (("p", "Path P", ends.primary.id), ("s", "Path S", ends.secondary.id))
+        WitnessPath(
+            id=next_id("path-", taken) if f"path-{letter}" in taken else f"path-{letter}", name=name, site=site.id
+        )
+        for (letter, name), site in zip((("p", "Path P"), ("s", "Path S")), ends, strict=False)
     )

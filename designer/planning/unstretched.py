@@ -21,6 +21,7 @@ from designer.model.workload import ResourceGroup
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.network.layouts import with_following_network
 from designer.planning.network.routing import management_network
+from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
 from designer.planning.sizing.packing import balance, local_owners, memory_need_mib, starting_at, wan_mbit
 from designer.replica.clusters import clusters_of, on_nodes
@@ -111,6 +112,7 @@ def with_own_disks(design: Design, keeping: frozenset[str] = frozenset()) -> Des
 
 def with_second_site(design: Design, words: DefaultNames) -> Design:
     """Give a single site a second one with the same nodes, and a link to it. Its storage is still to be added."""
+    design = with_fitting_hosts(design, design.evolve(platform=None))
     taken = set(design.by_id)
 
     def free(wanted: str) -> str:

@@ -5,9 +5,11 @@ from collections.abc import Sequence
 
 from designer.base.ids import next_id
 from designer.model.array import LunPair
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.products import product_for
+from designer.model.site import SiteRole
 from designer.model.workload import USUAL_DISK_GIB, ResourceGroup, VirtualMachine
 from designer.planning.reshape import Shape, groups_for, reshape
 from designer.planning.sizing.hardware import NodeSize
@@ -17,24 +19,36 @@ from designer.planning.sizing.packing import (
     local_owners,
     memory_need_mib,
     node_size_for,
+    surviving_nodes,
     volume_size_gib,
 )
-from designer.planning.storage_change import oldest_era, remaining_waivers
+from designer.planning.storage_change import node_counts, oldest_era, remaining_waivers
+from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
+from designer.planning.unstretched import with_fitting_wan, with_roles
 from designer.planning.volumes import resized
+from designer.replica.clusters import clusters_of
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import kind_for, kind_of, kinds_of
 
+_OWN = ("node", "luns", "replicated")
+"""What a VM keeps when it follows another design's."""
 
-def variant_of(design: Design, shape: Shape, *, resize_nodes: bool = True) -> Design:
+
+def variant_of(
+    design: Design, shape: Shape, *, resize_nodes: bool = True, words: DefaultNames = ENGLISH_NAMES
+) -> Design:
     """Return the design in another shape, with its VMs balanced by memory.
 
-    With ``resize_nodes``, either site can host all VMs. Nodes that the user sized may grow for that, but never shrink.
+    With ``resize_nodes``, either site can host all VMs; unless stretched, the primary can with a node down. Nodes that
+    the user sized may grow for that, but never shrink.
     """
-    variant = reshape(design, shape).evolve(description="")
+    variant = reshape(design, shape, words).evolve(description="")
     if resize_nodes:
-        automatic, wanted = _automatic_size(design), _automatic_size(variant)
-        variant = variant.evolve(nodes=tuple(_resized(node, automatic, wanted) for node in variant.nodes))
+        automatic, wanted = _automatic_sizes(design), _automatic_sizes(variant)
+        ends = (variant.site(node.site).role is SiteRole.SECONDARY for node in variant.nodes)
+        nodes = (_resized(node, automatic[end], wanted[end]) for node, end in zip(variant.nodes, ends, strict=True))
+        variant = variant.evolve(nodes=tuple(nodes))
     return rebalanced(variant)
 
 
@@ -60,19 +74,20 @@ def with_workload_of(design: Design, source: Design) -> Design:
     Those that it has already keep their node, volumes and owners. New ones go to the least loaded node of the
     corresponding site. Volumes grow where the disks no longer fit; the nodes stay as they are.
     """
-    known = {vm.id: vm for vm in design.vms}
+    known, source = {vm.id: vm for vm in design.vms}, with_roles(source) if is_unstretched(source) else source
     networks = {network.id for network in design.networks}
     wanted = [
         vm.evolve(migration_networks=tuple(key for key in vm.migration_networks if key in networks))
         for vm in source.vms
     ]
-    placed = {vm.id: vm.evolve(node=known[vm.id].node, luns=known[vm.id].luns) for vm in wanted if vm.id in known}
+    placed = {vm.id: vm.with_fields_of(known[vm.id], _OWN) for vm in wanted if vm.id in known}
     new = [vm for vm in wanted if vm.id not in known]
     hosts = _hosts(design, new, {vm.id: _same_site(design, source, vm) for vm in new}, tuple(placed.values()))
     disks = _Disks(design, source, tuple(placed.values()))
     placed |= {vm.id: disks.give(vm.evolve(node=hosts[vm.id])) for vm in new}
     vms = tuple(placed[vm.id] for vm in wanted)
-    luns, groups = disks.luns(vms), _groups(design, source, vms)
+    is_host = is_unstretched(design) and len(design.nodes) == 1
+    luns, groups = disks.luns(vms), () if is_host else _groups(design, source, vms)
     gone = _ids(*design.vms, *design.groups, *design.luns) - _ids(*vms, *groups, *luns)
     witness = design.witness
     changed = design.evolve(
@@ -86,16 +101,23 @@ def with_workload_of(design: Design, source: Design) -> Design:
     )
     full = {key: usage.used_gib for key, usage in volume_usage(changed).items() if usage.is_overfull}
     grown = (resized(lun, volume_size_gib(full[lun.id], shared=lun.csv)) if lun.id in full else lun for lun in luns)
-    return changed.evolve(luns=tuple(grown))
+    return with_fitting_wan(design, changed.evolve(luns=tuple(grown)))
 
 
 def _ids(*elements: Element) -> set[str]:
     return {element.id for element in elements}
 
 
-def _automatic_size(design: Design) -> NodeSize:
-    survivors = min(Counter(node.site for node in design.nodes).values())
-    return node_size_for(design.vms, survivors, design.cluster.targets.headroom_percent or 0, oldest_era(design))
+def _automatic_sizes(design: Design) -> tuple[NodeSize, ...]:
+    """Return the size of the primary's nodes and of the secondary's; at a single site, its own twice."""
+    counts, era = node_counts(design), oldest_era(design)
+    survivors = surviving_nodes(counts[0], counts[-1], is_stretched=design.is_stretched)
+    headroom = design.cluster.targets.headroom_percent or 0
+    if design.replica is None:
+        return (node_size_for(design.vms, survivors[0], headroom, era),) * 2
+    clusters = clusters_of(design)
+    loads = (clusters.primary.vms, clusters.failed_over.vms)
+    return tuple(node_size_for(vms, count, headroom, era) for vms, count in zip(loads, survivors, strict=True))
 
 
 def _resized(node: Node, automatic: NodeSize, wanted: NodeSize) -> Node:
@@ -129,7 +151,8 @@ def _hosts(
 
 def _same_site(design: Design, source: Design, vm: VirtualMachine) -> str:
     """Return the design's site with the role of the VM's site in the source, or else any site with nodes."""
-    site = design.site_with_role(source.site(source.node(vm.node).site).role)
+    role = source.site(source.node(vm.node).site).role
+    site = design.site_with_role(SiteRole.PRIMARY if design.is_stretched != source.is_stretched else role)
     return site.id if site is not None and design.nodes_in(site.id) else design.nodes[0].site
 
 
@@ -142,14 +165,15 @@ def _groups(design: Design, source: Design, vms: Sequence[VirtualMachine]) -> tu
     for group in source.groups:
         own, home = design.group_of(group.vm), homes[group.vm]
         model = own or next(iter(design.groups), group)
-        nearest = (*local[group.vm], *(node.id for node in design.nodes if node.site != home.site))
+        away = () if design.replica else tuple(node.id for node in design.nodes if node.site != home.site)
+        nearest = (*local[group.vm], *away)
         group_id = own.id if own else next_id("group-", taken, digits=2) if group.id in design.by_id else group.id
         taken.add(group_id)
         groups.append(
             group.with_hosts(lambda hosts: tuple(host for host in hosts if host in everybody)).evolve(
                 id=group_id,
                 preferred_owners=own.preferred_owners if own else nearest,
-                possible_owners=own.possible_owners if own else everybody,
+                possible_owners=own.possible_owners if own else tuple(key for key in everybody if key in nearest),
                 cluster_enabler_resource=model.cluster_enabler_resource,
                 disk_depends_on_enabler=model.disk_depends_on_enabler,
                 policy=own.policy if own else None,
@@ -172,7 +196,12 @@ class _Disks:
 
     def give(self, vm: VirtualMachine) -> VirtualMachine:
         originals = [self._source.lun(lun_id) for lun_id in vm.luns]
-        if originals and self._csvs and (vm.is_vm or originals[0].csv):
+        if is_unstretched(self._design) and not self._design.arrays_in(self._design.node(vm.node).site):
+            return vm.evolve(luns=())
+        is_on_host = is_unstretched(self._source) and vm.is_vm and not originals
+        if is_on_host and self._models and not self._csvs:
+            originals = [self._models[0].evolve(csv=True)]  # sized for the VM, as if it came from a CSV
+        if self._csvs and (is_on_host or (originals and (vm.is_vm or originals[0].csv))):
             near = self._writable_near(vm, self._csvs)
             chosen = min(near, key=lambda lun: (lun.id not in vm.luns, self._users[lun.id]))
             self._users[chosen.id] += 1

@@ -105,7 +105,15 @@ def volumes_on(design: Design, choice: StorageChoice, stores: Stores) -> Volumes
     if not stores.product.uses_csv:
         made, homes = packer.own_luns(movers)
     elif shared:
-        made, homes = packer.onto(shared, movers)
+        served = {site for site, store in stores.by_site.items() if any(lun.r1.array == store for lun in shared)}
+        far = (
+            []
+            if stores.kind.is_protected
+            else [vm for vm in movers if stores.home(design.node(vm.node).site) not in served]
+        )
+        made, homes = packer.onto(shared, [vm for vm in movers if vm not in far])
+        own, far_homes = packer.new_csvs(far, 1) if far else ([], {})
+        made, homes = made + own, homes | far_homes
     else:
         made, homes = packer.new_csvs(movers, choice.volumes)
     changed = {lun.id: lun for lun in made}

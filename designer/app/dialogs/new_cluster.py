@@ -14,14 +14,18 @@ from designer.app.widgets.parts import PADDING, push_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in
 from designer.base.units import MIB_PER_GIB, US_PER_MS, milliseconds_text, rate_text
+from designer.model.design import Design
 from designer.model.era import ERA_FACTS, Era
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project, new_project
-from designer.planning.advice import advised, todays_blueprint, witnesses_for
+from designer.model.storage.catalogue import NO_REPLICATION
+from designer.planning.advice import advised, check_fit, todays_blueprint, witnesses_for
 from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, WitnessPlace, build
+from designer.planning.labels import distinguished, joined_labels
 from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.hardware import node_sizes
 from designer.planning.sizing.vm_mix import VM_MIXES
+from designer.planning.storage_choice import StorageChoice, Variant
 from designer.report.terms import WITNESS_PLACE
 from designer.storage.lookup import kind_for
 from designer.topology.carriers import is_on_routes
@@ -56,13 +60,13 @@ class NewClusterDialog(PreviewDialog):
 
     def blueprints(self) -> tuple[Blueprint, ...]:
         """Return a blueprint for each entered variant; raises ``DesignerError`` for unreadable node counts."""
-        return tuple(self._overridden(self._advised(*counts)) for counts in parse_counts(self.counts.text()))
+        return tuple(dict.fromkeys(self._overridden(self._advised(variant)) for variant in self._variants()))
 
     def project(self) -> Project:
         """Return a new project with the entered variants and names; raises ``DesignerError`` like ``blueprints``."""
-        designs = tuple(self.names.applied_to(build(blueprint)) for blueprint in self.blueprints())
+        designs = tuple(map(self.names.applied_to, self._built(self.blueprints())))
         customer = self.names.customer_name
-        name = customer or ", ".join(design.label for design in designs)
+        name = customer or joined_labels(designs)
         return new_project(name, self._context.wording, designs, customer)
 
     def show_classic(self) -> None:
@@ -153,12 +157,30 @@ class NewClusterDialog(PreviewDialog):
         sizes = ((repr(size), size.label) for size in node_sizes(era))
         form.fill(self.node_size, (("", msg("Sized for the VMs")), *sizes))
         form.offer(self.vm_memory, applies=not self.mix.currentData())
+        form.offer(self.spread, applies=product is None or kind_for(product).is_protected)
         for field in (self.policy, self.unconfigured):
             form.offer(field, applies=product is None or kind_for(product).needs_enabler)
 
     # Result
 
-    def _advised(self, primary: int, secondary: int) -> Blueprint:
+    def _variants(self) -> tuple[Variant, ...]:
+        """Without replication, only the primary site's nodes count."""
+        variants = parse_counts(self.counts.text())
+        if self.storage.chosen != NO_REPLICATION:
+            return variants
+        return tuple(variant if variant.product else Variant(variant.primary, 0) for variant in variants)
+
+    def _built(self, blueprints: tuple[Blueprint, ...]) -> tuple[Design, ...]:
+        for blueprint in blueprints:
+            if not blueprint.is_stretched:
+                check_fit(blueprint)
+        return distinguished([build(blueprint) for blueprint in blueprints], self._context.wording)
+
+    def _advised(self, variant: Variant) -> Blueprint:
+        primary, secondary, product = variant
+        storage = self.storage.choice(primary, secondary)
+        if product is not None and product != self.storage.chosen:
+            storage = StorageChoice(product, self.storage.volumes.value())
         era, size_at = Era(self.era.currentData()), self.node_size.currentIndex()
         return advised(
             Blueprint(
@@ -172,7 +194,7 @@ class NewClusterDialog(PreviewDialog):
                 era=era,
                 policy=FailoverPolicy.AUTO if self.policy.isHidden() else FailoverPolicy(self.policy.currentData()),
                 wording=self._context.wording,
-                storage=self.storage.choice(primary, secondary),
+                storage=storage,
                 network=self.network.chosen,
                 san=self.san.chosen,
                 spread=self.spread.isChecked(),
@@ -197,16 +219,21 @@ class NewClusterDialog(PreviewDialog):
         self._offer_what_applies()
         try:
             blueprints = self.blueprints()
-            designs = [build(blueprint) for blueprint in blueprints]
+            designs = self._built(blueprints)
         except DesignerError as error:
             self.show_refusal(error)
             return
-        circuits = [link for link in designs[0].replication_links if not is_on_routes(designs[0], link)]
+        first = designs[0]
+        circuits = (
+            first.network_links
+            if first.replica
+            else [link for link in first.replication_links if not is_on_routes(first, link)]
+        )
         self._links.offer(self.link, applies=bool(circuits))
         if self.link.value() and not circuits:  # a hidden value would still limit the traffic
             self.link.setValue(0)
             return
-        advice = self._advised(blueprints[0].primary, blueprints[0].secondary)
+        advice = self._advised(self._variants()[0])
         for field, value in (
             (self.link, rate_text(sum(link.rate_mbit for link in circuits))),
             (self.migration, rate_text(advice.migration_mbit)),

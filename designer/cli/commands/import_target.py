@@ -3,7 +3,7 @@
 from argparse import Namespace
 
 from designer.base.texts import Decimal, msg
-from designer.cli.commands.new import parse_variants
+from designer.cli.commands.new import add_storage_option, parse_variants, variants_of
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError, number, one_of, whole
 from designer.inventory.draft import Draft
@@ -17,9 +17,8 @@ from designer.inventory.target_options import (
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.node import MOST_NODE_MIB
-from designer.model.products import product_named
-from designer.model.storage.catalogue import OFFERED
 from designer.model.switch import NetworkLayout
+from designer.planning.advice import usual_era
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MAX_VOLUMES
 
@@ -46,10 +45,9 @@ def add_target_options(options: Options) -> None:
     add("--exclude-vm", metavar="PATTERN", action="append", default=[], about=excluded)
     nodes = msg("size a variant with new nodes for each P+S instead of taking the hosts; auto proposes the smallest")
     add("--nodes", metavar="P+S[,P+S…]|auto", read=_parse_variants, about=nodes)
-    eras, places, kinds = tuple(Era), tuple(WitnessPlace), tuple(product.id for product in OFFERED)
+    eras, places = tuple(Era), tuple(WitnessPlace)
     add("--era", metavar="|".join(eras), read=one_of("--era", *eras), about=msg("Windows Server version"))
-    products = msg("storage product: {kinds}", kinds=", ".join(kinds))
-    add("--storage", metavar="KIND", read=one_of("--storage", *kinds), about=products)
+    add_storage_option(options)
     witness = msg("witness type and location")
     add("--witness", metavar="|".join(places), read=one_of("--witness", *places), about=witness)
     layouts, layout = tuple(NetworkLayout), msg("add switches, teams, VLANs and a second route in this layout")
@@ -78,8 +76,9 @@ def target_of(arguments: Namespace) -> Target | None:
     if arguments.primary or arguments.secondary:
         message = msg("--primary and --secondary place the existing hosts; with --nodes, choose VMs with --cluster.")
         raise UsageError("usage-sizing", message)
-    product, usual = arguments.storage and product_named(arguments.storage), Target()
-    if arguments.volumes and product and not product.uses_csv:
+    products, usual = arguments.storage or (), Target()
+    nodes, product = variants_of(arguments.nodes, products), next(iter(products), None)
+    if arguments.volumes and product and not any(one.uses_csv for one in products):
         message = msg(
             "{option} does not apply to {product}, because {reason}; leave it out.",
             option="--volumes",
@@ -88,8 +87,8 @@ def target_of(arguments: Namespace) -> Target | None:
         )
         raise UsageError("usage-storage", message)
     return Target(
-        nodes=arguments.nodes,
-        era=arguments.era and Era(arguments.era),
+        nodes=nodes,
+        era=Era(arguments.era) if arguments.era else usual_era(products),
         storage=product,
         witness=arguments.witness and WitnessPlace(arguments.witness),
         node_memory_mib=arguments.node_memory_mib,
@@ -103,7 +102,7 @@ def target_of(arguments: Namespace) -> Target | None:
 
 
 def _parse_variants(text: str) -> tuple[tuple[int, int], ...]:
-    return () if text == "auto" else tuple(dict.fromkeys(parse_variants(text)))
+    return () if text == "auto" else parse_variants(text)
 
 
 def sizing_document(draft: Draft) -> dict[str, object]:
@@ -139,18 +138,21 @@ def print_sizing(draft: Draft, console: Console) -> None:
                 )
             )
         return
-    console.say(msg("Load after growth and the loss of a site:"))
+    is_stretched = all(sized.is_stretched for sized in draft.sizes)
+    console.say(
+        msg("Load after growth and the loss of a site:") if is_stretched else msg("Load after growth and a failure:")
+    )
     console.table(
         (msg("variant"), msg("node size"), msg("memory in use"), msg("vCPUs per core"), msg("targets")),
         [
             (
-                sized.label,
-                sized.size.label,
+                design.label,
+                sized.size_text,
                 msg("{percent}\u00a0%", percent=sized.memory_percent),
                 msg("{ratio}:1", ratio=Decimal(sized.vcpus_per_core)),
                 {True: msg("met"), False: msg("missed"), None: msg("not assessed")}[sized.meets_targets],
             )
-            for sized in draft.sizes
+            for design, sized in zip(draft.designs, draft.sizes, strict=True)
         ],
     )
     console.line("")

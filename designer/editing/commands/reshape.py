@@ -1,5 +1,7 @@
 """Commands that add a variant derived from a design, with different node counts, witness or votes."""
 
+from dataclasses import replace
+
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -7,10 +9,12 @@ from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.editing.support.variant_labels import free_label
 from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import WitnessPlace, design_id_of
-from designer.planning.reshape import Shape, reshape, witness_place
+from designer.planning.labels import label_beside
+from designer.planning.reshape import Shape, reshape, witness_after
 from designer.planning.variants import variant_of
 
 
@@ -70,7 +74,8 @@ class AddShape:
 class AddVariant:
     """Append a variant with the design's Windows version, storage and VMs on other node counts, rebalanced.
 
-    ``witness`` None keeps the witness. With ``resize_nodes`` the nodes are sized so that either site hosts all VMs.
+    ``witness`` None keeps the witness, or takes the usual one of another kind of design. With ``resize_nodes`` the
+    nodes are sized for the VMs. ``storage`` is the id of another product; no ``secondary`` nodes make a single site.
     """
 
     design_id: str
@@ -79,6 +84,8 @@ class AddVariant:
     witness: WitnessPlace | None = None
     label_text: str = ""
     resize_nodes: bool = True
+    storage: str = ""
+    wording: DefaultNames = ENGLISH_NAMES
 
     @property
     def merge_key(self) -> MergeKey:
@@ -91,12 +98,14 @@ class AddVariant:
     def apply(self, project: Project) -> Project:
         """Refuse a design that cannot be reshaped and invalid node counts."""
         design = project.design(self.design_id)
-        shape = Shape(self.primary, self.secondary, self.witness or witness_place(design))
+        shape = Shape(self.primary, self.secondary, storage=self.storage)
         try:
-            variant = variant_of(design, shape, resize_nodes=self.resize_nodes)
+            shape = replace(shape, witness=self.witness or witness_after(design, shape))
+            variant = variant_of(design, shape, resize_nodes=self.resize_nodes, words=self.wording)
         except DesignerError as error:
             raise refusal(error.code, error.message, *error.subjects) from error
-        return AddDerivedDesign(variant, self.label_text.strip() or shape.label).apply(project)
+        label = label_beside(variant, project.designs, self.wording)
+        return AddDerivedDesign(variant, self.label_text.strip() or label).apply(project)
 
     def new_id(self, project: Project) -> str:
         return free_id(design_id_of(self.primary, self.secondary), {design.id for design in project.designs})

@@ -25,7 +25,7 @@ class ChangeStorage:
         return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
-        return msg("Change the storage to {product}", product=self.choice.product.label)
+        return msg("Change the storage to {product}", product=self.choice.product.title)
 
     @refusing
     def apply(self, project: Project) -> Project:
@@ -40,5 +40,5 @@ class ChangeStorage:
             raise refusal(error.code, error.message, *error.subjects) from error
         if design.platform is not None:
             changed = changed.evolve(platform=design.platform.evolve(storage=self.choice.product.id))
-        changed = with_following_label(project, design, changed)
+        changed = with_following_label(project, design, changed, self.wording)
         return project if changed == design else without_stale_scenarios(project, project.with_design(changed))

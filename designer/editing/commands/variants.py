@@ -18,6 +18,7 @@ from designer.model.project_data.priorities import Weight
 from designer.model.project_data.register import Option, RegisterEntry, RegisterKind, Translation
 from designer.model.scenario import Action, Movement, Scenario
 from designer.planning.blueprint import Blueprint, build
+from designer.planning.labels import label_beside
 
 _ENTRY_PREFIXES: dict[RegisterKind, str] = {
     RegisterKind.REQUIREMENT: "req-",
@@ -53,7 +54,7 @@ class AddDesign:
             design = build(self.blueprint)
         except DesignerError as error:
             raise refusal(error.code, error.message, *error.subjects) from error
-        label = self.label_text.strip() or design.label
+        label = self.label_text.strip() or label_beside(design, project.designs, self.blueprint.wording)
         return with_variant(project, design.evolve(id=self.new_id(project), label=label), self.instead_of)
 
     def new_id(self, project: Project) -> str:

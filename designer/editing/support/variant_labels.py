@@ -2,18 +2,23 @@
 
 import re
 
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.site import SiteRole
+from designer.planning.labels import label_of
+from designer.planning.storage_choice import is_unstretched
 
 EMPTY_LABEL = "Design"
 _NUMBER = re.compile(r" \(\d+\)$")
 
 
-def shape_label(design: Design) -> str:
+def shape_label(design: Design, words: DefaultNames = ENGLISH_NAMES) -> str:
     """Return the node counts of the primary and the secondary site, or the label of a variant without nodes."""
     sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
     primary, secondary = (0 if site is None else len(design.nodes_in(site.id)) for site in sites)
+    if primary and is_unstretched(design) and (secondary or design.is_single_site):
+        return label_of(primary, secondary, is_replica=design.replica is not None, words=words)
     return f"{primary}+{secondary}" if primary or secondary else EMPTY_LABEL
 
 
@@ -21,11 +26,23 @@ def is_named_by_shape(design: Design) -> bool:
     return _NUMBER.sub("", design.label) == shape_label(design)
 
 
-def with_following_label(project: Project, before: Design, after: Design) -> Design:
+def with_following_label(
+    project: Project, before: Design, after: Design, words: DefaultNames = ENGLISH_NAMES
+) -> Design:
     """Rename an edited variant of the project if it was named by a shape that it no longer has."""
-    label = shape_label(after)
-    if after.label != before.label or label == shape_label(before) or not is_named_by_shape(before):
+    label, old = shape_label(after, words), shape_label(before, words)
+    if after.label != before.label or label == old:
         return after
+    if is_named_by_shape(before):
+        return after.evolve(label=free_label(project, label))
+    # "3, one site" and "3+3 stretched" may be in any language, so only their numbers are recognised.
+    counts = old.partition(",")[0]
+    if not any(map(is_unstretched, project.designs)) or not re.fullmatch(
+        rf"{re.escape(counts)}(, \w+)? \w+", before.label
+    ):
+        return after
+    if (before.is_stretched, before.is_single_site) == (after.is_stretched, after.is_single_site):
+        label = label.partition(",")[0] + before.label.removeprefix(counts)
     return after.evolve(label=free_label(project, label))
 
 

@@ -1,16 +1,47 @@
 """The assumptions behind the sized variants, and the warning for one that falls short."""
 
 from collections.abc import Iterator
+from itertools import chain
 
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.inventory.target.proposal import Plan
 from designer.inventory.target_options import Sized
 from designer.model.era import facts
+from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.model.workload import VOLUME_FILL_PERCENT
+from designer.replica.sizing import USUAL_CHANGE_PERCENT
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
+from designer.storage.lookup import kind_for
 
 
 def assumptions_of(plan: Plan) -> Iterator[Message]:
+    """Yield the assumptions of all variants, each once."""
+    plans = [plan.of(sized) for sized in plan.sizes]
+    each = (_stretched(one) if kind_for(one.product).is_protected else _unstretched(one) for one in plans)
+    yield from dict.fromkeys(chain.from_iterable(each))
+
+
+def _unstretched(plan: Plan) -> Iterator[Message]:
+    target = plan.target
+    yield msg("The new nodes run {system}.", system=facts(plan.era).label)
+    yield msg("Memory, vCPUs and disks are sized for {growth}\u00a0% growth.", growth=target.growth_percent)
+    yield msg(
+        "A cluster at one site is to run all VMs with a node down, {headroom}\u00a0% of its memory free and at most "
+        "{ratio} vCPUs per core.",
+        headroom=target.headroom_percent,
+        ratio=Decimal(target.vcpus_per_core),
+    )
+    yield from (shortfall(sized) for sized in plan.sizes if not sized.fits)
+    if plan.product == HYPER_V_REPLICA:
+        yield msg(
+            "With Hyper-V Replica, the standby is sized for all VMs, and the WAN for a daily change of "
+            "{percent}\u00a0% of their disks.",
+            percent=round(USUAL_CHANGE_PERCENT),
+        )
+    yield msg("Server models and adapters are typical values, to be confirmed.")
+
+
+def _stretched(plan: Plan) -> Iterator[Message]:
     target, product = plan.target, plan.product
     yield msg("The new nodes run {system}, with {product}.", system=facts(plan.era).label, product=product.label)
     yield msg("Memory, vCPUs and disks are sized for {growth}\u00a0% growth.", growth=target.growth_percent)
@@ -54,6 +85,14 @@ def assumptions_of(plan: Plan) -> Iterator[Message]:
 
 def shortfall(sized: Sized) -> Message:
     """Warn that a variant misses the sizing targets."""
+    if not sized.is_stretched:
+        return msg(
+            "{label} misses the sizing targets: after growth and a failure, VMs need {memory}\u00a0% of the memory and "
+            "{ratio} vCPUs per core.",
+            label=sized.label,
+            memory=sized.memory_percent,
+            ratio=Decimal(sized.vcpus_per_core),
+        )
     return msg(
         "{label} with nodes of {size} misses the sizing targets: after growth and the loss of a site, VMs need "
         "{memory}\u00a0% of the memory and {ratio} vCPUs per core. Check the failure matrix for VMs that do not start.",

@@ -11,16 +11,21 @@ from designer.inventory.target_options import Sized, Target
 from designer.model.era import Era, facts
 from designer.model.node import root_reserve_mib
 from designer.model.reference import limits
+from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
 from designer.model.workload import VirtualMachine
 from designer.planning.sizing.hardware import NodeSize, cpu_steps, node_sizes
-from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib
+from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib, surviving_nodes
+from designer.planning.storage_choice import Variant
 
 _PROPOSALS = 3
 _THREADS_PER_CORE = 2
 
 
 class NodeSizing:
-    """Sizes nodes so that the smaller site alone runs all VMs. ``counts`` are the nodes that a site can have."""
+    """Sizes nodes so that the smaller site alone runs all VMs. ``counts`` are the nodes that a site can have.
+
+    Where the cluster is not stretched, the primary site runs them with one node down.
+    """
 
     def __init__(self, vms: Sequence[VirtualMachine], target: Target, era: Era, counts: range) -> None:
         self._vms, self._target, self._era = vms, target, era
@@ -35,12 +40,30 @@ class NodeSizing:
         """Return the requested or the proposed variants. Raises ``DesignerError`` beyond the version's limits."""
         if (reason := self._unsupported()) is not None:
             raise DesignerError("sizing-unsupported", reason)
-        counts = tuple(dict.fromkeys(self._target.nodes)) or tuple((count, count) for count in self._proposed())
-        found = tuple(self._sized(*pair) for pair in counts)
+        wanted = [Variant(*entry) for entry in self._target.nodes] or map(self._surviving, self._proposed())
+        variants = dict.fromkeys(one._replace(product=one.product or self._target.storage) for one in wanted)
+        found = tuple(map(self._variant, variants))
         for variant in found:
             if (reason := self._impossible(variant)) is not None:
                 raise DesignerError("sizing-nodes", reason)
         return found
+
+    def _surviving(self, count: int) -> Variant:
+        """Return the smallest variant in which this many nodes survive."""
+        product = self._target.storage
+        if product not in (HYPER_V_REPLICA, NO_REPLICATION):
+            return Variant(count, count)
+        return Variant(count + 1, count if product == HYPER_V_REPLICA else 0)
+
+    def _variant(self, variant: Variant) -> Sized:
+        primary, secondary, product = variant
+        if secondary and product != HYPER_V_REPLICA:
+            return replace(self._sized(primary, secondary), product=product)
+        counts = surviving_nodes(primary, secondary, is_stretched=False)[: 2 if secondary else 1]
+        sites = [self._sized(count, count) for count in counts]
+        memory, ratio = max(site.memory_percent for site in sites), max(site.vcpus_per_core for site in sites)
+        fits = all(site.fits for site in sites)
+        return Sized(primary, secondary, sites[0].size, memory, ratio, fits, product=product, standby=sites[-1].size)
 
     def _sized(self, primary: int, secondary: int, size: NodeSize | None = None) -> Sized:
         survivors = min(primary, secondary)
@@ -144,18 +167,24 @@ class NodeSizing:
 
     def _impossible(self, variant: Sized) -> Message | None:
         """Say why no node that the version supports would do; a size that the user gave is only reported."""
-        if variant.primary + variant.secondary > self._limits.max_nodes:
+        counts = variant.primary, variant.secondary
+        if (sum(counts) if variant.is_stretched else max(counts)) > self._limits.max_nodes:
             return msg(
                 "A cluster on {os} has at most {most} nodes; {label} has more.",
                 os=self._limits.label,
                 most=self._limits.max_nodes,
                 label=variant.label,
             )
-        if self._is_given or self._is_possible(min(variant.primary, variant.secondary)):
+        survivors = surviving_nodes(*counts, is_stretched=variant.is_stretched)[: 2 if variant.secondary else 1]
+        if self._is_given or self._is_possible(min(survivors)):
             return None
         fewest = self._fewest(self._is_possible)
         if fewest is None:
             return self._no_fit()
+        if not variant.is_stretched:
+            return msg(
+                "{label} has too few nodes: these VMs need {fewest} running.", label=variant.label, fewest=fewest
+            )
         return msg(
             "With {label} nodes, the loss of a site exceeds what a host on {os} supports. These VMs need at least "
             "{fewest}+{fewest}.",

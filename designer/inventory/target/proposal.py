@@ -14,10 +14,11 @@ from designer.inventory.target.node_sizing import NodeSizing
 from designer.inventory.target_options import Sized, Target
 from designer.model.era import Era, facts
 from designer.model.link import SanProtocol
+from designer.model.storage.catalogue import NO_REPLICATION
 from designer.model.storage.product import StorageProduct
 from designer.planning import storage_plans
-from designer.planning.advice import advised, check_fit, products_for, usual_witness, witnesses_for
-from designer.planning.blueprint import Blueprint
+from designer.planning.advice import advised, check_fit, products_for, usual_witness_of, witnesses_for
+from designer.planning.blueprint import Blueprint, site_misfit
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.storage_choice import usual_choice
 from designer.storage.lookup import kind_for
@@ -35,18 +36,25 @@ class Plan:
 
     @property
     def runs_at_one_site(self) -> bool:
-        """Whether all VMs share one volume that only the primary site can write."""
-        return self.target.volumes == 1 and self.product.uses_csv and kind_for(self.product).has_one_source
+        """Whether the cluster is not stretched, or all VMs share one volume that only the primary site can write."""
+        kind = kind_for(self.product)
+        return not kind.is_protected or (self.target.volumes == 1 and self.product.uses_csv and kind.has_one_source)
+
+    def of(self, sized: Sized) -> "Plan":
+        """Return the plan on the variant's own product."""
+        return replace(self, product=(sized.product or self.product) if sized.secondary else NO_REPLICATION)
 
     def blueprint(self, sized: Sized) -> Blueprint:
         """Return the variant without VMs. Raises ``DesignerError`` if product, version and witness do not fit."""
-        witness = self.target.witness or usual_witness(self.era, sized.primary + sized.secondary)
-        storage = usual_choice(self.product, sized.primary, sized.secondary)
-        blueprint = Blueprint(sized.primary, sized.secondary, witness, vms=0, era=self.era, storage=storage)
+        product = sized.product or self.product
+        storage = usual_choice(product, sized.primary, sized.secondary)
+        blueprint = Blueprint(sized.primary, sized.secondary, vms=0, era=self.era, storage=storage)
+        blueprint = replace(blueprint, witness=self.target.witness or usual_witness_of(blueprint))
         check_fit(blueprint)
-        if self.target.san is SanProtocol.ISCSI and (reason := iscsi_misfit(self.product)) is not None:
+        reason = iscsi_misfit(product) if self.target.san is SanProtocol.ISCSI else None
+        if reason := reason or site_misfit(product, sized.secondary, blueprint.witness):
             raise DesignerError("storage-misfit", reason)
-        if witness not in witnesses_for(self.era, self.product):
+        if blueprint.witness not in witnesses_for(self.era, product):
             message = msg("{os} has no cloud witness; use a file share.", os=facts(self.era).label)
             raise DesignerError("sizing-witness", message)
         return advised(replace(blueprint, node_size=sized.size, network=self.target.network, san=self.target.san))

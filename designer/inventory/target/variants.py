@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from math import ceil
 
 from designer.inventory.draft import Draft, ImportOptions
@@ -12,10 +12,12 @@ from designer.inventory.target.proposal import Plan, plan_for
 from designer.inventory.target_options import Sized
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.node import Node
 from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine
 from designer.planning import storage_plans
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import PRIMARY, SECONDARY, build
+from designer.planning.labels import distinguished
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.sizing.hardware import cpu_family_of
 from designer.planning.sizing.packing import (
@@ -30,6 +32,7 @@ from designer.planning.sizing.packing import (
 )
 from designer.planning.storage_change import port_mbit, with_enough_drives
 from designer.planning.storage_choice import USUAL_VOLUMES
+from designer.planning.unstretched import with_fitting_wan
 from designer.planning.volumes import Stores
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 
@@ -40,7 +43,7 @@ _MAX_GIB, _MAX_MBIT, _MAX_WRITE_MIB_S = 1 << 30, 10_000_000, 1e6
 def sized_draft(estate: Inventory, wishes: ImportOptions) -> Draft:
     """Build a variant for each size, all with the same VMs. Raises ``DesignerError`` if that is impossible."""
     plan = plan_for(estate, wishes)
-    first, *others = (_Variant(plan, sized, wishes).design() for sized in plan.sizes)
+    first, *others = distinguished([_Variant(plan, sized, wishes).design() for sized in plan.sizes], wishes.wording)
     roles = {vm.id: first.site(first.node(vm.node).site).role for vm in first.vms}
     lines = tuple(replace(line, site=roles.get(line.element_id or "")) for line in plan.demand.lines)
     assumptions = (*estate.assumptions, *assumptions_of(plan), *plan.demand.assumptions)
@@ -49,10 +52,11 @@ def sized_draft(estate: Inventory, wishes: ImportOptions) -> Draft:
 
 class _Variant:
     def __init__(self, plan: Plan, sized: Sized, wishes: ImportOptions) -> None:
-        self._plan, self._sized, self._target, self._vms = plan, sized, plan.target, plan.demand.vms
+        self._plan, self._sized, self._target, self._vms = plan.of(sized), sized, plan.target, plan.demand.vms
         self._empty = build(replace(plan.blueprint(sized), wording=wishes.wording))
         self._names = {} if wishes.pseudonyms else plan.demand.sites.names
-        self._stores = Stores.of(plan.product, (PRIMARY, SECONDARY), self._empty.arrays, self._empty.pools)
+        sites = [site for site in (PRIMARY, SECONDARY) if sized.is_stretched or self._empty.arrays_in(site)]
+        self._stores = Stores.of(self._plan.product, sites, self._empty.arrays, self._empty.pools)
         self._needs = {vm.id: memory_need_mib(vm) for vm in self._vms}
         self._writes = dict(zip(self._needs, plan.demand.writes, strict=True))
         self._peaks = dict(zip(self._needs, plan.demand.peaks, strict=True))
@@ -61,24 +65,30 @@ class _Variant:
 
     def design(self) -> Design:
         empty, plan = self._empty, self._plan
-        volumes = self._csvs() if plan.product.uses_csv else self._own_luns()
-        lun_of = {vm.id: lun.id for lun, members in volumes for vm in members}
-        vms = tuple(vm.evolve(node=self._hosts[vm.id], luns=(lun_of[vm.id],)) for vm in self._vms)
+        volumes = []
+        if PRIMARY in self._stores.by_site:
+            volumes = self._csvs() if plan.product.uses_csv else self._own_luns()
+        lun_of = {vm.id: (lun.id,) for lun, members in volumes for vm in members}
+        vms = tuple(vm.evolve(node=self._hosts[vm.id], luns=lun_of.get(vm.id, ())) for vm in self._vms)
         luns = tuple(lun for lun, _ in volumes)
         luns += storage_plans.plan_for(plan.product).missing_logs(luns, vms, ())
         targets = empty.cluster.targets.evolve(headroom_percent=self._target.headroom_percent)
         design = empty.evolve(
             sites=tuple(site.evolve(name=self._names.get(site.id) or site.name) for site in empty.sites),
-            nodes=tuple(node.evolve(cpu_family=cpu_family_of(self._sized.size, plan.era)) for node in empty.nodes),
+            nodes=tuple(map(self._node, empty.nodes)),
             vms=vms,
             luns=luns,
-            groups=self._groups(vms),
+            groups=self._groups(vms) if len(empty.nodes) > 1 else (),
             replication_links=tuple(
                 link.evolve(rate_mbit=self._link_mbit(link.growth_percent)) for link in empty.replication_links
             ),
             cluster=empty.cluster.evolve(targets=targets),
         )
-        return with_enough_drives(design).evolve(layout=arrange(design))
+        return with_fitting_wan(None, with_enough_drives(design)).evolve(layout=arrange(design))
+
+    def _node(self, node: Node) -> Node:
+        size = (node.site == SECONDARY and self._sized.standby) or self._sized.size
+        return node.evolve(**asdict(size), cpu_family=cpu_family_of(size, self._plan.era))
 
     def _balanced(self) -> dict[str, str]:
         """Give each VM, largest first, the emptiest node that holds no VM of its anti-affinity classes.
@@ -112,7 +122,7 @@ class _Variant:
         other, held, refuges = {PRIMARY: SECONDARY, SECONDARY: PRIMARY}, Counter[str](), dict[str, str]()
         for vm_id, node_id in self._hosts.items():
             held[node_id] += self._needs[vm_id]
-        for site in at:
+        for site in at if self._sized.is_stretched else ():
             moving = {vm_id: need for vm_id, need in self._needs.items() if self._sites[vm_id] == site}
             refuges |= balance(moving, dict.fromkeys(at[other[site]], 1), held)
         local = local_owners(vms, at.values())
@@ -121,9 +131,9 @@ class _Variant:
             group.evolve(
                 preferred_owners=(
                     *local[group.vm],
-                    *starting_at(at[other[self._sites[group.vm]]], refuges[group.vm]),
+                    *(starting_at(at[other[self._sites[group.vm]]], refuges[group.vm]) if refuges else ()),
                 ),
-                possible_owners=(*at[PRIMARY], *at[SECONDARY]),
+                possible_owners=(*at[PRIMARY], *(at[SECONDARY] if refuges else ())),
                 cluster_enabler_resource=has_enabler,
                 disk_depends_on_enabler=has_enabler,
             )

@@ -64,7 +64,7 @@ def _equipped(design: Design, sites: set[str]) -> Design:
     networks = (*design.networks, *new)
 
     def equipped(node: Node) -> Node:
-        has_fabric = design.arrays_in(node.site) and not design.uses_iscsi
+        has_fabric = not (design.pools or design.uses_iscsi)
         node = node.evolve(hbas=node.hbas or (limits.MIN_HOST_PATHS.value if has_fabric else 0))
         if layout:
             return host_ports.cabled(node, layout, design.switches_in(node.site))

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QListWidget, QSizePolicy, 
 from designer.app.dialogs.import_wizard.selection_page import size_text
 from designer.app.dialogs.variants.form import Form, choose
 from designer.app.dialogs.variants.layout_field import LayoutField, SanField
-from designer.app.dialogs.variants.node_counts import parse_counts
+from designer.app.dialogs.variants.node_counts import COUNTS_HINT, parse_counts
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.fact_table import Cell, Row
@@ -30,16 +30,18 @@ from designer.inventory.target_options import (
 )
 from designer.model.era import ERA_FACTS, Era
 from designer.model.products import product_named
-from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.catalogue import NO_REPLICATION, OFFERED
 from designer.model.storage.product import StorageProduct
-from designer.planning.advice import products_for, witnesses_for
+from designer.planning.advice import two_site_products, witnesses_for
 from designer.planning.blueprint import WitnessPlace
+from designer.planning.labels import label_of
 from designer.planning.network.layouts import layout_for
 from designer.planning.sizing.hardware import node_sizes
+from designer.planning.storage_choice import Variant
 from designer.report.terms import WITNESS_PLACE
 
 _COLUMNS = (
-    (msg("Variant"), 76),
+    (msg("Variant"), 104),
     (msg("Node size"), 160),
     (msg("Memory"), 70),
     (msg("vCPUs per core"), 70),
@@ -77,7 +79,7 @@ class TargetPage(QWidget):
         across.addWidget(self._form, 0, Qt.AlignmentFlag.AlignTop)
         across.addLayout(right, 1)
         right.setSpacing(8)
-        right.addWidget(section_head(context, msg("Load after the loss of a site, with growth")))
+        right.addWidget(section_head(context, msg("Load after a failure, with growth")))
         right.addWidget(self.variants)
         right.addWidget(self.disks)
         right.addWidget(section_head(context, msg("Assumptions")))
@@ -98,7 +100,8 @@ class TargetPage(QWidget):
         self.node_size = form.choice(msg("Node size"))
         self.node_memory = form.number(msg("Memory per node"), 0, _MAX_GIB, "GiB")
         self.counts = QLineEdit()
-        self.counts.setPlaceholderText("3+3, 4+2")
+        self.counts.setPlaceholderText("3+3, 3+2 Replica, 3+0")
+        self.counts.setToolTip(text(COUNTS_HINT))
         self.counts.textChanged.connect(form.changed)
         form.add(msg("Other variants"), self.counts)
         form.heading(msg("Capacity"))
@@ -168,7 +171,7 @@ class TargetPage(QWidget):
 
     def _offer_what_applies(self) -> None:
         form, era = self._form, Era(self.era.currentData())
-        products = ((product.id, product.label) for product in products_for(era))
+        products = ((product.id, product.title) for product in (*two_site_products(era), NO_REPLICATION))
         form.fill(self.product, products)
         product = self._product()
         self.san.follow(product)
@@ -198,15 +201,15 @@ class TargetPage(QWidget):
             limit = msg("Assumed VM sizes")
         ratio = msg("{ratio}\u00a0:\u00a01", ratio=Decimal(sized.vcpus_per_core, 1))
         texts = (
-            sized.label,
-            *map(self._context.text, (sized.size.label, percent_text(sized.memory_percent), ratio, limit)),
+            label_of(sized.primary, sized.secondary, is_replica=not sized.is_stretched, words=self._context.wording),
+            *map(self._context.text, (sized.size_text, percent_text(sized.memory_percent), ratio, limit)),
         )
         role = {True: Role.TEXT, False: Role.FAILED, None: Role.PENDING}[sized.meets_targets]
         return Row(tuple(Cell(text, role, hint=text) for text in texts), sized.label)
 
 
-def _counts(sizes: tuple[Sized, ...]) -> tuple[tuple[int, int], ...]:
-    return tuple((sized.primary, sized.secondary) for sized in sizes)
+def _counts(sizes: tuple[Sized, ...]) -> tuple[Variant, ...]:
+    return tuple(Variant(sized.primary, sized.secondary, sized.product) for sized in sizes)
 
 
 def _storage_text(draft: Draft) -> Message:

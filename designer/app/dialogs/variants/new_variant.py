@@ -1,4 +1,4 @@
-"""The New variant dialog: other node counts with the Windows version, storage and VMs of the shown variant."""
+"""The New variant dialog: the VMs and Windows version of the shown variant on other nodes or another product."""
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
@@ -17,7 +17,7 @@ from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import products_of
-from designer.planning.advice import witnesses_for
+from designer.planning.advice import two_site_products, witnesses_for
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import shape_of
 from designer.report.terms import WITNESS_PLACE
@@ -39,13 +39,15 @@ class NewVariantDialog(PreviewDialog):
         form = Form(context)
         form.heading(msg("Sites and nodes"))
         self.counts = add_counts_field(context, form)
-        self.counts.setText(f"{shape.primary + 1}+{shape.secondary + 1}")
+        self.counts.setText(f"{shape.primary + 1}+{shape.secondary and shape.secondary + 1}")
         places = witnesses_for(oldest_era(design) or Era.W2025, next(iter(products_of(design)), None))
         same = ("", msg("as in {label}", label=design.label))
+        products = ((product.id, product.label) for product in two_site_products(oldest_era(design) or Era.W2025))
+        self.product = form.choice(msg("Storage product"), (same, *products))
         self.witness = form.choice(msg("Witness"), (same, *((place.value, WITNESS_PLACE[place]) for place in places)))
         self.resizes = form.flag(msg("Size the nodes' memory for the VMs"))
         self.resizes.setChecked(True)
-        form.note(msg("The Windows version, storage and VMs are kept; the VMs are rebalanced."), is_wide=True)
+        form.note(msg("The Windows version and the VMs are kept; the VMs are rebalanced."), is_wide=True)
         self.left.addWidget(form)
         self.left.addStretch(1)
         self.wizard = push_button(context, msg("From scratch…"), icon="wand")
@@ -72,8 +74,16 @@ class NewVariantDialog(PreviewDialog):
         witness = WitnessPlace(self.witness.currentData()) if self.witness.currentData() else None
         return as_one_step(
             tuple(
-                AddVariant(self._design.id, primary, secondary, witness, resize_nodes=self.resizes.isChecked())
-                for primary, secondary in parse_counts(self.counts.text())
+                AddVariant(
+                    self._design.id,
+                    primary,
+                    secondary,
+                    witness,
+                    resize_nodes=self.resizes.isChecked(),
+                    storage=product.id if product else self.product.currentData(),
+                    wording=self._context.wording,
+                )
+                for primary, secondary, product in parse_counts(self.counts.text())
             )
         )
 

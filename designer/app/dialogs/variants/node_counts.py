@@ -11,29 +11,37 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
+from designer.model.storage.catalogue import HYPER_V_REPLICA
+from designer.planning.storage_choice import Variant
 
 MAX_VARIANTS = 6
-_COUNTS = re.compile(r"([0-9]{1,4})\+([0-9]{1,4})")
+_COUNTS = re.compile(r"([0-9]{1,4})\+([0-9]{1,4})(replica)?")
+COUNTS_HINT = msg("Primary + secondary site. 3+2 Replica is two clusters with Hyper-V Replica; 3+0 is one site.")
 
 
 def add_counts_field(context: AppContext, form: Form) -> QLineEdit:
     field = QLineEdit()
     field.setPlaceholderText("3+3, 4+2, 2+2")
-    field.setToolTip(context.text(msg("Primary + secondary site. For several variants, type 3+3, 4+2, 2+2.")))
+    field.setToolTip(context.text(COUNTS_HINT))
     field.textChanged.connect(form.changed)
     form.add(msg("Nodes per site"), field)
-    form.note(msg("For several variants: 3+3, 4+2, 2+2"))
+    form.note(msg("Several variants: 3+3, 3+2 Replica, 3+0"))
     return field
 
 
-def parse_counts(text: str) -> tuple[tuple[int, int], ...]:
-    """Return the distinct (primary, secondary) node counts in the text; raises ``DesignerError``."""
-    parts = re.sub(r"\s*\+\s*", "+", text).replace(",", " ").replace(";", " ").split()
+def parse_counts(text: str) -> tuple[Variant, ...]:
+    """Return the distinct variants in the text, such as 3+3 and 3+2 Replica; raises ``DesignerError``."""
+    parts = re.sub(r"\s*(\+)\s*|\s+(?=replica)", r"\1", text.casefold()).replace(",", " ").replace(";", " ").split()
     found = [match for part in parts if (match := _COUNTS.fullmatch(part))]
     if not parts or len(found) < len(parts):
         message = msg("Enter the nodes at the primary and secondary site, such as 2+2, or a list: 3+3, 4+2, 2+2.")
         raise DesignerError("node-counts", message)
-    counts = tuple(dict.fromkeys((int(match[1]), int(match[2])) for match in found))
+    counts = tuple(
+        dict.fromkeys(
+            Variant(int(match[1]), int(match[2]), HYPER_V_REPLICA if match[3] and int(match[2]) else None)
+            for match in found
+        )
+    )
     if len(counts) > MAX_VARIANTS:
         raise DesignerError("node-counts", msg("Enter at most {most} variants at a time.", most=MAX_VARIANTS))
     return counts
@@ -46,6 +54,10 @@ def variant_facts(design: Design) -> tuple[Message | str, ...]:
     return (
         design.label,
         msg_n("{n} node with {memory}", "{n} nodes with {memory}", len(design.nodes), memory=sizes),
-        msg_n("{n} vote configured", "{n} votes configured", votes),
+        *(
+            []
+            if design.replica or len(design.nodes) == 1
+            else [msg_n("{n} vote configured", "{n} votes configured", votes)]
+        ),
         role_counts(design.vms),
     )

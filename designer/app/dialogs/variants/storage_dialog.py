@@ -10,6 +10,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.parts import plain_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
+from designer.base.units import duration_text, microseconds
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
@@ -78,13 +79,17 @@ class StorageDialog(PreviewDialog):
         kept = msg(
             "The nodes and VMs stay. Settings of the present arrays and volumes may be replaced; Undo restores them."
         )
+        if (after.is_stretched, after.is_single_site) != (self._design.is_stretched, self._design.is_single_site):
+            kept = msg("The VMs run at the primary site, and nodes keep their size. New variant also sizes the nodes.")
         self.show_result(after, [[kept]])
 
 
 def _storage_facts(design: Design) -> dict[Message | str, _Values]:
-    mediator = design.mediator
+    mediator, choice = design.mediator, storage_choice_of(design)
+    products = products_of(design) or (() if choice is None else (choice.product,))
     return {
-        msg("Storage product"): tuple(product.label for product in products_of(design)),
+        msg("Storage product"): tuple(product.title for product in products),
+        msg("Nodes"): _counted(len(design.nodes)),
         msg("Sites"): tuple(site.name for site in design.sites),
         msg("Arrays"): tuple(dict.fromkeys(array.model for array in design.arrays)),
         field_label("san"): (name_of_choice(design.san),) if design.arrays else (),
@@ -94,6 +99,7 @@ def _storage_facts(design: Design) -> dict[Message | str, _Values]:
         msg("Other LUNs"): _counted(sum(not lun.csv for lun in design.luns)),
         msg("Host paths to the other site"): _counted(sum(link.carried_by is not None for link in design.san_links)),
         msg("Replication link"): tuple(name_of_choice(link.protocol) for link in design.replication_links),
+        field_label("interval_s"): (duration_text(microseconds(design.replica.interval_s)),) if design.replica else (),
         msg("Mediator"): ()
         if mediator is None
         else (design.name_of(mediator.site) if mediator.site else msg("Cloud"),),

@@ -8,15 +8,18 @@ from PySide6.QtGui import QStandardItemModel
 
 from designer.app.dialogs.variants.form import Form, choose
 from designer.base.texts import Message, msg, msg_in
+from designer.base.units import duration_text, microseconds
 from designer.help.choice_labels import name_of_choice
+from designer.help.field_labels import field_label
 from designer.model.era import Era
 from designer.model.products import product_named
-from designer.model.storage.catalogue import OFFERED
+from designer.model.replica import INTERVALS_S
+from designer.model.storage.catalogue import CHOICES, HYPER_V_REPLICA
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.planning.advice import products_for, usual_choice
 from designer.planning.platforms import product_label
 from designer.planning.storage_change import MediatorPlace, StorageChoice
-from designer.planning.storage_choice import host_paths, mediator_places, runs_on
+from designer.planning.storage_choice import USUAL_INTERVAL_S, host_paths, mediator_places, runs_on
 from designer.planning.storage_plans import plan_for
 
 MEDIATOR_PLACES = {
@@ -42,6 +45,10 @@ class StorageFields:
         self.paths = form.choice(msg("Host paths"))
         self.mediator = form.choice(msg("Mediator"))
         self.copies = form.choice(msg("Data copies"))
+        self.interval = form.choice(
+            field_label("interval_s"), ((str(each), duration_text(microseconds(each))) for each in INTERVALS_S)
+        )
+        choose(self.interval, str(USUAL_INTERVAL_S))
 
     @property
     def chosen(self) -> StorageProduct | None:
@@ -51,10 +58,10 @@ class StorageFields:
     def follow(self, era: Era) -> None:
         """Offer the options of the chosen product. Products that need a later Windows version say so and are grey."""
         form = self._form
-        offered = ((product.id, product_label(product, era)) for product in OFFERED)
+        offered = ((product.id, product_label(product, era)) for product in CHOICES)
         form.fill(self.product, (*offered, *self._unset), fallback=_UNSET)
         entries = cast(QStandardItemModel, self.product.model())
-        for row, listed in enumerate(OFFERED):
+        for row, listed in enumerate(CHOICES):
             entries.item(row).setEnabled(runs_on(listed, era))
         if self.chosen is not None and not runs_on(self.chosen, era):
             with QSignalBlocker(self.product):
@@ -68,6 +75,7 @@ class StorageFields:
         counts = ((str(count), str(count)) for count in plan_for(product).copy_counts)
         form.fill(self.copies, ((_UNSET, msg("by cluster size")), *counts), fallback=_UNSET)
         form.offer(self.volumes, applies=product is not None and product.uses_csv)
+        form.offer(self.interval, applies=product == HYPER_V_REPLICA)
         form.offer(self.paths, applies=bool(paths))
         form.offer(self.mediator, applies=bool(places))
         form.offer(self.copies, applies=bool(plan_for(product).copy_counts))
@@ -80,6 +88,7 @@ class StorageFields:
             if choice.product.uses_csv:
                 self.volumes.setMaximum(max(_MAX_VOLUMES, choice.volumes))
                 self.volumes.setValue(choice.volumes)
+            choose(self.interval, str(choice.interval_s))
             choose(self.paths, choice.paths.value)
             choose(self.mediator, choice.mediator.value)
             choose(self.copies, str(choice.copies) if plan_for(choice.product).copy_counts else _UNSET)
@@ -90,6 +99,8 @@ class StorageFields:
         if product is None:
             return None
         choice = replace(usual_choice(product, primary, secondary), volumes=self.volumes.value())
+        if product == HYPER_V_REPLICA:
+            choice = replace(choice, interval_s=INTERVALS_S[self.interval.currentIndex()])
         if host_paths(product):
             choice = choice.keeping(HostPaths(self.paths.currentData()), MediatorPlace(self.mediator.currentData()))
         entered = (copies for copies in plan_for(product).copy_counts if str(copies) == self.copies.currentData())
