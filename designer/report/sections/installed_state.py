@@ -43,7 +43,8 @@ def installed_state_section(design: Design, collected: CollectedCluster | None) 
     seen = {short_name(node.name) for node in (collected and (collected.nodes or collected.hosts)) or ()}
     read = max(clusters, key=lambda cluster: sum(short_name(node.name) in seen for node in cluster.nodes))
     blocks = by_cluster(design, clusters, lambda cluster: _state(cluster, collected if cluster is read else None))
-    return Section(Chapter.INSTALLED_STATE.heading, blocks)
+    unread = msg("The collector does not read Hyper-V Replica; verify its settings with Get-VMReplication.")
+    return Section(Chapter.INSTALLED_STATE.heading, (Paragraph(unread), *blocks) if design.replica else blocks)
 
 
 def _checks(cluster: Design, collected: CollectedCluster) -> tuple[Check, ...]:

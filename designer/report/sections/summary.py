@@ -128,14 +128,21 @@ class _Page:
         self._tables = (*_variants(evidence), *_risks(chosen))
 
     def blocks(self, own: _OwnTexts, *, is_brief: bool) -> tuple[Block, ...]:
-        design = self._chosen.design
+        design, case = self._chosen.design, tuple(self._case(own.reason, is_brief=is_brief))
         return (
             Paragraph(own.need or _need(design)),
             Paragraph("", Look.LEAD, label=self._headline()),
-            Paragraph(sentences(_site_loss(self._chosen), *self._case(own.reason, is_brief=is_brief))),
+            Paragraph(sentences(self._site_loss(case), *case)),
             *self._tables,
             Callout(msg("Decision requested"), own.decision or self._approval()),
         )
+
+    def _site_loss(self, case: tuple[Message, ...]) -> Message | None:
+        """Open with what a site loss means, unless the cluster is stretched. The drawbacks have the figures too."""
+        design = self._chosen.design
+        if design.replica is not None:
+            return failover_text(self._chosen, with_figures=set(case).isdisjoint(drawbacks(self._chosen)))
+        return site_loss_text(design) if design.is_single_site and design.vms else None
 
     def _approval(self) -> Message:
         """The document describes the variant without the suggested change, so only that can be approved."""
@@ -173,13 +180,6 @@ class _Page:
             yield msg("By the figures alone: {sentence}", sentence=recommendation.deciding)
         if self._suggestion is not None:
             yield self._suggestion.sentence
-
-
-def _site_loss(chosen: Assessment) -> Message | None:
-    """Say first what a reader might otherwise expect of a stretched cluster."""
-    if chosen.design.replica is not None:
-        return failover_text(chosen)
-    return site_loss_text(chosen.design) if chosen.design.is_single_site and chosen.design.vms else None
 
 
 def _need(design: Design) -> Message:

@@ -94,7 +94,7 @@ def caption_of(design: Design) -> Message:
         if design.arrays
         else msg("Variant {label}: sites, nodes and links", label=design.label)
     )
-    if explained_products(design):
+    if explained_products(design) or design.replica:
         return msg("{value} ({origin})", value=caption, origin=product_names(design))
     return caption
 

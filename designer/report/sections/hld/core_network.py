@@ -17,6 +17,7 @@ from designer.planning.network.routing import Router, has_ring, planned_networks
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.replica.sizing import replica_load
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
+from designer.report.sections.hld.own_disks import own_disks_topics
 from designer.report.terms import medium_text
 from designer.storage.selection import has_racks
 
@@ -60,14 +61,10 @@ def client_topics(design: Design) -> Iterator[_Row]:
         is_diverse = len({link.route or link.id for link in design.network_links}) > 1 or any(
             independent_paths((link,)) > 1 for link in design.replication_links
         )
-        text = (
-            _wan(design)
-            if design.replica
-            else sentences(
-                msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
-                msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
-                msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
-            )
+        text = sentences(
+            _wan(design) if design.replica else msg("Latency (RTT) of at most {rtt}.", rtt=_latencies(links)),
+            msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
+            msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
         )
         yield msg("Between the racks") if has_racks(design) else msg("From the carrier"), text
     if design.switches:
@@ -80,13 +77,14 @@ def client_topics(design: Design) -> Iterator[_Row]:
         )
     else:
         yield msg("Network"), msg("Redundant switches and cabling for the nodes.")
+    yield from own_disks_topics(design)
     yield from _services(design)
 
 
 def _wan(design: Design) -> Message:
     port = clusters_of(design).settings.authentication.tcp_port
     return msg(
-        "A routed WAN of {rate}, of which replication needs {need}, with TCP {port} open between the hosts.",
+        "A link of {rate}, of which replication needs {need}, with TCP {port} open between the hosts.",
         rate=rate_text(int(replica_load(design).link_mbit)),
         need=rate_text(replica_load(design).needed_mbit),
         port=str(port),

@@ -23,8 +23,8 @@ from designer.storage.selection import has_racks
 from designer.topology.carriers import carriers_of
 
 _WAN = msg(
-    "Each site has its own subnets. The routed WAN carries replication and management, and no cluster traffic. If it "
-    "is cut, the VMs keep running and their replicas fall behind."
+    "Each site has its own subnets. Replication and management are routed over the WAN, and no cluster traffic crosses "
+    "it. If it is cut, the VMs keep running and their replicas fall behind."
 )
 
 

@@ -95,6 +95,7 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
     yield msg("Normal operation"), tightest_pool(production, production.node_ids, production.vms)
     node_failures = survivors_after(design, FailureKind.NODE)
     whole = msg("After a rack failure") if has_racks(design) else msg("After a site failure")
+    whole = msg("Standby, after failover") if design.replica else whole
     for title, survivors, is_node in (
         (msg("After a node failure"), max(node_failures, key=lambda after: after.memory.gravity, default=None), True),
         (whole, assessment.tightest_site_loss, False),

@@ -72,7 +72,7 @@ def _subnets(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table:
     rows = tuple(row for network in networks for row in _subnet_rows(design, plan, network, by_hand=by_hand))
     note: Text = ""
     if design.replica is not None:
-        note = msg("Each site has its own subnets. Only those with a gateway are routed between the sites.")
+        note = msg("The servers of the two sites share no subnet. Only networks with a gateway are routed.")
     elif len(rows) > len(networks) and any(network.is_routed for network in networks):
         note = msg("A subnet for one site needs a route to its counterpart at the other.")
     return Table(msg("VLANs and subnets") if has_vlans(design) else msg("Subnets"), columns, rows, note)
@@ -85,6 +85,9 @@ def has_vlans(design: Design) -> bool:
 
 def _subnet_rows(design: Design, plan: AddressPlan, network: Network, *, by_hand: bool) -> Iterator[Row]:
     sites = {site: planned for (network_id, site), planned in plan.subnets.items() if network_id == network.id}
+    if design.replica and router_of(design, network) is Router.NONE:  # a single host has no cluster networks
+        used = {node.site for node in design.nodes if (network.id, node.id) in plan.addresses}
+        sites = {site: planned for site, planned in sites.items() if site in used}
     for site, planned in list(sites.items())[: 1 if network.stretched else None]:
         subnet: Text = str(planned.subnet)
         if planned.is_proposed:

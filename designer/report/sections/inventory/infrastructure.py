@@ -399,6 +399,8 @@ def _record(design: Design, node: Node) -> _Record:
     adapters: tuple[tuple[Text, Text], ...] = (
         (msg("Host bus adapters"), msg("{n} × {rate}", n=node.hbas, rate=rate_text(node.hba_rate_mbit))),
     )
+    if not (node.hbas or design.is_stretched):
+        adapters = ()
     network: _Record = (
         (msg("Network adapters"), msg("{nics}", nics=nics) if nics else "–"),
         (msg("Virtual switch"), node.virtual_switch or "–"),

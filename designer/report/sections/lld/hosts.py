@@ -11,6 +11,7 @@ from designer.model.switch import Teaming
 from designer.planning.network.hosts import HostAdapter, HostNetwork, cluster_role, host_networks
 from designer.planning.network.qos import QOS_SOURCE, Traffic, traffic_classes
 from designer.report.citations import citations
+from designer.report.clusters import real_clusters
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.row_grouping import name_ranges
 from designer.report.terms import RDMA
@@ -35,7 +36,9 @@ def host_networking_section(design: Design) -> Section | None:
     """One description for all nodes that are configured alike; None if no node has ports."""
     alike: defaultdict[tuple[_Facts, tuple[Row, ...]], list[str]] = defaultdict(list)
     for host in host_networks(design):
-        alike[tuple(_team(host)), tuple(map(_adapter, host.adapters))].append(host.node.id)
+        is_member = any(host.node.id in cluster.node_ids for cluster in real_clusters(design))
+        rows = tuple(_adapter(adapter, is_member=is_member) for adapter in host.adapters)
+        alike[tuple(_team(host)), rows].append(host.node.id)
     columns = (
         Column(msg("Adapter"), share=2),
         Column(msg("Type"), share=2),
@@ -71,7 +74,7 @@ def _team(host: HostNetwork) -> Iterator[tuple[Text, Text]]:
     yield msg("Virtual switch"), node.virtual_switch or "–"
 
 
-def _adapter(adapter: HostAdapter) -> Row:
+def _adapter(adapter: HostAdapter, *, is_member: bool) -> Row:
     network = adapter.network
     if not adapter.is_virtual:
         kind = msg("{value} ({origin})", value=msg("physical port {port}", port=adapter.port), origin=network.name)
@@ -80,7 +83,7 @@ def _adapter(adapter: HostAdapter) -> Row:
     else:
         kind = msg("virtual, on the team")
     rdma, use = RDMA[network.rdma if adapter.has_rdma else Rdma.NONE], _CLUSTER_USE[cluster_role(network)]
-    return Cell(adapter.alias, strong=True), kind, vlan_text(network), str(network.mtu), rdma, use
+    return Cell(adapter.alias, strong=True), kind, vlan_text(network), str(network.mtu), rdma, use if is_member else "–"
 
 
 def vlan_text(network: Network) -> Text:

@@ -1,8 +1,10 @@
 """Two clusters in a few sentences, for the summary and the architecture."""
 
+from math import inf
+
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
-from designer.assessment.targets import rpo_text, rto_text
+from designer.assessment.targets import rpo_text
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
 from designer.model.design import Design
@@ -26,16 +28,16 @@ def layout_text(design: Design) -> Message:
     )
 
 
-def failover_text(assessment: Assessment) -> Message:
+def failover_text(assessment: Assessment, *, with_figures: bool) -> Message:
     """Say that failover is manual, with the RTO and RPO of the primary site's loss."""
     primary = assessment.design.site_with_role(SiteRole.PRIMARY)
     losses = assessment.singles.of(FailureKind.SITE)
     loss = next((effect for effect in losses if primary and effect.event == f"site:{primary.id}"), None)
-    if loss is None or not loss.changes_site:
+    if not with_figures or loss is None or not loss.changes_site or not loss.outage_us or loss.rpo_s == inf:
         return msg("Failover to the standby is manual.")
     return msg(
-        "Failover to the standby is manual (recovery time: {rto}; data lost: {rpo}).",
-        rto=rto_text(loss) if loss.outage_us is None else duration_text(loss.outage_us),
+        "Failover to the standby is manual: it takes about {rto} and loses up to {rpo} of data.",
+        rto=duration_text(loss.outage_us),
         rpo=rpo_text(loss),
     )
 

@@ -15,6 +15,7 @@ from designer.report.citations import citations
 from designer.report.clusters import cluster_title
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.row_grouping import rows_of_equals
+from designer.report.sections.hld.own_disks import own_disks_topics
 from designer.report.sections.hld.topics import Topic, topics_table
 from designer.resilience.evaluation.name_lists import named
 
@@ -29,7 +30,7 @@ def replication_blocks(design: Design) -> tuple[Block, ...]:
     principle = sentences(
         msg(
             "The hosts log each VM's writes and send the log to a replica at the standby site. Replication is "
-            "asynchronous, so it does not slow the VMs, and a site loss costs the writes that were not yet sent."
+            "asynchronous, so the VMs do not wait for the link, and a site loss costs the writes that were not yet sent."
         ),
         *citations(("S270",)),
     )
@@ -103,6 +104,7 @@ def _topics(design: Design) -> Iterator[Topic]:
             time=duration_text(microseconds(load.log_limit_s)),
         ),
     )
+    yield from own_disks_topics(design)
     crash = msg(
         "Its VMs are unprotected until they have been resynchronized, which by default waits for an off-peak window."
     )
@@ -128,7 +130,7 @@ def _link_table(design: Design) -> Table:
         (msg("Needed"), needed, rate_text(load.needed_mbit)),
         (
             msg("Provided"),
-            "" if load.keeps_up else msg("Replication never catches up."),
+            msg("the fastest link between the sites") if load.keeps_up else msg("Replication never catches up."),
             Cell(rate_text(int(load.link_mbit)), Tone.BAD if load.link_mbit < load.needed_mbit else Tone.PLAIN),
         ),
         (
