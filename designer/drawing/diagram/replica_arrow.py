@@ -13,11 +13,11 @@ from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.routes.routing import Port, facing_ports, facing_side, port, port_towards, through
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed
-from designer.drawing.symbols.pill import label
+from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.model.design import Design
 from designer.model.link import NetworkLink
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import HYPER_V_REPLICA
+from designer.planning.platforms import platform_of
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replica_links, replica_load
 
@@ -29,9 +29,10 @@ def carrying_link(design: Design) -> NetworkLink | None:
     return max(replica_links(design), key=lambda link: link.rate_mbit, default=None) if design.replica else None
 
 
-def interval_text(design: Design) -> Message:
-    """``every 5 min``."""
-    return msg("every {time}", time=exact_duration_text(microseconds(clusters_of(design).settings.interval_s)))
+def interval_texts(design: Design) -> tuple[Message, Message]:
+    """``every 5 min`` and ``5 min``."""
+    time = exact_duration_text(microseconds(clusters_of(design).settings.interval_s))
+    return msg("every {time}", time=time), time
 
 
 def arrow_items(wiring: Wiring) -> Iterator[SceneItem]:
@@ -50,15 +51,15 @@ def arrow_items(wiring: Wiring) -> Iterator[SceneItem]:
 
     halt = msg_in("state of a line", "cut") if is_cut else msg_in("state of an element", "stopped")
     piece = max(pairwise(points), key=lambda piece: distance(*piece))
-    text = state.note or (interval_text(design) if flows else halt)
-    pill = label(lettering, text, point_along(piece, 0.5), role=stroke.role)
     room = max(distance(*piece) - _CLEARANCE, _NARROWEST)
+    interval = lettering.fitting(interval_texts(design), label_style(stroke.role), room - 2 * label_height(lettering))
+    pill = label(lettering, state.note or (interval if flows else halt), point_along(piece, 0.5), role=stroke.role)
     vms = msg_n("{n} VM", "{n} VMs", len(clusters_of(design).replicated))
     title = Style(12, Face.SEMIBOLD, stroke.role)
     facts, role = _link_facts(design, link)
     marks = (
         *pill.marks,
-        *_lines((HYPER_V_REPLICA.label, vms), title, pill.rect, -room, lettering=lettering),
+        *_lines((platform_of(design).product.label, vms), title, pill.rect, -room, lettering=lettering),
         *_lines(facts, Style(11, role=role), pill.rect, room, lettering=lettering),
         *(cross(Point(pill.rect.x - _CLEARANCE, pill.rect.centre.y)) if is_cut else ()),
     )

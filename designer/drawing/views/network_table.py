@@ -85,7 +85,7 @@ def _cells(design: Design, network: Network, plan: AddressPlan) -> _Cells:
         str(network.vlan or _NONE),
         subnets or network.subnet or _NONE,
         str(network.mtu),
-        reach,
+        "WAN" if design.replica and network.id in TRANSITS else reach,
         carried,
     )
 

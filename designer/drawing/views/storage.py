@@ -9,7 +9,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
 from designer.drawing.diagram.placement import sites_of_pool
-from designer.drawing.diagram.replica_arrow import carrying_link, interval_text
+from designer.drawing.diagram.replica_arrow import carrying_link, interval_texts
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.graphics.geometry import Point, Rect, point_along, polyline, rectangle, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
@@ -27,9 +27,9 @@ from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.pool import StoragePool
 from designer.model.site import Site
-from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
+from designer.planning.platforms import platform_of
 from designer.replica.clusters import each_cluster
 from designer.storage.arbitration import witness_mirror
 from designer.storage.capacity.pool_capacity import capacity_of
@@ -255,8 +255,10 @@ class _StorageView:
         stroke, at = stroke_of(LinkKind.REPLICATION, self.frame.condition.health_of(link.id)), point_along(points, 0.5)
         marks = (
             *directed(points, replace(stroke, width=2.2), forward=True, backward=False),
-            lettering.line(HYPER_V_REPLICA.label, Point(at.x, at.y - 10), _HEADING, anchor="middle", room=room),
-            lettering.line(interval_text(design), Point(at.x, at.y + 18), DIM, anchor="middle", room=room),
+            lettering.line(
+                platform_of(design).product.label, Point(at.x, at.y - 10), _HEADING, anchor="middle", room=room
+            ),
+            lettering.line(interval_texts(design)[0], Point(at.x, at.y + 18), DIM, anchor="middle", room=room),
         )
         yield SceneItem(link.id, link.id, SYMBOL_Z, marks, polyline(points), bounds_of(marks), is_line=True)
 

@@ -24,9 +24,9 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.site import Site
-from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.planning.platforms import platform_of
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.report.diagram.look import COPY_OF
 
@@ -168,7 +168,7 @@ class _Sketch:
         hosts = [cluster.nodes[0] for cluster in each_cluster(design) if cluster.nodes]
         if hosts[1:]:
             a, b = (_name(Kind.FRAME, host.site) if host.site in self._frames else names[host.id] for host in hosts)
-            yield Connection(REPLICA_ARROW, HYPER_V_REPLICA.label, a, b, facts=((KIND, REPLICA_ARROW),))
+            yield Connection(REPLICA_ARROW, platform_of(design).product.label, a, b, facts=((KIND, REPLICA_ARROW),))
         for note in design.notes:
             if note.about in names:
                 facts = ((KIND, CALLOUT),)
