@@ -27,7 +27,9 @@ def unreachable_witness(design: Design) -> Iterator[Observation]:
             ),
             msg("Put the witness disk on an array that the nodes have paths to.")
             if witness.kind is WitnessKind.DISK
-            else msg("Give each site its own path to the witness."),
+            else msg("Give each site its own path to the witness.")
+            if design.is_stretched
+            else msg("Give the cluster a path to the witness."),
         )
 
 
