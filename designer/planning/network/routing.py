@@ -32,7 +32,9 @@ class Router(StrEnum):
 
 
 def router_of(design: Design, network: Network) -> Router:
-    if design.replica and not any(link.switches for link in design.network_links):  # the client's WAN joins the two clusters
+    if design.replica and not any(
+        link.switches for link in design.network_links
+    ):  # the client's WAN joins the two clusters
         is_listed = any(network.id in link.networks for link in design.network_links)
         return Router.CORE if network.gateway or network.is_for_vms or is_listed else Router.NONE
     if network.id == TRANSIT or network.is_for_vms or (network.gateway and network.stretched):

@@ -5,7 +5,6 @@ Each cluster is evaluated alone. What stays down at the primary is then failed o
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS
@@ -13,16 +12,13 @@ from designer.model.design import Design
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.resilience.cluster.condition import Condition, joined_condition
 from designer.resilience.cluster.fault_syntax import Instant, newly_down
-from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected, worst_outcome
+from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected
 from designer.resilience.evaluation.reasons import reason
+from designer.resilience.evaluation.summary import Verdict, summed_up, worst_of
 from designer.resilience.failover.replica_failover import failover_starts, in_cluster, protected_vms, replica_hosts
-from designer.storage.failover_table import LOSS_RANK, DataLoss
+from designer.storage.failover_table import DataLoss
 
-if TYPE_CHECKING:
-    from designer.resilience.evaluation.verdict import Verdict
-
-_Evaluate = Callable[[Design, tuple[Instant, ...], Condition], "Verdict"]
-_WorstOf = Callable[[VmVerdict, VmVerdict], VmVerdict]
+_Evaluate = Callable[[Design, tuple[Instant, ...], Condition], Verdict]
 
 
 def join_verdicts(
@@ -32,8 +28,7 @@ def join_verdicts(
     earlier: tuple[VmVerdict, ...],
     *,
     evaluate: _Evaluate,
-    worst_of: _WorstOf,
-) -> "Verdict":
+) -> Verdict:
     """Evaluate one instant with the evaluator of a single cluster. A race within a site takes its default ending."""
     clusters = clusters_of(design)
     primary, standby = (
@@ -57,32 +52,19 @@ def join_verdicts(
         stale=before.stale | crashed | behind,
     )
     resync_due = tuple(vm.id for vm in clusters.replicated if vm.id in crashed)
-    outcome, touched = worst_outcome(vms), affected(vms)
-    times = [vm.rto_us for vm in touched if vm.started and vm.rto_us is not None]
-    return replace(
-        primary,
-        outcome=outcome,
-        unprotected=bool(after.stale or moved),
-        data_loss=max((vm.data_loss for vm in touched), key=LOSS_RANK.__getitem__, default=DataLoss.NONE),
-        rto_us=None if outcome is Outcome.O or (touched and not times) else max(times, default=0),
-        not_started=tuple(vm.vm for vm in touched if vm.has_no_room),
-        reason=sentences(
-            _cluster_text(clusters.primary, primary, moved, is_struck=bool(in_cluster(clusters.primary, instant))),
-            _cluster_text(clusters.standby, standby, {}, is_struck=bool(in_cluster(clusters.standby, instant))),
-            *_failover_texts(clusters, moved, local),
-            _protection_text(len(behind), len(resync_due)),
-            msg("Replication continues.") if running and not (after.stale or moved) else None,
-        ),
-        vms=vms,
-        quorum=primary.quorum if primary.quorum.standings else standby.quorum,
-        after=after,
-        branches=(),
-        default=None,
-        resync_due=resync_due,
+    why = sentences(
+        _cluster_text(clusters.primary, primary, moved, is_struck=bool(in_cluster(clusters.primary, instant))),
+        _cluster_text(clusters.standby, standby, {}, is_struck=bool(in_cluster(clusters.standby, instant))),
+        *_failover_texts(clusters, moved, local),
+        _protection_text(len(behind), len(resync_due)),
+        msg("Replication continues.") if running and not (after.stale or moved) else None,
     )
+    quorum = primary.quorum if primary.quorum.standings else standby.quorum
+    verdict = summed_up(vms, quorum, after, reason=why, unprotected=bool(after.stale or moved))
+    return replace(verdict, resync_due=resync_due)
 
 
-def _failed_over(clusters: Clusters, before: Condition, primary: "Verdict", standby: "Verdict") -> dict[str, VmVerdict]:
+def _failed_over(clusters: Clusters, before: Condition, primary: Verdict, standby: Verdict) -> dict[str, VmVerdict]:
     """Return the verdicts of the replicated VMs that cannot start at the primary, if the standby can be used."""
     local = {vm.vm: vm for vm in primary.vms}
     lost = [vm.id for vm in clusters.replicated if _stays_down(local[vm.id])]
@@ -114,7 +96,7 @@ def _restarts_after_crash(vm: VmVerdict, before: Condition, after: Condition) ->
 
 
 def _cluster_text(
-    cluster: Design, verdict: "Verdict", moved: Mapping[str, VmVerdict], *, is_struck: bool
+    cluster: Design, verdict: Verdict, moved: Mapping[str, VmVerdict], *, is_struck: bool
 ) -> Message | None:
     """Say what happens within one cluster, apart from the VMs that are failed over."""
     vms = tuple(vm for vm in verdict.vms if vm.vm not in moved)

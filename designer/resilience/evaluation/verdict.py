@@ -7,14 +7,14 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import cache
 
-from designer.base.record import evolve, record
+from designer.base.record import evolve
 from designer.base.texts import Message, sentences
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.condition import Case, Condition, at_start, case_of_loss, is_unprotected
 from designer.resilience.cluster.fault_syntax import Instant, LossKind, newly_down
-from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, RANK, Outcome, VmVerdict, affected, worst_outcome
+from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected
 from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.evaluation.arbitration import arbitration_text, with_io_pauses
 from designer.resilience.evaluation.disconnected import migrate_disconnected
@@ -24,64 +24,27 @@ from designer.resilience.evaluation.restarts import fail_over_faulty_groups, res
 from designer.resilience.evaluation.settling import settle, with_last_writes
 from designer.resilience.evaluation.start_times import time_starts
 from designer.resilience.evaluation.staying import continue_paused, keep_running
+from designer.resilience.evaluation.summary import Verdict, summed_up, worst_of
 from designer.resilience.evaluation.two_clusters import join_verdicts
 from designer.resilience.failover.options import has_lossy_option
 from designer.resilience.failover.placement import Prospect, prospect_of, surviving_nodes
 from designer.resilience.failover.resync_wait import copied_us
 from designer.resilience.failover.vm_failover import Failovers
-from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.storage.pair import after_manual_change, apply_consistency_groups, handled_together
 from designer.storage.pool_texts import pool_text
 from designer.storage.volumes import is_data_lost
 
-
-@record
-class Verdict:
-    """The verdict for all VMs together: the worst outcome and its details.
-
-    VMs that never ran do not count as survivors. The outcome is that of the others, or ``O`` if there are no others.
-
-    ``rto_us`` is the recovery time of the last VM, including the wait for failed nodes: 0 for N, and None for O or if
-    no affected VM fits into memory. For a race (``R``) the other fields describe the default branch, and ``branches``
-    maps ``primary`` and ``secondary`` to the verdict if that side wins. ``arbitration`` is the part of the reason that
-    explains what active-active arrays do, and ``pool`` the part about the storage pool. ``resync_due`` names the
-    VMs that Hyper-V Replica must resynchronize.
-    """
-
-    outcome: Outcome
-    unprotected: bool
-    data_loss: DataLoss
-    rto_us: int | None
-    not_started: tuple[str, ...]
-    reason: Message
-    vms: tuple[VmVerdict, ...]
-    quorum: Quorum
-    after: Condition
-    branches: tuple[tuple[str, "Verdict"], ...] = ()
-    default: str | None = None
-    arbitration: Message | None = None
-    pool: Message | None = None
-    resync_due: tuple[str, ...] = ()
-
-    @property
-    def io_pause_us(self) -> int:
-        """How long the I/O of VMs that keep running stops while active-active arrays arbitrate."""
-        return max((vm.io_pause_us for vm in self.vms), default=0)
-
-    @property
-    def held_us(self) -> int:
-        """The part of ``rto_us`` spent waiting for failed nodes (ResiliencyDefaultPeriod)."""
-        return max(((vm.rto_us or 0, vm.held_us) for vm in self.vms if vm.started), default=(0, 0))[1]
-
-    @property
-    def outage_us(self) -> int | None:
-        """The downtime, which equals ``rto_us``."""
-        return self.rto_us
-
-    @property
-    def is_manual(self) -> bool:
-        """Whether recovery needs manual intervention."""
-        return self.outcome in MANUAL
+__all__ = [
+    "Verdict",
+    "apply_instant",
+    "can_lose_data",
+    "evaluate",
+    "evaluate_in_turn",
+    "evaluate_next",
+    "evaluate_vms",
+    "first_verdicts",
+    "prospects",
+]
 
 
 def evaluate(design: Design, instants: Sequence[Instant], condition: Condition | None = None) -> Verdict:
@@ -119,7 +82,7 @@ def evaluate_vms(
         return _evaluate_from(design, before, (instant,), earlier).vms
     case, quorum = apply_instant(design, before, instant)
     _, vms = _recover(case, replace(quorum, winners=quorum.winners[:1]))
-    return tuple(map(_worst_of, earlier, vms)) if earlier else vms
+    return tuple(map(worst_of, earlier, vms)) if earlier else vms
 
 
 def can_lose_data(design: Design, before: Condition, instant: Instant) -> bool:
@@ -144,7 +107,7 @@ def _evaluate_from(
 ) -> Verdict:
     """Find the partition with quorum, and evaluate each ending if there is a race for the witness."""
     if design.replica is not None:
-        joined = join_verdicts(design, before, instants[0], earlier, evaluate=evaluate, worst_of=_worst_of)
+        joined = join_verdicts(design, before, instants[0], earlier, evaluate=evaluate)
         return _evaluate_from(design, joined.after, instants[1:], joined.vms) if instants[1:] else joined
     case, quorum = apply_instant(design, before, instants[0])  # 1. Quorum
     if not quorum.is_race or case.down.first:
@@ -183,29 +146,17 @@ def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlie
     case = recovery.case
     after = settle(case, quorum, affected(vms), recovery.failovers)  # 7. Settling
     if earlier:
-        vms = tuple(map(_worst_of, earlier, vms))
+        vms = tuple(map(worst_of, earlier, vms))
     return _evaluate_from(case.design, after, rest, vms) if rest else _verdict(case, quorum, vms, after)
 
 
 def _verdict(case: Case, quorum: Quorum, vms: tuple[VmVerdict, ...], after: Condition) -> Verdict:
     """Sum up the VMs' verdicts, and explain them."""
-    outcome, touched = worst_outcome(vms), affected(vms)
-    times = [vm.rto_us for vm in touched if vm.started and vm.rto_us is not None]
     unprotected = is_unprotected(case, after)  # 8. Protection
     arbitration, pool = arbitration_text(case, vms, after), _pool_text(case, quorum)
-    return Verdict(
-        outcome=outcome,
-        unprotected=unprotected,
-        data_loss=max((vm.data_loss for vm in touched), key=LOSS_RANK.__getitem__, default=DataLoss.NONE),
-        rto_us=None if outcome is Outcome.O or (touched and not times) else max(times, default=0),
-        not_started=tuple(vm.vm for vm in touched if vm.has_no_room),
-        reason=sentences(reason(case.design, quorum, vms, unprotected=unprotected, pool=pool), arbitration),
-        vms=vms,
-        quorum=quorum,
-        after=after,
-        arbitration=arbitration,
-        pool=pool,
-    )
+    why = sentences(reason(case.design, quorum, vms, unprotected=unprotected, pool=pool), arbitration)
+    verdict = summed_up(vms, quorum, after, reason=why, unprotected=unprotected)
+    return evolve(verdict, arbitration=arbitration, pool=pool)
 
 
 def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, Prospect]:
@@ -260,21 +211,3 @@ def _side(design: Design, winner: tuple[str, ...]) -> str:
     sites = {design.node(node_id).site for node_id in winner}
     primary = design.site_with_role(SiteRole.PRIMARY)
     return "primary" if primary is not None and primary.id in sites else "secondary"
-
-
-def _worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
-    """Return the VM's present verdict, with the earlier outcome, time, data loss or I/O pause if that was worse."""
-    if earlier.io_pause_us > now.io_pause_us:
-        now = evolve(now, io_pause_us=earlier.io_pause_us)
-    if earlier.outcome is Outcome.N or earlier.never_ran or (earlier.disconnected and earlier.outcome is Outcome.O):
-        return now
-    if earlier.started and earlier.outcome in AUTOMATIC:  # that recovery has taken place
-        now = evolve(now, data_loss=max(earlier.data_loss, now.data_loss, key=LOSS_RANK.__getitem__))
-        if now.rto_us is not None and now.rto_us < (earlier.rto_us or 0):
-            now = evolve(now, rto_us=earlier.rto_us, held_us=earlier.held_us)
-        if RANK[earlier.outcome] > RANK[now.outcome]:
-            return evolve(now, outcome=earlier.outcome, row=earlier.row, disconnected=earlier.disconnected)
-        return now
-    if RANK[earlier.outcome] > RANK[now.outcome]:
-        return evolve(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)
-    return now

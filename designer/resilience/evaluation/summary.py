@@ -1,0 +1,93 @@
+"""The verdict for all VMs together, and how it sums up those of the single VMs."""
+
+from designer.base.record import evolve, record
+from designer.base.texts import Message
+from designer.resilience.cluster.condition import Condition
+from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, RANK, Outcome, VmVerdict, affected, worst_outcome
+from designer.resilience.cluster.votes import Quorum
+from designer.storage.failover_table import LOSS_RANK, DataLoss
+
+
+@record
+class Verdict:
+    """The verdict for all VMs together: the worst outcome and its details.
+
+    VMs that never ran do not count as survivors. The outcome is that of the others, or ``O`` if there are no others.
+
+    ``rto_us`` is the recovery time of the last VM, including the wait for failed nodes: 0 for N, and None for O or if
+    no affected VM fits into memory. For a race (``R``) the other fields describe the default branch, and ``branches``
+    maps ``primary`` and ``secondary`` to the verdict if that side wins. ``arbitration`` is the part of the reason that
+    explains what active-active arrays do, and ``pool`` the part about the storage pool. ``resync_due`` names the
+    VMs that Hyper-V Replica must resynchronize.
+    """
+
+    outcome: Outcome
+    unprotected: bool
+    data_loss: DataLoss
+    rto_us: int | None
+    not_started: tuple[str, ...]
+    reason: Message
+    vms: tuple[VmVerdict, ...]
+    quorum: Quorum
+    after: Condition
+    branches: tuple[tuple[str, "Verdict"], ...] = ()
+    default: str | None = None
+    arbitration: Message | None = None
+    pool: Message | None = None
+    resync_due: tuple[str, ...] = ()
+
+    @property
+    def io_pause_us(self) -> int:
+        """How long the I/O of VMs that keep running stops while active-active arrays arbitrate."""
+        return max((vm.io_pause_us for vm in self.vms), default=0)
+
+    @property
+    def held_us(self) -> int:
+        """The part of ``rto_us`` spent waiting for failed nodes (ResiliencyDefaultPeriod)."""
+        return max(((vm.rto_us or 0, vm.held_us) for vm in self.vms if vm.started), default=(0, 0))[1]
+
+    @property
+    def outage_us(self) -> int | None:
+        """The downtime, which equals ``rto_us``."""
+        return self.rto_us
+
+    @property
+    def is_manual(self) -> bool:
+        """Whether recovery needs manual intervention."""
+        return self.outcome in MANUAL
+
+
+def summed_up(
+    vms: tuple[VmVerdict, ...], quorum: Quorum, after: Condition, *, reason: Message, unprotected: bool
+) -> Verdict:
+    outcome, touched = worst_outcome(vms), affected(vms)
+    times = [vm.rto_us for vm in touched if vm.started and vm.rto_us is not None]
+    return Verdict(
+        outcome=outcome,
+        unprotected=unprotected,
+        data_loss=max((vm.data_loss for vm in touched), key=LOSS_RANK.__getitem__, default=DataLoss.NONE),
+        rto_us=None if outcome is Outcome.O or (touched and not times) else max(times, default=0),
+        not_started=tuple(vm.vm for vm in touched if vm.has_no_room),
+        reason=reason,
+        vms=vms,
+        quorum=quorum,
+        after=after,
+    )
+
+
+def worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:
+    """Return the VM's present verdict, with the earlier outcome, time, data loss or I/O pause if that was worse."""
+    if earlier.io_pause_us > now.io_pause_us:
+        now = evolve(now, io_pause_us=earlier.io_pause_us)
+    if earlier.outcome is Outcome.N or earlier.never_ran or (earlier.disconnected and earlier.outcome is Outcome.O):
+        return now
+    if earlier.started and earlier.outcome in AUTOMATIC:  # that recovery has taken place
+        now = evolve(now, data_loss=max(earlier.data_loss, now.data_loss, key=LOSS_RANK.__getitem__))
+        if now.rto_us is not None and now.rto_us < (earlier.rto_us or 0):
+            now = evolve(now, rto_us=earlier.rto_us, held_us=earlier.held_us)
+        if RANK[earlier.outcome] > RANK[now.outcome]:
+            return evolve(now, outcome=earlier.outcome, row=earlier.row, disconnected=earlier.disconnected)
+        return now
+    if RANK[earlier.outcome] > RANK[now.outcome]:
+        return evolve(now, outcome=earlier.outcome, rto_us=earlier.rto_us, row=earlier.row, held_us=earlier.held_us)
+    return now
