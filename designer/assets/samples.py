@@ -43,6 +43,14 @@ SAMPLES: tuple[Sample, ...] = (
         ),
     ),
     Sample(
+        "stretch-or-replicate",
+        msg("Stretch or replicate"),
+        msg(
+            "The same 120 VMs on a stretched cluster, on two clusters with Hyper-V Replica, and at one site. Hyper-V "
+            "Replica is the cheapest way to recover from the loss of a site within four hours."
+        ),
+    ),
+    Sample(
         "storage-replica",
         msg("Storage Replica: 2+2"),
         msg(

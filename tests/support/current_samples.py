@@ -17,9 +17,11 @@ from designer.model.project_data.register import (
     Translation,
 )
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, NO_REPLICATION, S2D_CAMPUS, STORAGE_REPLICA
 from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
+from designer.model.defaults.names import ENGLISH_NAMES
+from designer.planning.labels import distinguished
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.sizing.hardware import node_sizes
 from designer.planning.sizing.vm_mix import GENERAL
@@ -34,6 +36,7 @@ _LINKS_CUT = ("All links between the sites cut", "Přerušení všech linek mezi
 _BOTH_ROUTES = f"link:{LAN}+link:{LAN}-b"
 _MIRRORED = ("Every write is mirrored synchronously.", "Každý zápis se synchronně zrcadlí.")
 _MIGRATION = ("Live migration to the secondary site", "Živá migrace do sekundární lokality")
+_NO_DATA_LOST = Targets(data_loss_s=0, recovery_s=900, availability_percent=99.99)
 
 
 class _Sample:
@@ -50,12 +53,10 @@ class _Sample:
         self._czech[text[0]] = text[1]
         return text[0]
 
-    def design(self, blueprint: Blueprint, description: _Text) -> None:
+    def design(self, blueprint: Blueprint, description: _Text, targets: Targets = _NO_DATA_LOST) -> None:
         design = build(advised(replace(blueprint, era=Era.W2025, spread=True, mix=GENERAL)))
         design = with_network(design, suitable_layout(design))
-        cluster = design.cluster.evolve(
-            targets=Targets(data_loss_s=0, recovery_s=900, availability_percent=99.99), name_services_outside=True
-        )
+        cluster = design.cluster.evolve(targets=targets, name_services_outside=True)
         self._designs.append(design.evolve(description=self.text(description), cluster=cluster))
 
     def failure(self, scenario_id: str, name: _Text, *targets: str) -> None:
@@ -66,7 +67,10 @@ class _Sample:
         self._scenarios.append(Scenario(id=scenario_id, name=self.text(name), actions=actions))
 
     def move(self, scenario_id: str, name: _Text, movement: Movement) -> None:
-        self._scenarios.append(Scenario(id=scenario_id, name=self.text(name), movement=movement))
+        self.scenario(scenario_id, name, movement=movement)
+
+    def scenario(self, scenario_id: str, name: _Text, **fields: object) -> None:
+        self._scenarios.append(Scenario(id=scenario_id, name=self.text(name), **fields))
 
     def entry(self, entry_id: str, kind: RegisterKind, text: _Text, reason: _Text, **fields: str) -> None:
         self._entries.append(
@@ -222,7 +226,8 @@ _PRICES = {
     "array/": Price(once=120_000, yearly=12_000),
     "switch/": Price(once=12_000),
     "replication-link/": Price(yearly=36_000),
-    "network-link/": Price(yearly=12_000),
+    "network-link/25000/": Price(yearly=12_000),
+    "network-link/500/": Price(yearly=6000),
     "licence/": Price(once=800),
     "fabric": Price(once=15_000),
     "mediator": Price(once=1000),
@@ -239,6 +244,95 @@ def _example_prices(project: Project) -> PriceList:
         (price,) = (price for start, price in _PRICES.items() if kind.startswith(start))
         prices = prices.with_price(kind, price)
     return prices
+
+
+def stretch_or_replicate() -> Project:
+    """The same 120 VMs stretched, with Hyper-V Replica and at one site."""
+    made, replica = _Sample("stretch-or-replicate", "Roztáhnout, nebo replikovat"), "three-plus-two"
+    targets = Targets(
+        data_loss_s=0, recovery_s=900, site_targets_differ=True, site_data_loss_s=900, site_recovery_s=4 * 3600
+    )
+    usual = Blueprint(3, 3, WitnessPlace.THIRD, vms=120, storage=StorageChoice(ACTIVECLUSTER), distance_km=30)
+    made.design(
+        usual,
+        (
+            "One cluster over both sites, on active-active arrays. A lost site fails over automatically.",
+            "Jeden cluster přes obě lokality, na polích active-active. Po ztrátě lokality je failover automatický.",
+        ),
+        targets,
+    )
+    made.design(
+        replace(usual, secondary=2, witness=WitnessPlace.DISK, storage=StorageChoice(HYPER_V_REPLICA)),
+        (
+            "A production cluster and a smaller standby cluster. An administrator starts the replicas.",
+            "Produkční cluster a menší záložní cluster. Repliky spouští správce.",
+        ),
+        targets,
+    )
+    made.design(
+        replace(usual, secondary=0, witness=WitnessPlace.DISK, storage=StorageChoice(NO_REPLICATION)),
+        (
+            "Three nodes and one array. If the site is lost, the VMs must be restored from backup.",
+            "Tři nody a jedno pole. Po ztrátě lokality je nutné obnovit VM ze zálohy.",
+        ),
+        targets,
+    )
+    planned = Movement(kind=MovementKind.PLANNED_FAILOVER)
+    made.scenario("planned-failover", ("Planned failover", "Plánovaný failover"), design=replica, movement=planned)
+    made.scenario(
+        "site-loss",
+        ("Loss of the primary site, and failover", "Ztráta primární lokality a failover"),
+        design=replica,
+        actions=(
+            Action(kind=ActionKind.FAIL, target="site:site-p"),
+            Action(kind=ActionKind.REPAIR, target="failover", at_ms=30 * 60_000),
+        ),
+    )
+    made.scenario(
+        "wan-cut",
+        ("WAN cut for four hours", "Přerušení WAN na čtyři hodiny"),
+        design=replica,
+        actions=(
+            Action(kind=ActionKind.FAIL, target=f"link:{LAN}"),
+            Action(kind=ActionKind.REPAIR, target=f"link:{LAN}", at_ms=240 * 60_000),
+        ),
+    )
+    made.failure("node-loss", _NODE_LOSS, "node:p1")
+    made.entry(
+        "req-01",
+        RegisterKind.REQUIREMENT,
+        (
+            "After the loss of the primary site, all VMs run again within four hours and lose at most 15 minutes of "
+            "data.",
+            "Po ztrátě primární lokality všechny VM znovu běží do čtyř hodin a ztratí nejvýše 15 minut dat.",
+        ),
+        ("The failover may be manual.", "Failover může být ruční."),
+        priority="must",
+    )
+    made.risk(
+        "risk-01",
+        (
+            "The daily change of 5 % is assumed; a higher one needs a faster WAN.",
+            "Denní změna 5 % je předpoklad; vyšší by vyžadovala rychlejší WAN.",
+        ),
+        ("Measure the change rate before the WAN is ordered.", "Před objednáním WAN změřit objem změn."),
+    )
+    project = made.project(
+        replica,
+        ("Two clusters with Hyper-V Replica.", "Dva clustery s Hyper-V Replica."),
+        (
+            "They meet the targets for less than a stretched cluster. One site cannot meet them.",
+            "Splní cíle levněji než roztažený cluster. Jedna lokalita je splnit nemůže.",
+        ),
+    )
+    designs = distinguished(sorted(project.designs, key=lambda design: -len(design.nodes)), ENGLISH_NAMES)
+    project = project.evolve(designs=tuple(map(_with_manual_site_failover, designs)))
+    return project.evolve(prices=_example_prices(project))
+
+
+def _with_manual_site_failover(design: Design) -> Design:
+    quorum = design.cluster.quorum.evolve(automatic_failover_wanted=False)
+    return design.evolve(cluster=design.cluster.evolve(quorum=quorum))
 
 
 def storage_replica() -> Project:

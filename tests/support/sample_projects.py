@@ -25,7 +25,7 @@ from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.codec import encode
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, Blueprint, WitnessPlace, build
-from tests.support.current_samples import active_active, s2d_campus, storage_replica
+from tests.support.current_samples import active_active, s2d_campus, storage_replica, stretch_or_replicate
 from tests.support.sample_texts import with_texts
 from tests.support.sample_translations import CZECH
 
@@ -43,6 +43,7 @@ def all_projects() -> dict[str, Project]:
         "small-survivor": small_survivor(),
     }
     current = {"active-active": active_active(), "storage-replica": storage_replica(), "s2d-campus": s2d_campus()}
+    current["stretch-or-replicate"] = stretch_or_replicate()
     translated = {name: _in_two_languages(project, CZECH[name]) for name, project in projects.items()}
     return {name: with_texts(name, project) for name, project in (translated | current).items()}
 

@@ -142,7 +142,18 @@ _ACTIVE_ACTIVE: dict[str, _Text] = {
         ),
     ),
 }
-_TEXTS = {"article": _ARTICLE, "active-active": _ACTIVE_ACTIVE}
+_STRETCH_OR_REPLICATE: dict[str, _Text] = {
+    "title": ("Hyper-V platform with a second site", "Platforma Hyper-V s druhou lokalitou"),
+    "need": (
+        "120 virtual servers must survive the failure of a host, and run again within four hours if their site is lost.",
+        "120 virtuálních serverů musí přežít poruchu hostitele a po ztrátě své lokality znovu běžet do čtyř hodin.",
+    ),
+    "decision": (
+        "Approve 3+2 Replica, and accept that failover is manual and loses the last few minutes of data.",
+        "Schválit variantu 3+2 Replica a přijmout, že failover je ruční a ztratí posledních několik minut dat.",
+    ),
+}
+_TEXTS = {"article": _ARTICLE, "active-active": _ACTIVE_ACTIVE, "stretch-or-replicate": _STRETCH_OR_REPLICATE}
 
 
 def with_texts(name: str, project: Project) -> Project:

@@ -25,8 +25,10 @@ from tests.support.sample_projects import all_projects, file_of
 NAMES = [sample.name for sample in SAMPLES]
 USUAL = {"NE02", "QU15"}
 """Memory sent in clear, and the time to notice a dead node: true of every sample."""
-TWO_ROUTES = {"active-active", "storage-replica", "s2d-campus"}
+TWO_ROUTES = {"active-active", "storage-replica", "s2d-campus", "stretch-or-replicate"}
 """The others have one LAN for everything (QU14)."""
+
+WITHOUT_ARGUMENT = {MovementKind.FAILBACK, MovementKind.PLANNED_FAILOVER}
 
 MACHINE_PATH = re.compile(r"(?<![\w.])(?<!\w/)(?:[~.]{0,2}/\w|[A-Za-z]:[\\/]|\\\\\w|file:)")
 """How a path of one machine starts: at a root, a home, a drive, a server's share."""
@@ -38,6 +40,9 @@ EXPECTED: dict[tuple[str, str], set[str]] = {
     ("active-active", "three-plus-three"): set(),
     ("active-active", "four-plus-two"): {"QU04", "QU05"},
     ("active-active", "two-plus-two"): set(),
+    ("stretch-or-replicate", "three-plus-three"): set(),
+    ("stretch-or-replicate", "three-plus-two"): {"HR13"},
+    ("stretch-or-replicate", "three-plus-zero"): {"SF02"},
     ("storage-replica", "two-plus-two"): set(),
     ("s2d-campus", "one-plus-one"): {"QU18", "CL06", "ME11", "SD11"},
     ("s2d-campus", "two-plus-two"): {"QU18"},
@@ -68,7 +73,9 @@ def test_file_is_what_its_builder_makes(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["article", "active-active", "s2d-campus", "quorum", "small-survivor"])
+@pytest.mark.parametrize(
+    "name", ["article", "active-active", "s2d-campus", "quorum", "small-survivor", "stretch-or-replicate"]
+)
 def test_the_facts_rank_the_recommended_variant_first(name):
     project = opened(name)
 
@@ -98,10 +105,12 @@ def test_unknown_sample_is_refused_by_name():
 
 @pytest.mark.parametrize(("name", "design_id"), EXPECTED)
 def test_findings_are_those_that_the_sample_is_there_for(name, design_id):
-    found = analyse(opened(name).design(design_id))
+    design = opened(name).design(design_id)
+    found = analyse(design)
 
+    usual = USUAL if design.is_stretched else {"QU15"}  # no memory crosses a link
     one_lan = set() if name in TWO_ROUTES else {"QU14"}
-    assert {finding.rule for finding in found} == EXPECTED[name, design_id] | USUAL | one_lan
+    assert {finding.rule for finding in found} == EXPECTED[name, design_id] | usual | one_lan
 
 
 def test_every_design_of_the_samples_is_judged_here():
@@ -116,7 +125,7 @@ def test_scenarios_name_targets_that_their_designs_have(name):
         designs = project.designs if scenario.design is None else (project.design(scenario.design),)
         for design in designs:
             assert all(parse_target(action.target, design) for action in scenario.actions)
-            if scenario.movement is not None and scenario.movement.kind is not MovementKind.FAILBACK:
+            if scenario.movement is not None and scenario.movement.kind not in WITHOUT_ARGUMENT:
                 assert (scenario.movement.vm or scenario.movement.lun) in design.by_id
                 design.node(scenario.movement.to)
 
