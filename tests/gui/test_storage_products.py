@@ -38,6 +38,7 @@ from designer.model.storage.catalogue import (
 )
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_change import StorageChoice
+from tests.support.unstretched import replicated, single_site
 
 TODAY = pytest.mark.parametrize(
     "product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, S2D_STRETCH], ids=lambda one: one.id
@@ -304,3 +305,37 @@ def test_only_arrays_of_another_maker_are_described_in_the_inspector(controller,
 
     controller.undo()
     assert products_of(controller.design) == (ACTIVE_ACTIVE,)
+
+
+def test_the_wizard_offers_the_same_vms_stretched_replicated_and_at_one_site(wizard):
+    wizard.counts.setText("3+3, 3+2 replica, 3+0")
+
+    assert [design.label for design in wizard.project().designs] == ["3+3 stretched", "3+2 Replica", "3, one site"]
+
+    choose(wizard.storage.product, "none")
+    assert [design.label for design in wizard.project().designs] == ["3, one site", "3+2 Replica"]
+
+
+def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, context):
+    controller.open(Project(designs=(single_site(),)))
+    dialog = NewVariantDialog(controller, context, controller.design)
+    qtbot.addWidget(dialog)
+
+    dialog.counts.setText("3+2 Replica, 3+3")
+    choose(dialog.product, "storage-replica")
+    dialog.accept()
+
+    assert [design.label for design in controller.project.designs] == ["3, one site", "3+2 Replica", "3+3 stretched"]
+    assert products_of(controller.project.designs[2]) == (STORAGE_REPLICA,)
+
+
+def test_the_storage_dialog_changes_the_interval_of_hyper_v_replica(qtbot, controller, context):
+    controller.open(Project(designs=(replicated(),)))
+    dialog = StorageDialog(controller, context, controller.design)
+    qtbot.addWidget(dialog)
+    assert dialog.changes.text() == "The product and its options stay the same."
+
+    choose(dialog.storage.interval, "900")
+    dialog.accept()
+
+    assert controller.design.replica.interval_s == 900

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from designer.analysis.bom.parts import parts_of
 from designer.assets.samples import sample
+from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import Targets
@@ -20,7 +21,6 @@ from designer.model.scenario import Action, ActionKind, Movement, MovementKind, 
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, NO_REPLICATION, S2D_CAMPUS, STORAGE_REPLICA
 from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
-from designer.model.defaults.names import ENGLISH_NAMES
 from designer.planning.labels import distinguished
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.sizing.hardware import node_sizes

@@ -42,3 +42,64 @@ def test_a_mistake_in_any_variant_writes_nothing(tmp_path, capsys, options, name
 
     assert named in capsys.readouterr().err
     assert not (tmp_path / "new").exists()
+
+
+def test_each_variant_can_have_its_own_product(tmp_path):
+    options = "--nodes 2+2,2+2,3+0 --storage activecluster,hyper-v-replica,none --replica-interval 30 --link-mbit 300"
+    assert main(["new", str(tmp_path / "new"), *options.split(), "--spread"]) == 0
+
+    stretched, replicated, single = load(tmp_path / "new").designs
+
+    assert (stretched.id, stretched.label) == ("two-plus-two", "2+2 stretched")
+    assert (replicated.id, replicated.label) == ("two-plus-two-hyper-v-replica", "2+2 Replica")
+    assert (single.id, single.label) == ("three-plus-zero", "3, one site")
+    assert (replicated.replica.interval_s, replicated.network_links[0].rate_mbit) == (30, 300)
+    assert {vm.node for vm in replicated.vms} == {"p1", "p2"}
+
+
+def test_one_site_needs_no_product(tmp_path):
+    assert main(["new", str(tmp_path / "new"), "--nodes", "2+1,2+0"]) == 0
+
+    single = load(tmp_path / "new").designs[1]
+
+    assert (single.is_single_site, [array.model for array in single.arrays]) == (True, ["CX4-240"])
+
+
+@pytest.mark.parametrize(
+    ("options", "reason"),
+    [
+        ("3+0 --storage s2d-campus", "needs two sites"),
+        ("3+2 --storage none", "Two sites need replication"),
+        ("3+2 --storage hyper-v-replica --era 2008r2sp1", "2012 or later"),
+        ("3+2 --storage hyper-v-replica --era 2012 --replica-interval 30", "every 5 minutes"),
+        ("3+2 --storage hyper-v-replica --spread", "--spread does not apply"),
+        ("3+3 --storage activecluster --replica-interval 30", "--replica-interval does not apply"),
+        ("3+3,3+2,3+0 --storage activecluster,none", "one for each"),
+        ("3+0 --witness secondary", "no secondary site"),
+        ("0+3", "--nodes"),
+    ],
+)
+def test_what_makes_no_sense_is_refused(tmp_path, capsys, options, reason):
+    assert main(["new", str(tmp_path / "new"), "--nodes", *options.split()]) == 2
+
+    assert reason in " ".join(capsys.readouterr().err.split())
+
+
+def test_an_inventory_is_sized_for_each_kind_of_design(tmp_path):
+    (tmp_path / "vms.csv").write_text(
+        "Name,vCPU,Memory (GiB),Disk (GiB)\n" + "".join(f"vm{n},1,10,100\n" for n in range(100))
+    )
+    options = "--nodes 3+3,3+3,1+1,3+0 --storage activecluster,hyper-v-replica,hyper-v-replica,none --growth 0"
+    assert main(["import", str(tmp_path / "vms.csv"), "-o", str(tmp_path / "new"), *options.split()]) == 0
+
+    stretched, replicated, hosts, single = load(tmp_path / "new").designs
+
+    def memory(design):
+        return [node.memory_mib // 1024 for node in design.nodes]
+
+    assert (memory(stretched), memory(replicated), memory(single)) == ([512] * 6, [768] * 3 + [512] * 3, [768] * 3)
+    assert replicated.id == "three-plus-three-hyper-v-replica"
+    assert {vm.node[0] for vm in replicated.vms} == {"p"}
+    assert {(lun.r1.array, lun.r2) for lun in replicated.luns} == {("array-p", None)}
+    assert replicated.network_links[0].rate_mbit == 500  # 10,737 GB need 243 Mbit/s
+    assert (hosts.luns, len(hosts.vms)) == ((), 100)
