@@ -302,8 +302,10 @@ def stretch_or_replicate() -> Project:
         "req-01",
         RegisterKind.REQUIREMENT,
         (
-            "After the loss of the primary site, all VMs run again within four hours and lose at most 15 minutes of "
-            "data.",
+            (
+                "After the loss of the primary site, all VMs run again within four hours and lose at most 15 minutes of "
+                "data."
+            ),
             "Po ztrátě primární lokality všechny VM znovu běží do čtyř hodin a ztratí nejvýše 15 minut dat.",
         ),
         ("The failover may be manual.", "Failover může být ruční."),
