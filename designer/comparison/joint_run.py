@@ -7,6 +7,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.engine.kernel.timeline import Outcome, Timeline
+from designer.engine.replica.script import with_failover
 from designer.engine.run import run
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
@@ -60,7 +61,7 @@ def run_jointly(designs: Sequence[Design], scenario: Scenario) -> tuple[JointRun
 
 def _run_one(design: Design, scenario: Scenario, designs: Sequence[Design]) -> JointRun:
     try:
-        return JointRun(design, run(design, scenario))
+        return JointRun(design, run(design, with_failover(design, scenario)))
     except UnknownElement as error:
         names = tuple(_name_elsewhere(element, designs) for element in error.subjects)
         return JointRun(design, refusal=msg("This variant has no {names}.", names=names) if names else error.message)

@@ -6,10 +6,19 @@ from dataclasses import replace
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import ClusterState, NodeCondition, ProcedureKind, ResourceKind, VmCondition, Waiting
+from designer.engine.kernel.state import (
+    STANDBY_CLUSTER,
+    ClusterState,
+    NodeCondition,
+    ProcedureKind,
+    ResourceKind,
+    VmCondition,
+    Waiting,
+)
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
+from designer.film.replica_captions import REPLICA_TELLERS, failover_ending, protection_texts
 from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, separation_caption
 from designer.film.topics import Caption, Passage, Topic, movement_of, moving_vms
 from designer.film.traffic import detour_text, is_about_network
@@ -44,11 +53,15 @@ def closing_caption(design: Design, timeline: Timeline) -> Caption:
     subjects |= {vm.id for vm in end.vms if vm.outage_us or vm.down_since_us is not None}
     roles = any(not vm.is_vm and (vm.id in subjects or not subjects) for vm in design.vms)
     lost = msg("Some acknowledged writes were lost.") if any(writes.lost for writes in end.writes) else None
+    if protection := protection_texts(end):
+        lost = sentences(*protection)
+    downtime = _downtime(timeline, roles=roles)
+    if (failover := failover_ending(design, timeline, downtime)) is not None:
+        return failover
     if timeline.still_down:
         count = len(timeline.still_down)
         title = msg_n("{who} stays down", "{who} stay down", count, who=counted(count, roles=roles))
         return title, sentences(*_why_down(timeline), lost)
-    downtime = _downtime(timeline, roles=roles)
     volume = _volume_ending(design, timeline)
     if volume is not None:
         return volume, sentences(downtime, lost)
@@ -339,7 +352,8 @@ def _fault(design: Design, passage: Passage) -> Caption:
     lost = [new.id for old, new in nodes if new.condition is NodeCondition.DOWN and old.condition is not new.condition]
     if lost and lost != [first.subject]:
         return first.text, msg("Nodes lost: {nodes}.", nodes=_names(design, lost))
-    return first.text, msg("The cluster has not noticed it yet.") if lost else _detour(design, passage)
+    is_watched = any(len(quorum.votes) > 1 and first.subject in dict(quorum.votes) for quorum in passage.after.quorums)
+    return first.text, msg("The cluster has not noticed it yet.") if lost and is_watched else _detour(design, passage)
 
 
 def _detour(design: Design, passage: Passage) -> Message | None:
@@ -403,7 +417,7 @@ def _arbitration(_design: Design, passage: Passage) -> Caption:
 
 
 def _quorum(design: Design, passage: Passage) -> Caption:
-    living = passage.after.quorum.living
+    living = passage.after.quorums[passage.steps[-1].subject == STANDBY_CLUSTER].living
     if not living:
         return msg("Quorum is lost: the cluster stops"), msg("No group of nodes has enough votes to run VMs.")
     return msg("The cluster has quorum"), msg("It runs on {nodes}.", nodes=_names(design, living))
@@ -508,6 +522,7 @@ def _running_again(design: Design, passage: Passage) -> Caption:
 
 _TELLERS: dict[Topic, Callable[[Design, Passage], Caption]] = {
     **STORAGE_TELLERS,
+    **REPLICA_TELLERS,
     Topic.MOVE_ENDS: _move_ends,
     Topic.MOVES: _moves,
     Topic.DRAIN: _drain,

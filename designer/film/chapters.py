@@ -25,6 +25,9 @@ class Chapter(StrEnum):
     START = "start"
     RECOVERY = "recovery"
     """Takes the place of ``START`` if no VM has to boot."""
+    SHUTDOWN = "shutdown"
+    ADDRESSES = "addresses"
+    BACKLOG = "backlog"
 
 
 _ORDER = tuple(Chapter)
@@ -44,7 +47,21 @@ _CHAPTERS = {
     Topic.BOOT: Chapter.START,
     Topic.RUNNING: Chapter.START,
 }
-_EVENTS = frozenset({Topic.FAULT, Topic.REPAIR, Topic.FORCED_QUORUM, Topic.PROMOTION, Topic.RESUMPTION})
+_OF_REPLICA: dict[Topic | StepKind, Chapter | Phase] = {
+    Topic.SHUTDOWNS: Chapter.SHUTDOWN,
+    Topic.LAST_CHANGES: Phase.REPLICATION,
+    Topic.REVERSAL: Phase.REPLICATION,
+    Topic.REPLICAS_BOOT: Chapter.START,
+    Topic.NEW_ADDRESSES: Chapter.ADDRESSES,
+    StepKind.FAILOVER_NEEDED: Chapter.ADMINISTRATOR,
+    StepKind.REPLICA_BEHIND: Chapter.BACKLOG,
+    StepKind.REPLICA_BACKLOG: Chapter.BACKLOG,
+    StepKind.REPLICA_LOG_FULL: Chapter.BACKLOG,
+    StepKind.REPLICA_RESYNC_STARTED: Phase.RESYNC,
+    StepKind.REPLICA_CATCHING_UP: Phase.REPLICATION,
+}
+"""What Hyper-V Replica does is told outside the order of a cluster's recovery."""
+_EVENTS = frozenset({Topic.FAILOVER, Topic.FAULT, Topic.REPAIR, Topic.FORCED_QUORUM, Topic.PROMOTION, Topic.RESUMPTION})
 """What the scenario does to the cluster, as opposed to how the cluster reacts."""
 _OF_A_RECOVERY = frozenset({Phase.DETECT, Phase.REGROUP, Phase.ARBITRATE, Phase.RESTART, Phase.RETRY, Phase.MANUAL})
 _ONE_BEAT = frozenset({Chapter.DETECTION, Chapter.QUORUM, Chapter.WAITING, Chapter.ADMINISTRATOR, Chapter.START})
@@ -54,7 +71,7 @@ _OF_A_REQUEST = frozenset({Topic.MOVE_ENDS, Topic.DRAIN, Topic.FAILBACK, Topic.V
 def told_phases(timeline: Timeline) -> tuple[Chapter | Phase, ...]:
     """Return for each step its chapter or, in a migration or resynchronization, the engine's phase."""
     return tuple(
-        chapter or step.phase
+        _OF_REPLICA.get(passage.topic) or _OF_REPLICA.get(step.kind) or chapter or step.phase
         for episode in _episodes(passages_of(timeline))
         for passage, chapter in zip(episode, _chapters(episode), strict=True)
         for step in passage.steps

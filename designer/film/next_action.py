@@ -8,11 +8,12 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition, Waiting
+from designer.engine.kernel.state import ClusterState, NodeCondition, QuorumState, VmCondition, Waiting
 from designer.engine.kernel.timeline import Timeline
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.replica.sizing import replicated_vms
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
 from designer.resilience.failover.durations import AWAY_MS
 from designer.storage.access import reachable_arrays, replication_up
@@ -38,8 +39,8 @@ class NextAction:
 def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextAction | None:
     """Return the next action after the scenario's run, or None if nothing is left to do.
 
-    The order is: force quorum, promote replicas, start VMs, repair, resynchronize, fail back. Actions come after the
-    run's last step and after the design's decision times. An action that did not help is not offered again.
+    The order is: force quorum, promote or fail over, start VMs, repair, resynchronize, fail back. Actions come after
+    the run's last step and after the design's decision times. An action that did not help is not offered again.
     """
     if not any(action.kind is ActionKind.FAIL for action in scenario.actions):
         return None
@@ -47,6 +48,7 @@ def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextA
     return (
         recovery.force_quorum()
         or recovery.promote()
+        or recovery.fail_over()
         or recovery.start_vms()
         or recovery.repair()
         or recovery.resynchronize()
@@ -64,16 +66,19 @@ class _Recovery:
 
     def force_quorum(self) -> NextAction | None:
         """Force quorum on the running node that can write to the most LUNs; then the most votes decide."""
-        state, votes = self._state, dict(self._state.quorum.votes)
-        running = [node.id for node in state.nodes if node.condition is not NodeCondition.DOWN]
-        if state.quorum.living or not running:
+        return next(filter(None, map(self._force_quorum, self._state.quorums)), None)
+
+    def _force_quorum(self, quorum: QuorumState) -> NextAction | None:
+        state, votes = self._state, dict(quorum.votes)
+        running = [node.id for node in state.nodes if node.id in votes and node.condition is not NodeCondition.DOWN]
+        if quorum.living or not running:
             return None
 
         def rank(node_id: str) -> tuple[int, bool, bool, int]:
             arrays = self._arrays_of((node_id,))
-            partition = next((nodes for nodes in state.quorum.partitions if node_id in nodes), ())
+            partition = next((nodes for nodes in quorum.partitions if node_id in nodes), ())
             writable = sum(pair.writable in arrays for pair in state.pairs)
-            return writable, bool(arrays), node_id in state.quorum.members, sum(votes[peer] for peer in partition)
+            return writable, bool(arrays), node_id in quorum.members, sum(votes[peer] for peer in partition)
 
         node_id = max(running, key=rank)
         label = msg("Force quorum on {node}", node=self.design.name_of(node_id))
@@ -98,6 +103,19 @@ class _Recovery:
             max(forced_ms) + timings.manual_storage_ms if forced_ms else self._failed_ms + timings.manual_decision_ms
         )
         return self._offer(msg("Promote the replicas on {arrays}", arrays=arrays), untried, at_ms)
+
+    def fail_over(self) -> NextAction | None:
+        """Start the Hyper-V replicas of the VMs that stay down at the primary."""
+        replica, down = self._state.replica, set(self.timeline.still_down)
+        if replica is None or not replica.standby.living:
+            return None
+        at_standby = dict(replica.standby.votes)
+        if not any(
+            vm.id in down and self._state.vm(vm.id).node not in at_standby for vm in replicated_vms(self.design)
+        ):
+            return None
+        at_ms = self._failed_ms + self.design.cluster.timings.manual_decision_ms
+        return self._offer(msg("Fail over to the replicas"), self._untried((Loss(LossKind.FAILOVER),)), at_ms)
 
     def start_vms(self) -> NextAction | None:
         """Start the VMs that the cluster does not start automatically."""
@@ -136,7 +154,8 @@ class _Recovery:
 
         A scenario has at most one movement, and its failback begins after the last action that was not injected.
         """
-        if self.scenario.movement is not None or self._history[-1][0].injected:
+        has_failed_over = self._state.replica is not None and self._state.replica.lost
+        if self.scenario.movement is not None or self._history[-1][0].injected or has_failed_over:
             return None
         for group in self.design.groups:
             vm, home = self._state.vm(group.vm), (*group.preferred_owners, self.design.vm(group.vm).node)[0]

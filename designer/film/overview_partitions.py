@@ -23,8 +23,14 @@ def partition_items(
     design: Design, state: ClusterState, cards: Mapping[str, Rect], lettering: Lettering
 ) -> Iterator[SceneItem]:
     """Yield a region and a label per partition and site; none while regrouping or if all nodes up have quorum."""
-    quorum = state.quorum
-    running = {node.id for node in state.nodes if node.condition is not NodeCondition.DOWN}
+    up = {node.id for node in state.nodes if node.condition is not NodeCondition.DOWN}
+    for quorum in state.quorums:
+        yield from _partition_items(design, quorum, up.intersection(dict(quorum.votes)), cards, lettering=lettering)
+
+
+def _partition_items(
+    design: Design, quorum: QuorumState, running: set[str], cards: Mapping[str, Rect], *, lettering: Lettering
+) -> Iterator[SceneItem]:
     if not quorum.settled or (running <= set(quorum.living) and quorum.forced_by is None):
         return
     for partition in quorum.partitions:

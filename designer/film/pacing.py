@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from math import log2
 
+from designer.engine.kernel.state import REPLICA
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Beat, BeatKind
 from designer.film.captions import closing_caption, opening_caption
@@ -33,12 +34,23 @@ _SECONDS = {
     Topic.VOLUME_SWITCH: 4.0,
     Topic.REDIRECTED: 3.5,
     Topic.POOL: 4.0,
+    Topic.SHUTDOWNS: 4.0,
+    Topic.LAST_CHANGES: 3.5,
+    Topic.REVERSAL: 3.5,
+    Topic.NEW_ADDRESSES: 4.0,
     Topic.OTHER: 3.0,
 }
 _CHAPTER_S = 5.0
 """The least screen time of a phase that is told in one beat."""
 _RESOURCE_STEP_S = 0.7
-_SECONDS_PER_DOUBLING = {Topic.MOVES: 1.6, Topic.RESYNC: 0.7, Topic.TAKEOVER: 0.7, Topic.BOOT: 1.0, Topic.RUNNING: 1.0}
+_SECONDS_PER_DOUBLING = {
+    Topic.MOVES: 1.6,
+    Topic.RESYNC: 0.7,
+    Topic.TAKEOVER: 0.7,
+    Topic.BOOT: 1.0,
+    Topic.RUNNING: 1.0,
+    Topic.REPLICAS_BOOT: 0.7,
+}
 """Beats of many VMs or LUNs grow with the logarithm of their steps."""
 _COPYING = frozenset({Topic.FIRST_ROUND, Topic.LATER_ROUNDS})
 _BLACKOUT = frozenset({Topic.PAUSE, Topic.OFFLINE, Topic.OWNER, Topic.SWAP, Topic.ONLINE, Topic.RESUME})
@@ -89,6 +101,8 @@ def _length(passage: Passage) -> float:
     count = len(passage.steps)
     if passage.parts[1:]:
         return max(_CHAPTER_S, sum(_length(part) for part in passage.parts if part.topic in _SECONDS_PER_DOUBLING) / 2)
+    if passage.steps[0].subject == REPLICA:
+        return _CHAPTER_S
     if passage.topic in {Topic.OFFLINE, Topic.ONLINE, Topic.ROLL_BACK}:
         return max(_READING_S, _RESOURCE_STEP_S * count)
     if passage.topic in _SECONDS_PER_DOUBLING:

@@ -5,7 +5,7 @@ from itertools import chain, groupby
 
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.engine.kernel.state import MOVEMENTS, ClusterState, Phase, Procedure, VmCondition
+from designer.engine.kernel.state import MOVEMENTS, REPLICA, ClusterState, Phase, Procedure, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.kernel.tracking.differences import exchanged
@@ -66,6 +66,12 @@ class Topic(Enum):
     VOLUME_SWITCH = auto()
     REDIRECTED = auto()
     POOL = auto()
+    FAILOVER = auto()
+    SHUTDOWNS = auto()
+    LAST_CHANGES = auto()
+    REVERSAL = auto()
+    REPLICAS_BOOT = auto()
+    NEW_ADDRESSES = auto()
     OTHER = auto()
 
 
@@ -144,7 +150,17 @@ _TOPICS = {
     StepKind.POOL_REPAIR_INTERRUPTED: Topic.POOL,
     StepKind.POOL_REPAIR_BLOCKED: Topic.POOL,
     StepKind.POOL_REPAIRED: Topic.POOL,
+    StepKind.FAILOVER_STARTED: Topic.FAILOVER,
 }
+_TOPICS_IN_A_FAILOVER = {
+    (StepKind.VM_SHUT_DOWN, Phase.OFFLINE): Topic.SHUTDOWNS,
+    (StepKind.PENDING_WRITES_SENT, Phase.REPLICATION): Topic.LAST_CHANGES,
+    (StepKind.REPLICATION_REVERSED, Phase.REPLICATION): Topic.REVERSAL,
+    (StepKind.VM_BOOTING, Phase.ONLINE): Topic.REPLICAS_BOOT,
+    (StepKind.VM_RUNNING, Phase.ONLINE): Topic.REPLICAS_BOOT,
+    (StepKind.VM_RECONNECTED, Phase.RESUME): Topic.NEW_ADDRESSES,
+}
+"""The stages of one VM's failover with Hyper-V Replica, in their order."""
 _TOPICS_IN_A_MOVE = {
     StepKind.STATE_CHECKED: Topic.CHECKS,
     StepKind.HOSTS_CHECKED: Topic.CHECKS,
@@ -230,6 +246,8 @@ def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
         topic = None if movement is None else _topic_in_move(step, movement, several=moving > 1)
         is_switch = step.time_us in switch_times and step.subject in pairs and _is_swap(step)
         topics.append(Topic.VOLUME_SWITCH if is_switch else topic or _topic(step, before, vms))
+    if timeline.start.replica is not None and not moving:
+        _join_failover(topics, steps)
     _join_bulk(topics, steps, vms, pairs)
 
     def likeness(index: int) -> tuple[object, ...]:
@@ -290,11 +308,26 @@ def _topic(step: Step, before: ClusterState, vms: set[str]) -> Topic:
     if step.phase is Phase.RESYNC and step.kind in _COPY_KINDS:
         return Topic.RESYNC
     topic = _TOPICS.get(step.kind, Topic.OTHER)
+    if topic is Topic.MOVE_ENDS and step.subject == REPLICA:
+        return Topic.OTHER
     if topic is Topic.IN_SYNC and any(pair.state in COPYING for pair in step.state.pairs):
         return Topic.RESYNC
     if topic is Topic.TAKEOVER and step.subject in vms and before.vm(step.subject).condition is VmCondition.RUNNING:
         return Topic.OTHER
     return topic
+
+
+def _join_failover(topics: list[Topic], steps: tuple[Step, ...]) -> None:
+    """Give the overlapping failovers of many VMs the stage of the first. The wait for clients follows the last boot."""
+    stages = {
+        at: stage for at, step in enumerate(steps) if (stage := _TOPICS_IN_A_FAILOVER.get((step.kind, step.phase)))
+    }
+    order = list(_TOPICS_IN_A_FAILOVER.values())
+    last_boot = max((at for at, stage in stages.items() if stage is Topic.REPLICAS_BOOT), default=0)
+    reached = Topic.SHUTDOWNS
+    for at, stage in stages.items():
+        reached = max(reached, Topic.REPLICAS_BOOT if stage is Topic.NEW_ADDRESSES else stage, key=order.index)
+        topics[at] = Topic.NEW_ADDRESSES if at >= last_boot and Topic.NEW_ADDRESSES in stages.values() else reached
 
 
 def _join_bulk(topics: list[Topic], steps: tuple[Step, ...], vms: set[str], pairs: set[str]) -> None:

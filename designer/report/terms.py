@@ -123,6 +123,7 @@ PHASE: dict[Phase, Message] = {
     Phase.RESTART: msg_in("phase", "Restart"),
     Phase.RETRY: msg_in("phase", "Retry"),
     Phase.RESYNC: msg_in("phase", "Resynchronization"),
+    Phase.REPLICATION: msg_in("phase", "Replication"),
     Phase.MANUAL: msg_in("phase", "Manual step"),
 }
 _MONTHS = (

@@ -10,6 +10,7 @@ from designer.cli.usage import Options, whole
 from designer.engine.kernel.timeline import Outcome
 from designer.engine.verify.explore import MOST_VMS, Findings, explore_task, tasks, with_first_vms
 from designer.model.design import Design
+from designer.replica.clusters import each_cluster
 from designer.report.terms import RUN_OUTCOME
 
 FORMAT = "geocluster/exploration/1"
@@ -30,42 +31,45 @@ def add_options(options: Options) -> None:
 
 def run(arguments: Namespace, console: Console) -> int:
     """Explore the state space. Return 1 if an invariant is violated or a run reaches a dead end."""
-    _, whole_design = open_design(arguments.file, arguments.design)
-    design = with_first_vms(whole_design)
-    left_out = len(whole_design.vms) - len(design.vms)
+    _, design = open_design(arguments.file, arguments.design)
+    clusters = tuple(map(with_first_vms, each_cluster(design)))
+    vm_ids = tuple(vm.id for cluster in clusters for vm in cluster.vms)
+    left_out = len(design.vms) - len(vm_ids)
+    if design.replica is not None:
+        console.note(msg("Each cluster is explored by itself; failover between the two is not."))
     if left_out:
         console.note(
             msg(
                 "Only {names} are explored: more than {most} VMs multiply the runs and show nothing new.",
-                names=tuple(vm.id for vm in design.vms),
+                names=vm_ids,
                 most=MOST_VMS,
             )
         )
-    found = _explore(design, arguments.faults, arguments.executor, console)
+    found = _explore(clusters, arguments.faults, arguments.executor, console)
     if arguments.json:
-        console.json(_document(design, left_out, arguments.faults, found))
+        console.json(_document(design, vm_ids, arguments.faults, found))
     else:
         _print_result(design, found, console)
     return 1 if found.violations or found.dead_ends else 0
 
 
-def _explore(design: Design, faults: int, executor: str, console: Console) -> Findings:
-    work = tasks(design, faults=faults)
+def _explore(clusters: tuple[Design, ...], faults: int, executor: str, console: Console) -> Findings:
+    work = tuple(task for cluster in clusters for task in tasks(cluster, faults=faults))
     found = Findings()
     done, whole = 0, sum(task.weight for task in work)
     for task, part in zip(work, parallel_map(explore_task, work, executor), strict=True):
         found, done = found.plus(part), done + task.weight
-        console.progress(msg("Exploring {design}:", design=design.label), done / whole)
+        console.progress(msg("Exploring {design}:", design=task.design.label), done / whole)
     return found
 
 
-def _document(design: Design, left_out: int, faults: int, found: Findings) -> dict[str, object]:
+def _document(design: Design, vm_ids: tuple[str, ...], faults: int, found: Findings) -> dict[str, object]:
     return {
         "format": FORMAT,
         "design": design.id,
         "faults": faults,
-        "vms": [vm.id for vm in design.vms],
-        "vms_left_out": left_out,
+        "vms": list(vm_ids),
+        "vms_left_out": len(design.vms) - len(vm_ids),
         "states": len(found.states),
         "transitions": found.transitions,
         "runs": found.runs,

@@ -11,10 +11,11 @@ from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input
 from designer.cli.scenario import add_scenario_options, scenario_from
 from designer.cli.usage import Options
-from designer.engine.kernel.state import VmCondition
+from designer.engine.kernel.state import REPLICA, VmCondition
 from designer.engine.kernel.timeline import Outcome, Timeline
 from designer.engine.run import run as run_scenario
 from designer.engine.serialize import run_json, trace_lines
+from designer.film.replica_captions import protection_texts
 from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind
 from designer.report.terms import PHASE, RUN_OUTCOME
@@ -68,7 +69,7 @@ def _print_timeline(design: Design, timeline: Timeline, console: Console) -> Non
     console.say(msg("{design}: {outcome}.", design=design.label, outcome=RUN_OUTCOME[timeline.outcome]))
     if not timeline.is_idle:
         console.say(_totals(timeline, has_roles=has_roles))
-    for note in _notes(design, timeline):
+    for note in (*protection_texts(timeline.end), *_notes(design, timeline)):
         console.say(note)
     if timeline.outcome is Outcome.COMPLETED and timeline.is_lasting:
         console.say(
@@ -106,6 +107,8 @@ def _notes(design: Design, timeline: Timeline) -> list[Message]:
     notes = [io_pause_text(design, timeline.io_pause_us), crossing_text(design, running, serving), figures_note(design)]
     if any(vm.restarted and not design.vm(vm.id).is_vm for vm in timeline.end.vms):
         notes.append(msg("The start and stop times of services are assumptions."))
+    if any(step.subject == REPLICA for step in timeline.steps):
+        notes.append(msg("The times of Hyper-V Replica and its data loss are estimates from the design's settings."))
     if timeline.rounds:
         notes += [saving_note(design), caveats_note(design, Result.MIGRATION)]
     if timeline.outcome is Outcome.RECOVERED:

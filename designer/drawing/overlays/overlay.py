@@ -11,8 +11,9 @@ from designer.base.texts import Message, Translator, msg
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions, compose
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
+from designer.drawing.overlays.replica_state import replica_arrow
 from designer.drawing.overlays.storage_state import pair_look, paused_volumes, redirected_flows, storage_healths
-from designer.drawing.symbols.display_state import Condition, Flow, Health, VmCondition, VmStatus
+from designer.drawing.symbols.display_state import Condition, Flow, Health, VmCondition, VmStatus, standby_key
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import (
     MOVEMENTS,
@@ -26,6 +27,7 @@ from designer.engine.kernel.state import Health as PartHealth
 from designer.engine.kernel.state import VmCondition as GuestCondition
 from designer.engine.kernel.timeline import Interval, Moment, Timeline
 from designer.model.design import Design
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.votes import is_witness_unreachable
 
 _GUESTS = {
@@ -99,6 +101,7 @@ def condition_in(design: Design, state: ClusterState, intervals: Sequence[Interv
         flows=(*_flows(state, intervals), *redirected_flows(state)),
         failed_drives={node.id: 1 for node in state.nodes if node.lost_drive},
         paused=paused_volumes(state),
+        replica=replica_arrow(state.replica, intervals),
     )
 
 
@@ -124,6 +127,9 @@ def _healths(design: Design, state: ClusterState) -> Iterator[tuple[str, Health]
     for part in (*state.sites, *state.arrays, *state.links, *((state.witness,) if state.witness else ())):
         if part.health is PartHealth.DOWN:
             yield part.id, Health.DOWN
+    witness = state.replica.standby_witness if state.replica else None
+    if witness is not None and witness.health is PartHealth.DOWN:
+        yield standby_key(witness.id), Health.DOWN
     for node in state.nodes:
         yield node.id, _NODES[node.condition]
     for switch_id in state.switches_down:
@@ -152,9 +158,12 @@ def _links_with_failed_end(design: Design, state: ClusterState) -> Iterator[str]
 
 
 def _votes(design: Design, state: ClusterState) -> dict[str, int]:
-    votes = dict(state.quorum.votes)
-    if design.witness is not None:
-        votes[design.witness.id] = 0 if is_witness_unreachable(design) else state.quorum.witness_votes
+    votes: dict[str, int] = {}
+    for cluster, quorum in zip(each_cluster(design), state.quorums, strict=True):
+        votes.update(quorum.votes)
+        if cluster.witness is not None:
+            key = cluster.witness.id if quorum is state.quorum else standby_key(cluster.witness.id)
+            votes[key] = 0 if is_witness_unreachable(cluster) else quorum.witness_votes
     return votes
 
 

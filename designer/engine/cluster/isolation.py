@@ -136,7 +136,13 @@ def isolate(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     node = procedure.subject
     condition = context.state.node(node).condition
     if condition is not NodeCondition.ISOLATED:
-        context.record_stage(explain_unmonitored(context.plan.name(node), stage.duration_us), stage, subject=node)
+        context.record_stage(
+            explain_unmonitored(
+                context.plan.name(node), stage.duration_us, is_stretched=context.plan.design.is_stretched
+            ),
+            stage,
+            subject=node,
+        )
         return
     narration = explain_isolation(context.plan.name(node), stage.duration_us)
     context.record_stage(narration, stage, subject=node, before="up", after="isolated")

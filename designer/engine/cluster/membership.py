@@ -18,7 +18,7 @@ from designer.engine.cluster.isolation import (
     take_back,
 )
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.event_context import EventContext
+from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.link_quality import arbitration_us
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.queries import votes_of
@@ -39,6 +39,7 @@ from designer.engine.narration.quorum import (
     explain_arbitration,
     explain_forced_quorum,
     explain_forced_quorum_refusal,
+    explain_intervention_on_site,
     explain_manual_intervention,
     explain_manual_start,
     explain_missed_heartbeats,
@@ -196,7 +197,7 @@ def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     record_resumed(context, waited, stage.phase)
     begin_resiliency_periods(context, held)
     if not count.living and held:
-        context.record(explain_manual_intervention(), phase=Phase.MANUAL, subject=CLUSTER, before=after)
+        context.record(_explain_intervention(context, count), phase=Phase.MANUAL, subject=CLUSTER, before=after)
     if count.living and not held:
         _keep_off(context)
     context.reevaluate()
@@ -213,6 +214,12 @@ def _backdate_outages(context: EventContext, regrouping: Procedure, members: tup
         luns = plan.vms[vm.id].luns
         if is_stopped and any(plan.kinds[lun].spans_racks or context.pair(lun).writable in split for lun in luns):
             context.put_vm(replace(vm, down_since_us=cut_us))
+
+
+def _explain_intervention(context: EventContext, count: Quorum) -> Narration:
+    if context.plan.design.is_single_site:
+        return explain_intervention_on_site(has_nodes=bool(count.standings))
+    return explain_manual_intervention()
 
 
 def _keep_off(context: EventContext) -> None:

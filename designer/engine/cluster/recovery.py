@@ -34,6 +34,7 @@ from designer.engine.narration.waiting import (
     explain_restart_in_place,
     explain_resync_wait,
     explain_storage_claim,
+    explain_unreachable_disk,
 )
 from designer.engine.transfer.resync import bring_up_to_date, lacks_changes
 from designer.model.era import facts
@@ -273,6 +274,8 @@ def _explain_storage(context: EventContext, vm: VirtualMachine, reason: Waiting)
     plan = context.plan
     if reason is Waiting.STORAGE and not vm.luns:
         return explain_local_disks(vm.name, plan.name(vm.node))
+    if reason is Waiting.STORAGE and plan.design.is_single_site and not plan.design.pools:
+        return explain_unreachable_disk(vm.name)
     if reason not in {Waiting.STORAGE, Waiting.MEMORY} or vm.id not in plan.bonds.of:
         return None
     claim = claim_against(context, storage_case(plan, context.state), vm.id, context.state.quorum.living)

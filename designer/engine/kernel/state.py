@@ -160,6 +160,7 @@ class Phase(StrEnum):
     RETRY = "retry"
     RESYNC = "resync"
     MANUAL = "manual"
+    REPLICATION = "replication"
 
 
 @record

@@ -180,7 +180,7 @@ class Timeline:
     @property
     def has_resync(self) -> bool:
         """Whether any pair is resynchronized during the run."""
-        return self.start.replica is None and any(step.phase is Phase.RESYNC for step in self.steps)
+        return any(step.phase is Phase.RESYNC for step in self.steps)
 
     @property
     def is_idle(self) -> bool:

@@ -42,8 +42,10 @@ def explain_delayed_failback(vm: str, node: str) -> Narration:
     )
 
 
-def explain_manual_failback(vms: tuple[str, ...], *, skips_window: bool) -> Narration:
+def explain_manual_failback(vms: tuple[str, ...], *, skips_window: bool, is_stretched: bool = True) -> Narration:
     why = msg("Automatic failback is disabled, so an administrator starts it when replication has caught up.")
+    if not is_stretched:
+        why = msg("Automatic failback is disabled, so an administrator starts it.")
     if skips_window:
         why = msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
     return Narration(

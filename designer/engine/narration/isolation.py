@@ -21,7 +21,7 @@ def explain_isolation(node: str, time_us: int) -> Narration:
     )
 
 
-def explain_unmonitored(node: str, time_us: int) -> Narration:
+def explain_unmonitored(node: str, time_us: int, *, is_stretched: bool = True) -> Narration:
     time = seconds_text(time_us / US_PER_S, 0)
     return Narration(
         msg("The cluster waits {time} for {node}; its VMs are Unmonitored", node=node, time=time),
@@ -29,7 +29,9 @@ def explain_unmonitored(node: str, time_us: int) -> Narration:
             "From Windows Server 2016 on, the survivors wait for ResiliencyDefaultPeriod before they fail over: they "
             "cannot tell a dead node from an isolated one."
         ),
-        msg("With a period of 0 the VMs would restart at once. Microsoft suggests 10 s for stretched clusters."),
+        msg("With a period of 0 the VMs would restart at once. Microsoft suggests 10 s for stretched clusters.")
+        if is_stretched
+        else msg("With a period of 0 the VMs would restart at once."),
         "S7, S56",
         StepKind.NODE_AWAITED,
     )

@@ -132,6 +132,19 @@ def explain_manual_intervention() -> Narration:
     )
 
 
+def explain_intervention_on_site(*, has_nodes: bool) -> Narration:
+    """Explain what a cluster at a single site needs after it has lost quorum."""
+    return Narration(
+        msg("Manual intervention required: repair the nodes, or force quorum on those that are left")
+        if has_nodes
+        else msg("No node is left: the VMs stay down until a repair or a restore from backup"),
+        msg("Without quorum, the cluster starts nothing."),
+        msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
+        "docs/model/quorum.md, docs/model/failures.md; S42",
+        StepKind.ADMINISTRATOR_NEEDED,
+    )
+
+
 def explain_race(site: str, *, begins: bool) -> Narration:
     text = msg("From now on, the nodes of {site} win a race for the witness", site=site)
     if not begins:

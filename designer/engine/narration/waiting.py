@@ -32,6 +32,17 @@ def explain_storage_claim(vm: str, other: str, storage: str) -> Narration:
     )
 
 
+def explain_unreachable_disk(vm: str) -> Narration:
+    """Explain why a VM stays off in a cluster whose disks have no second copy."""
+    return Narration(
+        msg("{vm} stays off: no running node can access its disk", vm=vm),
+        msg("The array or the paths to it have failed."),
+        msg("It would restart on a node with access."),
+        "docs/model/failures.md",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
 def explain_local_disks(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} stays off: its disks are local to {node}", vm=vm, node=node),

@@ -340,7 +340,11 @@ def _failback(context: EventContext) -> None:
     for procedure in waiting:
         context.drop(procedure)
     if away:
-        narration = explain_manual_failback(tuple(map(context.plan.name, away)), skips_window=bool(waiting))
+        narration = explain_manual_failback(
+            tuple(map(context.plan.name, away)),
+            skips_window=bool(waiting),
+            is_stretched=context.plan.design.is_stretched,
+        )
     else:
         narration = explain_all_home()
     context.record(narration, phase=Phase.PRE_CHECK, subject="cluster", before="–")

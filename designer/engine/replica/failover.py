@@ -178,7 +178,7 @@ class Failovers:
                 context.vm_does(vm_id, VmTrigger.SWITCHED_OFF)
                 _hold_off(context, vm_id)
                 told, time_us = narration.explain_last_changes(name), stages.last_changes_us
-                context.record(told, phase=Phase.ROLE_CHANGE, subject=vm_id, duration_us=time_us)
+                context.record(told, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
             yield stages.last_changes_us
         if not primary.vm(vm_id).is_held_off or vm_id not in self._protection.reachable:
             self._turn_back(vm_id)
@@ -187,7 +187,7 @@ class Failovers:
         with run.acting(primary) as context:
             context.conclude(vm_id, Outcome.COMPLETED)
             told, time_us = narration.explain_reversal(name), stages.reversal_us
-            context.record(told, phase=Phase.ROLE_CHANGE, subject=vm_id, duration_us=time_us)
+            context.record(told, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
         yield stages.reversal_us
         yield from self._fail_over(start)
 

@@ -44,6 +44,7 @@ class Protection:
         self._logging: dict[str, int] = {}
         self._broken: dict[str, int] = {}
         """Since when each replica stands still: while its VM logs its changes, or because the log is broken."""
+        self._is_growing = False
         self._spared: set[str] = set()
         self._status: ReplicaStatus | None = None
         self.reachable = frozenset(vm.id for vm in run.clusters.replicated)
@@ -88,14 +89,14 @@ class Protection:
         vms = map(run.primary.vm, (vm.id for vm in run.clusters.replicated))
         serving = [vm.id for vm in vms if is_serving(vm) and not vm.is_held_off]
         cut = [vm_id for vm_id in serving if vm_id not in self.reachable and vm_id not in self._broken]
-        if any(vm_id not in self._logging for vm_id in cut) or (cut and self._status is not ReplicaStatus.BEHIND):
+        if any(vm_id not in self._logging for vm_id in cut) or (cut and not self._is_growing):
             self._logging = dict.fromkeys(cut, run.now_us) | self._logging
             self._begin(ReplicaStatus.BEHIND, self._fall_behind())
         elif not cut and not self._logging.keys().isdisjoint(serving):
             if self._status not in _SENDING:
                 self._begin(ReplicaStatus.CATCHING_UP, self._catch_up())
         elif not cut:
-            self._status, run.transfer = None, ()
+            self._freeze()
             self._publish()
         fresh = self._broken.keys() - run.replica.resync_due
         is_restarting = any(one.kind is ProcedureKind.RESTART for one in run.primary.state.procedures)
@@ -108,8 +109,17 @@ class Protection:
             self._publish()
             run.tell(narration.explain_resync_due(len(fresh)), Phase.RESTART)
 
+    def _freeze(self) -> None:
+        """Stop the backlog where it is, because no VM logs or sends any more."""
+        run, self._is_growing = self._run, False
+        for transfer in run.transfer:
+            (first_mb, last_mb), time_us = run.replica.backlog_mb, transfer.stages[0].duration_us
+            now_mb = first_mb + (last_mb - first_mb) * (run.now_us - transfer.since_us) // time_us
+            run.replica = evolve(run.replica, backlog_mb=(now_mb, now_mb))
+        self._status, run.transfer = ReplicaStatus.BEHIND if self._logging else None, ()
+
     def _begin(self, status: ReplicaStatus, story: Story) -> None:
-        self._status = status
+        self._status, self._is_growing = status, status is ReplicaStatus.BEHIND
         delay_us = next(story, 0)
         self._run.begin(self._guarded(story, self._run.transfer), delay_us)
 
@@ -153,12 +163,12 @@ class Protection:
 
     def _tell(self, told: Narration, time_us: int, before_gb: float, after_gb: float) -> int:
         """Record a step during which the backlog changes, and return its duration."""
-        run, stages = self._run, (Stage(Phase.RESYNC, Act.WAIT, time_us),)
+        run, stages = self._run, (Stage(Phase.REPLICATION, Act.WAIT, time_us),)
         transfer = Procedure(0, ProcedureKind.RESYNC, REPLICA, "", "", stages, index=0, since_us=run.now_us)
         run.transfer = (transfer,) if time_us else ()
         run.replica = evolve(run.replica, backlog_mb=(round(before_gb * _MB_PER_GB), round(after_gb * _MB_PER_GB)))
         self._publish()
-        run.tell(told, Phase.RESYNC, duration_us=time_us)
+        run.tell(told, Phase.REPLICATION, duration_us=time_us)
         return time_us
 
     def _publish(self) -> None:

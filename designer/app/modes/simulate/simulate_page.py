@@ -29,6 +29,7 @@ from designer.base.texts import Message, msg, msg_in
 from designer.base.units import US_PER_MS
 from designer.drawing.graphics.geometry import Point
 from designer.engine.kernel.timeline import Moment, Timeline
+from designer.engine.replica.script import with_failover
 from designer.model.design import Design
 from designer.model.scenario import Action, MovementKind, Scenario
 
@@ -104,7 +105,8 @@ class SimulatePage(QWidget):
 
     def play_event(self, target: str) -> None:
         """Simulate the failure of a target given as a fault expression."""
-        self.run_scenario(failure(target))
+        if (design := self._controller.design) is not None:
+            self.run_scenario(with_failover(design, failure(target)))
 
     def focus_default(self) -> None:
         """Set the focus so that Space plays the run and, outside presenter mode, Enter the selected scenario."""
@@ -277,7 +279,7 @@ class SimulatePage(QWidget):
             request.scenario,
             self.canvas.canvas.element_at(at) or "",
             self._now_ms(),
-            has_quorum=bool(moment.state.quorum.living),
+            has_quorum=all(quorum.living for quorum in moment.state.quorums),
             position=position,
         )
 

@@ -152,7 +152,7 @@ def _manual_action_text(  # noqa: PLR0911 - one return per kind
         case LossKind.PREVENT_QUORUM:
             return msg("{node} starts with PreventQuorum: it can only join an existing cluster", node=name)
         case _:
-            return None
+            return msg("An administrator fails over to the replicas") if loss.kind is LossKind.FAILOVER else None
 
 
 def losses_of(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
@@ -167,11 +167,12 @@ def losses_of(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
         yield EventCategory.LINES, Loss(LossKind.SWITCH, switch.id)
     if mediator_of(design) is not None:
         yield EventCategory.REPLICATION, Loss(LossKind.MEDIATOR)
+    if design.replica is not None:
+        yield EventCategory.REPLICATION, Loss(LossKind.FAILOVER)
     if design.witness is not None:
         yield EventCategory.QUORUM, Loss(LossKind.WITNESS)
-        yield from (
-            (EventCategory.QUORUM, Loss(LossKind.RACE, site.id)) for site in design.sites if design.nodes_in(site.id)
-        )
+        racing = (site for site in design.sites if design.is_stretched and design.nodes_in(site.id))
+        yield from ((EventCategory.QUORUM, Loss(LossKind.RACE, site.id)) for site in racing)
     for vm in design.vms:
         yield EventCategory.MACHINES, Loss(LossKind.VM, vm.id)
     for group in design.groups:
@@ -205,8 +206,9 @@ def _of_nodes(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
             yield EventCategory.LINES, Loss(LossKind.NIC, f"{node.id}/{nic.network}")
         if has_enabler:
             yield EventCategory.RESOURCES, Loss(LossKind.ENABLER, node.id)
-        yield EventCategory.QUORUM, Loss(LossKind.QUORUM, node.id)
-        yield EventCategory.QUORUM, Loss(LossKind.PREVENT_QUORUM, node.id)
+        if design.is_stretched or design.nodes_in(node.site)[1:]:
+            yield EventCategory.QUORUM, Loss(LossKind.QUORUM, node.id)
+            yield EventCategory.QUORUM, Loss(LossKind.PREVENT_QUORUM, node.id)
 
 
 def _of_sites(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
@@ -218,13 +220,14 @@ def _of_sites(design: Design) -> Iterator[tuple[EventCategory, Loss]]:
             continue
         yield EventCategory.SITES, Loss(LossKind.NODES, site.id)
         if design.arrays_in(site.id):
-            for kind in (LossKind.PATH, LossKind.FABRIC, LossKind.FABRIC_SHARED):
+            for kind in (LossKind.PATH, LossKind.FABRIC, *(LossKind.FABRIC_SHARED,) * design.is_stretched):
                 yield EventCategory.STORAGE, Loss(kind, site.id)
 
 
 def _degraded(design: Design) -> Iterator[InjectableEvent]:
     """Yield a degradation event for each link; the user enters packet loss and latency."""
-    for link_id in (*(link.id for link in design.network_links), *(link.id for link in design.replication_links)):
+    lines = design.network_links if design.replica is None else ()
+    for link_id in (*(link.id for link in lines), *(link.id for link in design.replication_links)):
         text = msg("Link {name} is degraded (packet loss or latency)", name=design.name_of(link_id))
         target = f"{LossKind.LINK}:{link_id}{DEGRADED}"
         yield InjectableEvent(ActionKind.FAIL, target, EventCategory.LINES, "activity", text)

@@ -14,7 +14,9 @@ from designer.base.record import record
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS, US_PER_S, seconds_text
 from designer.model.design import Design
+from designer.model.link import NetworkLink
 from designer.model.scenario import Action, ActionKind, Scenario
+from designer.model.site import Site
 from designer.resilience.cluster.fault_syntax import ONLY_FAULTS, ONLY_REPAIRS, Loss, LossKind, parse_target
 
 _MAX_BRANCHES = 60
@@ -134,6 +136,8 @@ def _concerns(design: Design, loss: Loss, element_id: str) -> bool:
         return design.witness is not None and design.witness.id == element_id
     if loss.kind is LossKind.MEDIATOR:
         return design.mediator is not None and design.mediator.id == element_id
+    if loss.kind is LossKind.FAILOVER:
+        return isinstance(design.find(element_id), Site | NetworkLink)
     if loss.kind is LossKind.RESOURCE:
         return any(group.id == loss.element and group.vm == element_id for group in design.groups)
     return loss.element == element_id

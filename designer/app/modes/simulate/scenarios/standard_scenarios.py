@@ -5,11 +5,14 @@ from enum import StrEnum
 
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.base.errors import UnknownElement
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_n
+from designer.engine.replica.script import with_failover
 from designer.model.design import Design
 from designer.model.products import mediator_of
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.replica.clusters import each_cluster
+from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe
 
 AD_HOC_ID = "run"
 """The id of a scenario that is not saved."""
@@ -49,7 +52,9 @@ class Offer:
 
 def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
     """Yield the planned operations; ``wanted`` holds parameter values, each used where it applies."""
-    if len(design.nodes) < 2:
+    if design.replica is not None:
+        yield _move(movement_kind_name(MovementKind.PLANNED_FAILOVER), Movement(kind=MovementKind.PLANNED_FAILOVER))
+    if all(len(cluster.nodes) < 2 for cluster in each_cluster(design)):
         return
     if design.vms:
         yield _migration(design, wanted)
@@ -60,11 +65,16 @@ def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]
         to = _choice(Parameter.TO, _node_names(design), wanted, _remote_node(design, design.nodes[0].id))
         movement = Movement(kind=MovementKind.MOVE_VOLUME, lun=volume.value, to=to.value)
         yield _move(msg("Move a volume"), movement, volume, to)
-    yield _move(movement_kind_name(MovementKind.FAILBACK), Movement(kind=MovementKind.FAILBACK))
+    if design.replica is None:
+        yield _move(movement_kind_name(MovementKind.FAILBACK), Movement(kind=MovementKind.FAILBACK))
 
 
 def standard_failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
-    """Yield the single failures of the parts that the design has."""
+    """Yield the single failures of the parts that the design has, each with the failover to replicas that it needs."""
+    return (evolve(offer, scenario=with_failover(design, offer.scenario)) for offer in _failures(design, wanted))
+
+
+def _failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
     if not design.nodes:
         return
     busiest = max(design.nodes, key=lambda node: len(design.vms_on(node.id)))
@@ -72,7 +82,7 @@ def standard_failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Off
     yield Offer(msg("A node"), failure(f"node:{node.value}"), (node,))
     yield from (Offer(site.name, failure(f"site:{site.id}")) for site in design.sites)
     for title, links in (
-        (msg("The LAN"), design.network_links),
+        (msg("The LAN") if design.replica is None else msg("The link between the sites"), design.network_links),
         (msg("The replication link"), design.replication_links),
     ):
         if links:
@@ -136,7 +146,9 @@ def _summary(design: Design, scenario: Scenario) -> Message:
         parts.append(_movement_title(design, scenario.movement))
     if scenario.actions:
         parts.append(describe_action(design, scenario.actions[0]))
-    if len(scenario.actions) > 1:
+    if [action.target for action in scenario.actions[1:]] == [LossKind.FAILOVER]:
+        parts.append(describe(design, ((Loss(LossKind.FAILOVER),),)))
+    elif len(scenario.actions) > 1:
         parts.append(msg_n("and {n} more event", "and {n} more events", len(scenario.actions) - 1))
     if len(parts) > 1:
         return msg("{first}; {second}", first=parts[0], second=parts[1])
@@ -185,12 +197,16 @@ def _choice(
 
 def _node_names(design: Design, *, without: str = "") -> dict[str, Message]:
     return {
-        node.id: msg("{node} · {site}", node=node.name, site=design.site(node.site).name)
+        node.id: msg("{name}", name=node.name)
+        if design.is_single_site
+        else msg("{node} · {site}", node=node.name, site=design.site(node.site).name)
         for node in design.nodes
         if node.id != without
     }
 
 
 def _remote_node(design: Design, home: str) -> str | None:
+    """Return the usual target of a move: a node at the other site of a stretched cluster, else a neighbour."""
     site = design.node(home).site
-    return next((node.id for node in design.nodes if node.site != site), None)
+    others = (node for node in design.nodes if node.id != home)
+    return next((node.id for node in others if (node.site != site) == design.is_stretched), None)

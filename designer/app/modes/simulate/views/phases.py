@@ -22,6 +22,9 @@ PHASE_NAMES: Mapping[str, Message] = MappingProxyType(
         Chapter.ADMINISTRATOR: msg_in("phase", "Manual intervention"),
         Chapter.RECOVERY: msg_in("phase", "Recovery"),
         Chapter.START: msg_in("phase", "VMs start"),
+        Chapter.SHUTDOWN: msg_in("phase", "VMs shut down"),
+        Chapter.BACKLOG: msg_in("phase", "Backlog grows"),
+        Chapter.ADDRESSES: msg_in("phase", "New addresses"),
     }
 )
 PHASE_ROLES: Mapping[str, Role] = MappingProxyType(
@@ -52,5 +55,9 @@ PHASE_ROLES: Mapping[str, Role] = MappingProxyType(
         Chapter.ADMINISTRATOR: Role.OFFLINE,
         Chapter.RECOVERY: Role.ONLINE,
         Chapter.START: Role.ONLINE,
+        Phase.REPLICATION: Role.REPLICATION,
+        Chapter.SHUTDOWN: Role.PENDING,
+        Chapter.BACKLOG: Role.PENDING,
+        Chapter.ADDRESSES: Role.SECONDARY,
     }
 )

@@ -19,6 +19,7 @@ from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import US_PER_S, duration_text, percent_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import PairWrites, VmState
+from designer.film.replica_captions import protection_texts
 from designer.help.role_texts import has_only_vms
 from designer.resilience.network.migration_options import saving_percent
 
@@ -53,7 +54,9 @@ def _losses(facts: RunFacts) -> list[Message]:
     timeline = facts.timeline
     lost = sum(lost_mib(account) for account in timeline.end.writes)
     longest = max((account.lost_us for account in timeline.end.writes), default=0)
-    texts, only_vms = [_lost_text(lost, longest)], has_only_vms(facts.design)
+    texts, only_vms = [*protection_texts(timeline.end)], has_only_vms(facts.design)
+    if not (timeline.end.replica and timeline.end.replica.lost):
+        texts.insert(0, _lost_text(lost, longest))
     if (down := len(timeline.still_down)) > 0:
         texts.append(
             msg_n("{n} VM is down", "{n} VMs are down", down)
@@ -142,6 +145,8 @@ class EndingTable(QWidget):
         sessions: Message | str = msg("dropped") if is_dropped else msg("kept")
         if vm.id not in facts.ran_at_start:
             sessions = _NONE
+        lost_us = facts.lost_us.get(vm.id, 0)
+        rpo = msg("no bound") if lost_us is None else duration_text(lost_us) if lost_us else _NONE
         return Row(
             (
                 Cell(facts.name_of(vm.id), bold=True),
@@ -150,7 +155,7 @@ class EndingTable(QWidget):
                 Cell(text(length), Role.FAILED if is_down else Role.TEXT, right=True),
                 Cell(text(sessions), Role.PENDING if is_dropped else Role.DIM),
                 Cell(_NONE, Role.DIM, right=True),
-                Cell(_NONE, Role.DIM, right=True),
+                Cell(text(rpo), Role.DIM if lost_us == 0 else Role.FAILED, right=True),
             ),
             vm.id,
         )

@@ -12,14 +12,19 @@ from designer.analysis.rules.products import figures_note
 from designer.app.modes.simulate.playback import Track
 from designer.app.modes.simulate.views.number_strip import Figure
 from designer.app.modes.simulate.views.storage_facts import ObjectState, StorageFacts, health_words
+from designer.base.record import evolve
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import US_PER_S, duration_text
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import (
+    CLUSTER,
+    REPLICA,
+    STANDBY_CLUSTER,
     ClusterState,
     Health,
     NodeCondition,
+    Phase,
     Procedure,
     ProcedureKind,
     QuorumState,
@@ -30,9 +35,11 @@ from designer.engine.kernel.timeline import Moment, Outcome, Step, Timeline
 from designer.film.chapters import told_phases
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
+from designer.replica.clusters import each_cluster, is_single_host
 
 KIB_PER_MIB = 1024
 _NONE = "–"
+_SUBJECTS = {CLUSTER: msg("cluster"), STANDBY_CLUSTER: msg("standby cluster"), REPLICA: msg("replication")}
 
 
 @dataclass(frozen=True)
@@ -55,6 +62,11 @@ class RunFacts:
         """The VMs that were running at the start."""
         return frozenset(vm.id for vm in self.timeline.start.vms if vm.condition is VmCondition.RUNNING)
 
+    @cached_property
+    def lost_us(self) -> dict[str, int | None]:
+        """The most time of changes that each VM lost in a failover to its replica."""
+        return dict(self.timeline.end.replica.lost) if self.timeline.end.replica else {}
+
     def moment(self, step: int, time_us: int) -> Moment:
         """Return the moment at ``time_us``, which is at or after the start of ``step``."""
         if not self.timeline.steps or time_us == self.timeline.steps[step].time_us:
@@ -65,14 +77,24 @@ class RunFacts:
         return self.design.name_of(subject)
 
     def subject_text(self, step: Step) -> Message | str:
-        return msg("cluster") if step.subject == "cluster" else self.name_of(step.subject)
+        return _SUBJECTS.get(step.subject) or self.name_of(step.subject)
 
     # Metrics
 
     def figures(self, place: int, moment: Moment) -> tuple[Figure, ...]:
         """Return the strip's metrics at a moment; ``place`` is the moment's step index."""
         copying = (self._sent(place, moment), self._throughput(moment)) if self.timeline.sent_kib else ()
-        return self._blackout(moment), *copying, self.storage.figure(moment.state), votes_figure(moment.state.quorum)
+        storage = (self.storage.figure(moment.state),) if self.design.pools or not self.design.is_single_site else ()
+        votes = (
+            evolve(votes_figure(quorum), **({"name": msg("standby votes")} if subject == STANDBY_CLUSTER else {}))
+            for subject, _, quorum in self._clusters(moment.state)
+        )
+        return self._blackout(moment), *copying, *storage, *votes
+
+    def _clusters(self, state: ClusterState) -> Iterator[tuple[str, Design, QuorumState]]:
+        """Yield the subject, the design and the quorum of each cluster. With Hyper-V Replica, a host is none."""
+        found = zip((CLUSTER, STANDBY_CLUSTER), each_cluster(self.design), state.quorums, strict=False)
+        return (one for one in found if state.replica is None or not is_single_host(one[1]))
 
     def sent_kib(self, place: int, moment: Moment) -> int:
         """KiB sent over the migration network up to the moment."""
@@ -147,7 +169,7 @@ class RunFacts:
     def objects(self, state: ClusterState) -> tuple[ObjectState, ...]:
         """Return the state of every object, in design order."""
         return (
-            _cluster_state(self.design.cluster.name, state.quorum),
+            *(_cluster_state(key, cluster.cluster.name, quorum) for key, cluster, quorum in self._clusters(state)),
             *self._node_states(state),
             *self.storage.objects(state),
             *self._link_states(state),
@@ -155,7 +177,8 @@ class RunFacts:
         )
 
     def _node_states(self, state: ClusterState) -> Iterator[ObjectState]:
-        only_vms, votes = has_only_vms(self.design), dict(state.quorum.votes)
+        only_vms = has_only_vms(self.design)
+        votes = {node_id: vote for _, _, quorum in self._clusters(state) for node_id, vote in quorum.votes}
         for node in state.nodes:
             names = {
                 NodeCondition.UP: (msg_in("node", "up"), Role.ONLINE),
@@ -170,7 +193,8 @@ class RunFacts:
                 if only_vms
                 else msg_n("{n} role running", "{n} roles running", running)
             )
-            detail = msg("{running}, {votes}", running=detail, votes=_votes_text(votes.get(node.id, 0)))
+            if node.id in votes:
+                detail = msg("{running}, {votes}", running=detail, votes=_votes_text(votes[node.id]))
             yield ObjectState(node.id, self.name_of(node.id), msg("Node"), text, role, detail)
 
     def _link_states(self, state: ClusterState) -> Iterator[ObjectState]:
@@ -178,13 +202,15 @@ class RunFacts:
         for link in state.links:
             if link.id in shown or link.health is Health.DOWN:
                 yield ObjectState(link.id, self.name_of(link.id), msg_in("kind", "Link"), *health_words(link.health))
-        if state.witness is not None:
-            holder = state.quorum.witness_holder
-            detail = _votes_text(state.quorum.witness_votes)
-            if holder:
-                detail = msg("{votes}, locked by {node}", votes=detail, node=self.name_of(holder))
-            text, role = health_words(state.witness.health)
-            yield ObjectState(state.witness.id, self.name_of(state.witness.id), msg("Witness"), text, role, detail)
+        for subject, cluster, quorum in self._clusters(state):
+            witness = state.replica.standby_witness if state.replica and subject != CLUSTER else state.witness
+            if witness is None:
+                continue
+            detail, name = _votes_text(quorum.witness_votes), self.name_of(witness.id)
+            if quorum.witness_holder:
+                detail = msg("{votes}, locked by {node}", votes=detail, node=self.name_of(quorum.witness_holder))
+            name += "" if state.replica is None else f" ({cluster.cluster.name})"
+            yield ObjectState(witness.id, name, msg("Witness"), *health_words(witness.health), detail)
 
     def _vm_states(self, state: ClusterState) -> Iterator[ObjectState]:
         for vm in state.vms:
@@ -199,19 +225,19 @@ class RunFacts:
         if group is None:
             return ""
         chain, states = self._plan.chain(vm_id), {resource.kind: resource.status for resource in group.resources}
-        return " · ".join(f"{chain.name_of(key)}: {states[key].label}" for key in chain.downwards)
+        return " · ".join(f"{chain.name_of(key)}: {states[key].label}" for key in chain.downwards if key in states)
 
     @cached_property
     def _plan(self) -> Plan:
         return Plan(self.design)
 
 
-def _cluster_state(name: str, quorum: QuorumState) -> ObjectState:
+def _cluster_state(subject: str, name: str, quorum: QuorumState) -> ObjectState:
     figure = votes_figure(quorum)
     detail = msg(
         "{held} of {all} votes held; {need} needed", held=quorum.votes_held, all=quorum.total, need=quorum.need
     )
-    return ObjectState("cluster", name, msg("Cluster"), figure.value, figure.role, detail)
+    return ObjectState(subject, name, msg("Cluster"), figure.value, figure.role, detail)
 
 
 def _votes_text(votes: int) -> Message:
@@ -231,6 +257,8 @@ def votes_figure(quorum: QuorumState) -> Figure:
 def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
     if timeline.is_idle:
         return msg("There was nothing to move.")
+    if timeline.outcome is not Outcome.COMPLETED and _is_planned_failover(timeline):
+        return msg("The planned failover did not move every replicated VM.")
     if timeline.outcome is Outcome.STOPPED and not timeline.still_down:
         return (
             msg("All VMs run again after manual intervention or a repair.")
@@ -256,6 +284,10 @@ def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
         Outcome.RECOVERED: msg("All VMs recovered automatically."),
         Outcome.STOPPED: msg("VMs stay down until manual intervention or a repair."),
     }[timeline.outcome]
+
+
+def _is_planned_failover(timeline: Timeline) -> bool:
+    return any(step.subject == REPLICA and step.phase is Phase.PRE_CHECK for step in timeline.steps)
 
 
 def outcome_role(outcome: Outcome) -> Role:

@@ -5,21 +5,25 @@ from dataclasses import dataclass
 
 from designer.app.modes.simulate.views.number_strip import Figure
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, sentences
 from designer.drawing.graphics.ink import Role
 from designer.drawing.overlays.storage_state import pair_look, paused_volumes, storage_healths
 from designer.drawing.symbols import display_state
 from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.state import (
+    REPLICA,
     ClusterState,
     FabricCondition,
     Health,
     PairCondition,
+    ReplicaStatus,
 )
+from designer.film.replica_captions import protection_texts
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of, words_of
+from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.storage.arbitration import lacks_preference
 from designer.storage.lookup import kind_for, pool_of, spans_racks
 
@@ -30,6 +34,16 @@ _TRANSIENT_PAIRS = frozenset(
 )
 """Transient states that planned migrations also pass through."""
 _NONE = "–"
+_REPLICA_STATES = {
+    ReplicaStatus.REPLICATING: (msg_in("replication", "normal"), Role.ONLINE),
+    ReplicaStatus.STOPPED: (msg_in("replication", "stopped"), Role.FAILED),
+    ReplicaStatus.BEHIND: (msg_in("replication", "behind"), Role.FAILED),
+    ReplicaStatus.CATCHING_UP: (msg_in("replication", "catching up"), Role.PENDING),
+    ReplicaStatus.RESYNC_DUE: (msg_in("replication", "resync due"), Role.PENDING),
+    ReplicaStatus.RESYNCHRONIZING: (msg_in("replication", "resynchronizing"), Role.PENDING),
+    ReplicaStatus.FAILED_OVER: (msg_in("replication", "failed over"), Role.PENDING),
+    ReplicaStatus.REVERSED: (msg_in("replication", "reversed"), Role.ONLINE),
+}
 
 
 @record
@@ -63,6 +77,8 @@ class StorageFacts:
 
     def figure(self, state: ClusterState) -> Figure:
         pairs = [pair for pair in state.pairs if pair.target is not None]
+        if state.replica is not None:
+            return Figure(msg("replication"), *_REPLICA_STATES[state.replica.status])
         if spans_racks(self.design):
             return Figure(
                 msg("pool"), *self._pool_state(state, self.design.pools[0]), msg("Whether the pool has all its copies.")
@@ -95,6 +111,9 @@ class StorageFacts:
         return any(pair.source in down or pair.target in down for pair in pairs)
 
     def objects(self, state: ClusterState) -> Iterator[ObjectState]:
+        if state.replica is not None:
+            words, detail = _REPLICA_STATES[state.replica.status], sentences(*protection_texts(state))
+            yield ObjectState(REPLICA, HYPER_V_REPLICA.label, msg("Replication"), *words, detail)
         for array in state.arrays:
             yield ObjectState(array.id, self.design.name_of(array.id), msg("Array"), *health_words(array.health))
         for fabric in state.fabrics:
@@ -108,8 +127,8 @@ class StorageFacts:
             yield ObjectState(mediator.id, mediator.name, msg("Mediator"), *health_words(health))
         for pool in self.design.pools:
             failed = tuple(self.design.name_of(node.id) for node in state.nodes if node.lost_drive)
-            detail = msg("failed drive in {nodes}", nodes=failed) if failed else ""
-            yield ObjectState(pool.id, pool.name, msg("Storage pool"), *self._pool_state(state, pool), detail)
+            drives = msg("failed drive in {nodes}", nodes=failed) if failed else ""
+            yield ObjectState(pool.id, pool.name, msg("Storage pool"), *self._pool_state(state, pool), drives)
         paused = paused_volumes(state)
         yield from (self._volume_state(state, pair, is_paused=pair.id in paused) for pair in state.pairs)
 
@@ -127,6 +146,8 @@ class StorageFacts:
         )
         if lacks_preference(lun):
             detail = msg("No preferred side · writable: {writable}", writable=writable)
+        if pair.target is None and not self.design.is_stretched:
+            return ObjectState(lun.id, lun.name, msg("LUN"), *health_words(state.array(pair.source).health), source)
         if pair.target is None:
             return ObjectState(lun.id, lun.name, msg("LUN"), msg("not replicated"), Role.DIM, source)
         if is_paused:

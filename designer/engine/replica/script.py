@@ -1,0 +1,33 @@
+"""Continue a failure with the administrator's failover, where the evaluator's verdict needs one."""
+
+from designer.base.units import US_PER_MS
+from designer.engine.kernel.step_kind import StepKind
+from designer.engine.run import iterate
+from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind, Scenario
+from designer.replica.clusters import clusters_of
+from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
+from designer.resilience.cluster.outcome import Outcome
+from designer.resilience.evaluation.verdict import evaluate
+
+
+def with_failover(design: Design, scenario: Scenario) -> Scenario:
+    """Add the failover to a scenario of one failure, after the design's decision time. Any other stays as it is."""
+    if design.replica is None or scenario.movement or [action.kind for action in scenario.actions] != [ActionKind.FAIL]:
+        return scenario
+    (failure,), clusters = scenario.actions, clusters_of(design)
+    instants, replicated = parse_target(failure.target, design), {vm.id for vm in clusters.replicated}
+    moved = [
+        vm for vm in evaluate(design, instants).vms if vm.vm in replicated and vm.node in clusters.standby.node_ids
+    ]
+    if not moved:
+        return scenario
+    failed_ms = failure.at_ms
+    if instants[1:]:
+        failed_ms = max(step.time_us for step in iterate(design, scenario) if step.kind is StepKind.FAULT) // US_PER_MS
+    forced = [Loss(LossKind.QUORUM, vm.node or "") for vm in moved if vm.outcome is Outcome.QT][:1]
+    at_ms = failed_ms + design.cluster.timings.manual_decision_ms
+    actions = (
+        Action(kind=ActionKind.REPAIR, target=str(one), at_ms=at_ms) for one in (*forced, Loss(LossKind.FAILOVER))
+    )
+    return scenario.evolve(actions=(failure, *actions))

@@ -1,0 +1,79 @@
+"""Captions for Hyper-V Replica: the stages of a failover, each told once for all VMs, and how the run ends."""
+
+from collections.abc import Callable
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import US_PER_MS, duration_text, exact_duration_text
+from designer.engine.kernel.state import REPLICA, ClusterState, ReplicaStatus, VmCondition
+from designer.engine.kernel.timeline import Timeline
+from designer.engine.narration.replica import backlog_text, lost_text
+from designer.film.topics import Caption, Passage, Topic
+from designer.model.design import Design
+from designer.replica.clusters import clusters_of
+
+
+def protection_texts(state: ClusterState) -> tuple[Message, ...]:
+    """Say what data was lost, and which VMs are not protected."""
+    if (replica := state.replica) is None:
+        return ()
+    behind, due, size = len(replica.behind), len(replica.resync_due), backlog_text(replica.backlog_mb[1] / 1000)
+    texts = (
+        lost_text(replica.most_lost_us) if replica.lost else None,
+        msg_n("{n} replica is behind by {size}.", "{n} replicas are behind by {size}.", behind, size=size)
+        if behind
+        else None,
+        msg_n(
+            "{n} restarted VM is unprotected until it has been resynchronized.",
+            "{n} restarted VMs are unprotected until they have been resynchronized.",
+            due,
+        )
+        if due
+        else None,
+    )
+    return tuple(text for text in texts if text is not None)
+
+
+def failover_ending(design: Design, timeline: Timeline, downtime: Message) -> Caption | None:
+    """Return the closing of a run in which a failover took place or was refused."""
+    end = timeline.end
+    if any(moved.vm == REPLICA for moved in end.moved):
+        return msg("The request is rejected"), sentences(downtime, *protection_texts(end))
+    if end.replica is None or end.replica.status not in {ReplicaStatus.FAILED_OVER, ReplicaStatus.REVERSED}:
+        return None
+    clusters = clusters_of(design)
+    running = [vm for vm in end.vms if vm.condition is VmCondition.RUNNING and vm.id in clusters.primary.by_id]
+    moved, down = sum(vm.node in clusters.standby.node_ids for vm in running), len(timeline.still_down)
+    left = len(running) - moved
+    title = msg_n("{n} VM now runs at {site}", "{n} VMs now run at {site}", moved, site=clusters.standby.sites[0].name)
+    return title, sentences(
+        msg_n("{n} VM stays down.", "{n} VMs stay down.", down) if down else downtime,
+        msg_n("{n} VM stays at the primary site.", "{n} VMs stay at the primary site.", left) if left else None,
+        None if end.replica.lost else msg("No data was lost."),
+        *protection_texts(end),
+    )
+
+
+def _own_reason(title: Message) -> Callable[[Design, Passage], Caption]:
+    return lambda _design, passage: (title, passage.steps[0].why)
+
+
+def _boots(design: Design, _passage: Passage) -> Caption:
+    clusters = clusters_of(design)
+    pace = exact_duration_text(clusters.settings.failover_ms * US_PER_MS)
+    title = msg("The replicas boot at {site}", site=clusters.standby.sites[0].name)
+    return title, msg("One VM is failed over every {time}, in order of priority.", time=pace)
+
+
+def _addresses(design: Design, _passage: Passage) -> Caption:
+    time = duration_text(clusters_of(design).settings.readdress_ms * US_PER_MS)
+    return msg("Clients find the new IP addresses"), msg("DNS and caches are assumed to take {time}.", time=time)
+
+
+REPLICA_TELLERS: dict[Topic, Callable[[Design, Passage], Caption]] = {
+    Topic.FAILOVER: lambda _design, passage: (passage.steps[0].text, passage.steps[0].why),
+    Topic.SHUTDOWNS: _own_reason(msg("Each VM shuts down in turn")),
+    Topic.LAST_CHANGES: _own_reason(msg("Its last changes are sent")),
+    Topic.REVERSAL: _own_reason(msg("The direction of replication is reversed")),
+    Topic.REPLICAS_BOOT: _boots,
+    Topic.NEW_ADDRESSES: _addresses,
+}
