@@ -4,18 +4,16 @@ from collections.abc import Callable
 
 from designer.base.texts import Message, msg
 from designer.model.design import Design
-from designer.replica.clusters import clusters_of, each_cluster, is_single_host
+from designer.replica.clusters import clusters_of, each_cluster
 from designer.report.content import Block, Section
-
-
-def is_host(cluster: Design) -> bool:
-    """Whether this part of a design is one server without a cluster."""
-    return cluster.is_single_site and is_single_host(cluster)
+from designer.runbook.steps import is_plain_host
 
 
 def real_clusters(design: Design) -> tuple[Design, ...]:
     """Leave out single hosts, and a site without nodes beside a cluster."""
-    return tuple(one for one in each_cluster(design) if not is_host(one) and (one.nodes or design.replica is None))
+    return tuple(
+        one for one in each_cluster(design) if not is_plain_host(one) and (one.nodes or design.replica is None)
+    )
 
 
 def with_replicas(design: Design) -> tuple[Design, ...]:
@@ -26,7 +24,7 @@ def with_replicas(design: Design) -> tuple[Design, ...]:
 
 
 def cluster_title(cluster: Design) -> Message:
-    name = cluster.nodes[0].name if is_host(cluster) else cluster.cluster.name
+    name = cluster.nodes[0].name if is_plain_host(cluster) else cluster.cluster.name
     return msg("{value} ({origin})", value=name, origin=tuple(site.name for site in cluster.sites[:1]))
 
 

@@ -127,7 +127,7 @@ def evidence_for(
 def analysed(assessment: Assessment, translator: Translator, ruler: TextRuler, *, on: str = "") -> AnalysedDesign:
     """Add what only the document needs to an assessment. Waivers are evaluated ``on`` the document date."""
     design = assessment.design
-    migration, refused = (None, None) if design.replica else simulate_migration(design)
+    migration, refused = simulate_migration(design)
     return AnalysedDesign(
         design=design,
         findings=analyse(design, on),

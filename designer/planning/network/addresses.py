@@ -12,7 +12,7 @@ from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.array_ports import array_ports
 from designer.planning.network.routing import TRANSITS, Router, management_network, planned_networks, router_of
-from designer.replica.clusters import broker_name, each_cluster, is_single_host
+from designer.replica.clusters import broker_name, each_cluster
 from designer.topology.address_plan import claims_of
 
 _CLUSTER, _FIRST_HOST, _BROKER, _FIRST_DEVICE = 10, 11, 200, 201
@@ -144,7 +144,7 @@ def _devices(design: Design, subnets: _Subnets, taken: set[Address]) -> Iterator
 def _cluster_addresses(design: Design, management: Network, subnets: _Subnets) -> dict[str, str]:
     """Return what was entered for the cluster name in each subnet that has nodes, by the subnet's first site."""
     if not design.is_stretched:
-        clusters = (cluster for cluster in each_cluster(design) if cluster.nodes and not is_single_host(cluster))
+        clusters = (cluster for cluster in each_cluster(design) if len(cluster.nodes) > 1 or cluster.groups)
         return {cluster.nodes[0].site: cluster.cluster.access_point.address for cluster in clusters}
     entered, sites = design.cluster.access_point.address, dict[Subnet, str]()
     for node in design.nodes:

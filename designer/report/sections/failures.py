@@ -37,6 +37,7 @@ from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.verdict import Verdict
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE
+from designer.runbook.two_clusters.operations import UNPLANNED
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.topology.carriers import cable_routes, runs_on_host_fabrics
 
@@ -62,7 +63,7 @@ def recovery_section(studied: AnalysedDesign, *, opening: tuple[Block, ...] = ()
     rows: list[Row] = []
     for group, row, effect in _effects(studied):
         if effect.rto_s or effect.is_harmful:
-            rows.append((*_row(studied, group, row, leaves_off=False)[:-1], _procedure(row.verdict, effect)))
+            rows.append((*_row(studied, group, row, leaves_off=False)[:-1], _procedure(design, row.verdict, effect)))
     columns = (
         Column(msg("Failure"), share=3),
         Column(msg("Outcome"), share=3, least=100),
@@ -89,7 +90,9 @@ def failure_list(studied: AnalysedDesign) -> Table:
         outage = replace(_outage(design, effect), text=outage_text(None) if effect.outage_us is None else seconds)
         lost, left_off = _data_lost(design, row, effect), str(len(effect.not_started))
         late = msg("missed") if exceeds_rto(design, effect) else ""
-        rows.append((title, outcome, outage, late, lost, left_off, _procedure(row.verdict, effect), explanation))
+        rows.append(
+            (title, outcome, outage, late, lost, left_off, _procedure(design, row.verdict, effect), explanation)
+        )
     columns = (
         Column(msg("Failure")),
         Column(msg("Outcome")),
@@ -114,10 +117,12 @@ def _effects(studied: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow
                 yield group, row, effect_of(design, instants, row.verdict)
 
 
-def _procedure(verdict: Verdict, effect: Effect) -> Text:
+def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
     """Name the procedure that starts the VMs which wait for an administrator."""
     if effect.down_count <= len(effect.left_off):
         return "–"
+    if design.replica is not None and effect.changes_site:
+        return UNPLANNED
     return FORCE_STORAGE if worse_ending(verdict).quorum.winners else FORCE_QUORUM
 
 

@@ -12,7 +12,7 @@ from designer.inventory.as_built.comparison import compare
 from designer.inventory.readers.host_names import short_name
 from designer.model.design import Design
 from designer.report.chapter import Chapter
-from designer.report.clusters import by_cluster, is_host, with_replicas
+from designer.report.clusters import by_cluster, with_replicas
 from designer.report.content import (
     Block,
     Callout,
@@ -30,6 +30,7 @@ from designer.report.content import (
 )
 from designer.report.row_grouping import abbreviated_names
 from designer.report.terms import date_text
+from designer.runbook.steps import is_plain_host
 
 _BLANK = "\u00a0"
 _MOST_VALUES = 4
@@ -49,7 +50,7 @@ def installed_state_section(design: Design, collected: CollectedCluster | None) 
 
 def _checks(cluster: Design, collected: CollectedCluster) -> tuple[Check, ...]:
     return tuple(
-        check for check in compare(cluster, collected) if check.topic is not Topic.CLUSTER or not is_host(cluster)
+        check for check in compare(cluster, collected) if check.topic is not Topic.CLUSTER or not is_plain_host(cluster)
     )
 
 

@@ -26,7 +26,6 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.site import SiteRole
 from designer.report.chapter import Chapter
-from designer.report.clusters import is_host
 from designer.report.content import (
     Block,
     Callout,
@@ -46,6 +45,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.replica.overview import failover_text, layout_text, servers_text
 from designer.report.sections.requirements import errors_note
 from designer.report.sections.variants import site_loss_text
+from designer.runbook.steps import is_plain_host
 from designer.storage.failover_table import DataLoss
 
 MOST_WORDS = 280
@@ -186,7 +186,7 @@ def _need(design: Design) -> Message:
     vms = role_counts(design.vms, spelled_out=True)
     if design.replica is not None:
         return msg("The design must bring {vms} back when a server fails or the primary site is lost.", vms=vms)
-    if is_host(design):
+    if is_plain_host(design):
         return msg("The design must run {vms}.", vms=vms)
     if design.is_single_site:
         return msg("The cluster must keep {vms} in service when a server fails.", vms=vms)

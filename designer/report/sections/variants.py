@@ -11,7 +11,6 @@ from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
-from designer.report.clusters import is_host
 from designer.report.content import (
     Block,
     Facts,
@@ -29,6 +28,7 @@ from designer.report.paper import LANDSCAPE, PORTRAIT, SMALLEST_TEXT
 from designer.report.sections.inventory.products import explained_products, product_names
 from designer.report.sections.replica.overview import extent_text, servers_text
 from designer.report.terms import QUORUM_MODE, outage_text
+from designer.runbook.steps import is_plain_host
 from designer.storage.selection import has_racks
 
 _TEXT_ROOM, _BRIEF_ROOM = 205.0, 85.0
@@ -132,7 +132,7 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
             Origin.TYPED,
         ),
     )
-    return figures[:-1] if design.replica or is_host(design) else figures
+    return figures[:-1] if design.replica or is_plain_host(design) else figures
 
 
 def _nodes(design: Design) -> str:

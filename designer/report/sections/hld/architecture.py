@@ -17,7 +17,7 @@ from designer.model.era import facts
 from designer.model.policy import QuorumMode
 from designer.replica.clusters import each_cluster
 from designer.replica.sizing import replica_load
-from designer.report.clusters import is_host, real_clusters
+from designer.report.clusters import real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.hld.open_findings import findings_tables
@@ -27,6 +27,7 @@ from designer.report.sections.inventory.products import product_names
 from designer.report.sections.variants import layout_sentences, witness_phrase
 from designer.report.terms import EDITION, ENABLER, QUORUM_MODE
 from designer.resilience.cluster.votes import initial_votes
+from designer.runbook.steps import is_plain_host
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.selection import enabler_pairs, has_racks, protected_volumes
 from designer.topology.carriers import carriers_of
@@ -145,7 +146,7 @@ def _operation(studied: AnalysedDesign) -> Iterator[Topic]:
 
 
 def _maintenance(design: Design) -> Message:
-    if not is_host(each_cluster(design)[0]):
+    if not is_plain_host(each_cluster(design)[0]):
         return msg("VMs move to another node of their cluster while they run")
     return (
         msg("a planned failover, or the VMs stop with their host")

@@ -17,7 +17,6 @@ from designer.planning.network.routing import Router, has_ring, planned_networks
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.replica.sizing import replica_load
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
-from designer.report.sections.hld.own_disks import own_disks_topics
 from designer.report.terms import medium_text
 from designer.storage.selection import has_racks
 
@@ -77,7 +76,6 @@ def client_topics(design: Design) -> Iterator[_Row]:
         )
     else:
         yield msg("Network"), msg("Redundant switches and cabling for the nodes.")
-    yield from own_disks_topics(design)
     yield from _services(design)
 
 

@@ -61,8 +61,8 @@ def _items(assessment: Assessment) -> Iterator[tuple[Message, Price, int]]:
 def _title(design: Design, part: Part) -> Message:
     """Add what a quotation needs and the price list does not distinguish."""
     details = []
-    if part.group is PartGroup.ARRAYS:
-        arrays = [design.array(array_id) for array_id in part.subjects]
+    arrays = [array for array in design.arrays if array.id in part.subjects]
+    if part.group is PartGroup.ARRAYS and arrays:
         if arrays[0].usable_gib is None:
             needed = max(needed_gib(design, array) for array in arrays) * MIB_PER_GIB
             details.append(msg("at least {needed} for LUNs", needed=memory_text(needed)))

@@ -7,9 +7,10 @@ from designer.model.design import Design
 from designer.model.project_data.estate import EstateSummary, LeftOutReason
 from designer.replica.clusters import each_cluster
 from designer.report.chapter import Chapter
-from designer.report.clusters import cluster_title, is_host
+from designer.report.clusters import cluster_title
 from designer.report.content import Align, Block, Bullets, Cell, Column, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
+from designer.runbook.steps import is_plain_host
 
 _MOST_SYSTEMS = 8
 
@@ -31,7 +32,7 @@ def scope_section(design: Design) -> Section | None:
         vms=role_counts(design.vms, spelled_out=True),
         sites=tuple(site.name for site in design.sites if design.nodes_in(site.id)),
     )
-    if design.replica or is_host(design):
+    if design.replica or is_plain_host(design):
         covered = msg(
             "This document covers {systems} for {vms}: the servers, their storage and networks, and the behaviour of "
             "the whole when a part fails.",

@@ -7,8 +7,8 @@ from designer.model.design import Design
 from designer.model.link import Network
 from designer.planning.network.addresses import AddressPlan, address_plan, device_name
 from designer.planning.network.routing import TRANSITS, planned_networks
-from designer.report.clusters import is_host
 from designer.report.content import Align, Column, Row, Table, Text
+from designer.runbook.steps import is_plain_host
 
 _PROPOSED = msg("proposed")
 
@@ -77,7 +77,7 @@ def _routers(design: Design, plan: AddressPlan) -> Iterator[Row]:
 def _access_points(design: Design, plan: AddressPlan) -> Iterator[Row]:
     """The cluster and the other roles need an address to be built; a VM is listed only if it has one."""
     points = [(vm.network_name or vm.name, vm.address) for vm in design.vms if vm.address or not vm.is_vm]
-    if not (design.replica or is_host(design)) and all(device.owner is not None for device in plan.devices):
+    if not (design.replica or is_plain_host(design)) and all(device.owner is not None for device in plan.devices):
         points.insert(0, (design.cluster.name, design.cluster.access_point.address))
     for name, addresses in points:
         for address in addresses.split(", "):

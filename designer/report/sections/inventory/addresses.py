@@ -11,11 +11,11 @@ from designer.model.link import Network
 from designer.model.node import Node
 from designer.planning.network.addresses import AddressPlan, DeviceAddress, address_plan, device_name
 from designer.planning.network.routing import TRANSIT, TRANSITS, Router, planned_networks, router_of
-from designer.report.clusters import is_host
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import name_ranges
 from designer.report.sections.lld.hosts import vlan_text
+from designer.runbook.steps import is_plain_host
 
 _NETWORKS_ABREAST = 5
 _MOST_LISTED = 8
@@ -197,7 +197,7 @@ def _access_points(design: Design, plan: AddressPlan, *, by_hand: bool) -> Table
     """The cluster and the other roles need an address to be built; a VM is listed only if it has one."""
     gap = "" if by_hand else msg("to be assigned")
     named = [(design.cluster.name, msg("Cluster"), design.cluster.access_point.address or gap)]
-    if design.replica or is_host(design) or any(device.owner is None for device in plan.devices):
+    if design.replica or is_plain_host(design) or any(device.owner is None for device in plan.devices):
         named.clear()
     named += [(vm.name, msg("VM"), vm.address) for vm in design.vms if vm.is_vm and (vm.address or by_hand)]
     named += [

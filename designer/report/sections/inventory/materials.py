@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 
 from designer.analysis.bom.costs import CostFigure, costs, marked_as_example, missing_prices, money_text
-from designer.analysis.bom.licences import Metric, licence_counts, unit_name
+from designer.analysis.bom.licences import Metric, licence_counts, recovery_rights_text, unit_name
 from designer.analysis.bom.materials import (
     arrays,
     circuits_of,
@@ -15,6 +15,7 @@ from designer.analysis.bom.materials import (
     local_cables,
     mediator_host,
     needed_gib,
+    own_disks_gib,
     servers,
     switches,
 )
@@ -25,7 +26,9 @@ from designer.analysis.bom.parts import (
     host_circuit_kind,
     licence_sum_kind,
     model_text,
+    own_disks_text,
     server_with_rdma_text,
+    spelled_kind,
     switch_text,
     witness_text,
 )
@@ -44,6 +47,7 @@ from designer.model.workload import WorkloadKind
 from designer.planning.network.cables import CableUse, cables_of, device_names, ethernet_cables
 from designer.planning.network.fabrics import FabricSwitch, fabric_switches, switch_id
 from designer.planning.network.routing import Router, router_of
+from designer.replica.clusters import each_cluster
 from designer.report.content import Align, Cell, Column, Formula, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.terms import medium_text
@@ -133,6 +137,7 @@ def _total_title(cost: CostFigure | None) -> Message:
 
 def bill_note(design: Design, cost: CostFigure | None) -> Message:
     return sentences(
+        recovery_rights_text(design),
         msg(
             "Each cable and link needs a transceiver at both ends, and each link a patch lead to the carrier. Boot "
             "drives, the network of the management controllers, racks, core switches and CALs are not "
@@ -171,9 +176,11 @@ def _servers(design: Design) -> Iterator[_Item]:
 
 
 def _witness(design: Design) -> Iterator[_Item]:
-    witness = design.witness
-    if witness is not None and (what := witness_text(witness)) is not None:
-        yield _Item(1, what, "" if witness.site is None else _place_of(design, witness.site), witness.id)
+    witnesses = [cluster.witness for cluster in each_cluster(design) if cluster.witness is not None]
+    for witness in witnesses:
+        if (what := witness_text(witness)) is not None:
+            where = "" if witness.site is None else _place_of(design, witness.site)
+            yield _Item(1, what, where, witness.id, 1 / len(witnesses))
 
 
 def _arrays(design: Design) -> Iterator[_Item]:
@@ -211,6 +218,8 @@ def _cables(design: Design) -> Iterator[_Item]:
 
 
 def _drives(design: Design) -> Iterator[_Item]:
+    for node_id, gib in own_disks_gib(design).items():
+        yield _Item(1, own_disks_text(gib), design.name_of(node_id), spelled_kind("own-disks", gib))
     for lot in drives(design):
         yield _Item(
             lot.count, msg("Flash drive for the pool, {size}\u00a0GiB", size=lot.drive_gib), msg("in the servers")

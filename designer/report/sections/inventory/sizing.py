@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 
 from designer.analysis.bom.sizing import SizingRow
-from designer.base.texts import Message, msg
-from designer.report.content import Cell, Column, Table, Tone
+from designer.base.texts import msg
+from designer.report.content import Cell, Column, Table, Text, Tone
 
 
-def sizing_table(caption: Message, sizes: Sequence[SizingRow]) -> Table:
+def sizing_table(caption: Text, sizes: Sequence[SizingRow]) -> Table:
     """One row per result; insufficient values are highlighted."""
     columns = Column(msg("Item"), share=2), Column(msg("Value")), Column(msg("Explanation"), share=4)
     rows = tuple(

@@ -16,7 +16,6 @@ from designer.replica.clusters import each_cluster
 from designer.report.appendices import LONG_ROWS
 from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
-from designer.report.clusters import is_host
 from designer.report.content import Align, Block, Cell, Column, Origin, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names
@@ -24,6 +23,7 @@ from designer.report.sections.inventory.products import explained_products, prod
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.report.terms import ENABLER, POLICY, pair_state_text
 from designer.resilience.evaluation.name_lists import named
+from designer.runbook.steps import is_plain_host
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.usage import volume_usage
@@ -119,7 +119,7 @@ def storage_intro(design: Design) -> Message:
         if not csv
         else msg_n("{n} LUN is a Cluster Shared Volume.", "{n} LUNs are Cluster Shared Volumes.", csv)
     )
-    if is_host(design):
+    if is_plain_host(design):
         return (
             msg("The VMs are stored on the array.") if design.luns else msg("The VMs are stored on the host's disks.")
         )

@@ -4,8 +4,8 @@ from designer.base.texts import msg, sentences
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.report.appendices import LONG_ROWS
-from designer.report.clusters import is_host
 from designer.report.content import Align, Cell, Column, Table, Text
+from designer.runbook.steps import is_plain_host
 from designer.storage.capacity.logs import logs_by_volume
 from designer.storage.lookup import pool_of
 from designer.storage.volumes import owner_site, planned_owners
@@ -20,7 +20,7 @@ def volume_layout(design: Design, *, compact: bool = True) -> Table:
     logs = logs_by_volume(design)
     hosts = {lun_id: vm.node for vm in reversed(design.vms) for lun_id in vm.luns if not design.lun(lun_id).csv}
     hosts |= {lun_id: node.id for lun_id, node in planned_owners(design).items()}
-    disk = msg("a drive of the host") if is_host(design) else msg("cluster disk")
+    disk = msg("a drive of the host") if is_plain_host(design) else msg("cluster disk")
     is_long = compact and len(design.luns) > LONG_ROWS
     rows = tuple(
         (

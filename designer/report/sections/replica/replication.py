@@ -1,22 +1,21 @@
 """Hyper-V Replica in the storage chapter: its settings, the link that it needs, and how the ends are set up."""
 
 from collections.abc import Iterator
-from math import ceil, inf
 
+from designer.analysis.bom.sizing import SizingRow, replica_sizes
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import US_PER_S, duration_text, exact_duration_text, microseconds, percent_text, rate_text
+from designer.base.units import US_PER_S, exact_duration_text, rate_text
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.planning.network.addresses import address_plan
-from designer.replica import sizing
 from designer.replica.clusters import broker_name, clusters_of, each_cluster, is_single_host
 from designer.replica.sizing import change_percent, production_vms, replica_load
 from designer.report.citations import citations
 from designer.report.clusters import cluster_title
-from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text, Tone
+from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.row_grouping import rows_of_equals
-from designer.report.sections.hld.own_disks import own_disks_topics
 from designer.report.sections.hld.topics import Topic, topics_table
+from designer.report.sections.inventory.sizing import sizing_table
 from designer.resilience.evaluation.name_lists import named
 
 _LISTENER_RULES = {
@@ -30,7 +29,8 @@ def replication_blocks(design: Design) -> tuple[Block, ...]:
     principle = sentences(
         msg(
             "The hosts log each VM's writes and send the log to a replica at the standby site. Replication is "
-            "asynchronous, so the VMs do not wait for the link, and a site loss costs the writes that were not yet sent."
+            "asynchronous, so the VMs do not wait for the link, and a site loss costs the writes that were not yet "
+            "sent."
         ),
         *citations(("S270",)),
     )
@@ -83,7 +83,7 @@ def _topics(design: Design) -> Iterator[Topic]:
         "{n} of {total}, with {size} of disks.",
         n=len(replicated),
         total=len(replicated) + len(bare),
-        size=_gb(load.data_gb),
+        size=msg("{size}\u00a0GB", size=Decimal(load.data_gb, 0)),
     )
     restored = msg("After a site loss, these must be restored from a backup: {vms}.", vms=named(design, bare))
     yield msg("VMs replicated"), sentences(count, restored if bare else None)
@@ -95,16 +95,6 @@ def _topics(design: Design) -> Iterator[Topic]:
         else msg("The latest point only, so damage in a guest reaches the replica within an interval."),
     )
     yield msg("Change rate"), change_rate_text(settings)
-    yield (
-        msg("Log space"),
-        msg(
-            "Up to {size} beside the disks at the primary site. That covers a link outage of {time}; after a longer "
-            "one the VMs must be resynchronized.",
-            size=_gb(load.log_space_gb),
-            time=duration_text(microseconds(load.log_limit_s)),
-        ),
-    )
-    yield from own_disks_topics(design)
     crash = msg(
         "Its VMs are unprotected until they have been resynchronized, which by default waits for an off-peak window."
     )
@@ -113,43 +103,10 @@ def _topics(design: Design) -> Iterator[Topic]:
 
 
 def _link_table(design: Design) -> Table:
-    load = replica_load(design)
-    share = percent_text(sizing.USABLE_PERCENT)
-    needed = msg(
-        "× {peak} (peak) × {growth} (growth) ÷ {usable} (usable share)",
-        peak=sizing.PEAK_FACTOR,
-        growth=Decimal(1 + sizing.GROWTH_PERCENT / 100, 1),
-        usable=Decimal(sizing.USABLE_PERCENT / 100, 1),
-    )
-    steps: tuple[tuple[Message, Text, Cell | Text], ...] = (
-        (
-            msg("Average changes"),
-            msg("{size} a day", size=_gb(load.data_gb * load.change_percent / 100)),
-            msg("{value}\u00a0Mbit/s", value=Decimal(load.mean_mbit, 1)),
-        ),
-        (msg("Needed"), needed, rate_text(load.needed_mbit)),
-        (
-            msg("Provided"),
-            msg("the fastest link between the sites") if load.keeps_up else msg("Replication never catches up."),
-            Cell(rate_text(int(load.link_mbit)), Tone.BAD if load.link_mbit < load.needed_mbit else Tone.PLAIN),
-        ),
-        (
-            msg("First copy"),
-            msg("all disks over {share} of the link, beside the changes", share=share),
-            _time(load.first_copy_s),
-        ),
-        (msg("Data loss (RPO)"), msg("the interval, and the time to send its log at the peak"), _time(load.rpo_s)),
-    )
-    columns = (
-        Column(msg("Link"), least=105),
-        Column(msg("Calculation"), share=5),
-        Column(msg("Result"), Align.RIGHT),
-    )
-    note = msg(
-        "The factors are assumptions, and compression is not counted. Measure the change rate before ordering the link."
-    )
-    rows = tuple((Cell(name, strong=True), how, result) for name, how, result in steps)
-    return Table("", columns, rows if load.data_gb else (), note)
+    sizes, planned = replica_sizes(design), int(replica_load(design).link_mbit)
+    advice = msg("Measure the change rate before ordering it.")
+    provided = SizingRow(msg("Link planned"), rate_text(planned) if planned else None, advice)
+    return sizing_table("", (sizes[0], provided, *sizes[1:]) if sizes else ())
 
 
 def _receivers(design: Design) -> Table:
@@ -181,11 +138,3 @@ def _credentials(authentication: ReplicaAuthentication) -> Message:
         "with the private key, for client and server authentication, and from a root that both ends trust. The "
         "revocation list must be reachable."
     )
-
-
-def _gb(size: float) -> Message:
-    return msg("{value}\u00a0GB", value=ceil(size))
-
-
-def _time(time_s: float) -> Cell:
-    return Cell("∞", Tone.BAD) if time_s == inf else Cell(duration_text(microseconds(time_s)))
