@@ -167,18 +167,20 @@ class _Page:
     def _case(self, reason: str, *, is_brief: bool) -> Iterator[Message]:
         evidence, chosen = self._evidence, self._chosen
         recommendation = evidence.compared.recommendation if evidence.is_comparison else None
+        is_mixed = not all(studied.design.is_stretched for studied in evidence.designs)
+        repeats_options = not (is_brief and is_mixed and evidence.is_comparison)
         if self._reasons:
             yield from (msg("{name}", name=text) for text in self._reasons)
         elif recommendation is None:
             yield from (status_sentence(chosen), *drawbacks(chosen))
         elif _first(evidence) is chosen:
             yield from (recommendation.deciding, *(drawbacks(chosen) if is_brief else recommendation.gives_up))
-            yield from filter(None, (recommendation.price_request,))
+            yield from filter(None, (recommendation.price_request,) * repeats_options)
         else:
             yield from (msg("{name}", name=reason),) * bool(reason)
             yield from drawbacks(chosen)
             yield msg("By the figures alone: {sentence}", sentence=recommendation.deciding)
-        if self._suggestion is not None:
+        if self._suggestion is not None and repeats_options:
             yield self._suggestion.sentence
 
 
@@ -301,15 +303,22 @@ def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
 
 
 def _risks(chosen: Assessment) -> Iterator[Block]:
-    shown = main_risks(chosen.risks, _RISKS)
+    risks = chosen.risks
+    if not chosen.design.is_stretched:  # the loss of the site and that of its array read the same
+        risks = tuple(
+            risk for at, risk in enumerate(risks) if all(it.consequence != risk.consequence for it in risks[:at])
+        )
+    shown = main_risks(risks, _RISKS)
     if not shown:
         return
     columns = (Column(msg("Risk")), Column(msg_in("risk", "Effect")), Column(msg("What helps")))
     rows: tuple[Row, ...] = tuple(
         (Cell(capitalised(risk.cause), strong=True), risk.consequence, risk.remedy) for risk in shown
     )
-    others = tuple(risk.cause for risk in chosen.risks if risk.data_rank and risk not in shown)
+    others = tuple(risk.cause for risk in risks if risk.data_rank and risk not in shown)
     note = msg("Data can also be lost if {causes}.", causes=reduce(_either, others)) if others else ""
+    if others and chosen.design.replica is not None:
+        note = msg("More data is lost if replication has fallen behind.")
     yield Paragraph("", Look.LEAD, label=msg("What can still go wrong in {label}", label=chosen.design.label))
     yield Table("", tuple(replace(column, least=120) for column in columns), rows, note)
 
