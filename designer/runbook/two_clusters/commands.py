@@ -121,20 +121,22 @@ def stop_test(standby: Design) -> Command:
 
 
 def planned_failover(clusters: Clusters, source: Design, target: Design) -> Command:
-    """Move one VM at a time, so that each is down only for its own failover."""
+    """Move one VM at a time, so that each is down only for its own failover. One that does not replicate stays."""
     return command(
         *find_vms(source, "Sources"),
         *find_vms(target),
         *for_vms(
             "$_.State -eq 'Off'",
+            "$Source = $Sources | Where-Object { $_.Name -eq $VM.Name }",
+            *when(
+                "'Replicating', 'PreparedForFailover' -notcontains $Source.ReplicationState",
+                "Write-Warning ($VM.Name + ': ' + $Source.ReplicationState)",
+                "continue",
+            ),
             *when(
                 "$VM.ReplicationMode -eq 'Replica'",
-                "$Source = $Sources | Where-Object { $_.Name -eq $VM.Name }",
                 "if ($Source.State -ne 'Off') { Stop-VM -VM $Source -ErrorAction Stop }",
-                *when(
-                    "$Source.ReplicationState -ne 'PreparedForFailover'",
-                    f"Start-VMFailover -VM $Source -Prepare {_SURELY}",
-                ),
+                *when("$Source.ReplicationState -eq 'Replicating'", f"Start-VMFailover -VM $Source -Prepare {_SURELY}"),
                 f"if ($VM.ReplicationState -notlike 'FailedOver*') {{ Start-VMFailover -VM $VM {_SURELY} }}",
                 f"Set-VMReplication -VM $VM -Reverse{certificate(clusters, target)} {_SURELY}",
             ),
@@ -194,11 +196,13 @@ def first_copy(cluster: Design) -> Command:
     return command(*find_vms(cluster), *ready, source="S273")
 
 
-def resume(cluster: Design) -> Command:
+def resume(clusters: Clusters) -> Command:
     stopped = "$_.ReplicationMode -eq 'Primary' -and 'Error', 'Suspended' -contains $_.ReplicationState"
     due = "'WaitingForStartResynchronize', 'ResynchronizeSuspended' -contains $_.ReplicationState"
     return command(
-        *find_vms(cluster),
+        *find_vms(clusters.primary, "Sources"),
+        *find_vms(clusters.standby),
+        "$VMs += $Sources",
         *for_vms(stopped, "Resume-VMReplication -VM $VM"),
         *for_vms(f"$_.ReplicationMode -eq 'Primary' -and {due}", "Resume-VMReplication -VM $VM -Resynchronize"),
         source="S274",

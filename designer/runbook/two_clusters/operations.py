@@ -76,7 +76,7 @@ def _health(clusters: Clusters) -> Procedure:
 def _resync(clusters: Clusters) -> Procedure:
     step = Step(
         msg("Resume replication"),
-        (commands.resume(clusters.primary), commands.resume(clusters.standby)),
+        (commands.resume(clusters),),
         (show(clusters.primary),),
         EVERY_VM_REPLICATES,
         points=(msg("The link is up, both sites have free space, and any certificates are valid."),),
@@ -273,7 +273,7 @@ def _protect(clusters: Clusters) -> Procedure:
         ),
         Step(
             msg("Reverse the replication"),
-            (commands.reverse_after_loss(clusters), commands.first_copy(standby)),
+            (commands.complete_failover(standby), commands.reverse_after_loss(clusters), commands.first_copy(standby)),
             (show(standby),),
             EVERY_VM_REPLICATES,
             copy_us,

@@ -11,7 +11,7 @@ from designer.model.replica import ReplicaAuthentication
 from designer.planning.network.addresses import address_plan, addressed_clusters
 from designer.planning.network.hosts import vm_vlans
 from designer.planning.network.routing import management_network
-from designer.replica.clusters import Clusters, broker_name, is_single_host
+from designer.replica.clusters import Clusters, broker_name, each_cluster, is_single_host
 from designer.replica.sizing import replica_links, replica_load
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated, unless_found, when
@@ -29,7 +29,7 @@ EVERY_VM_REPLICATES = msg("Every VM is in the state Replicating, and its health 
 
 def build_procedures(clusters: Clusters, dialect: Dialect) -> Iterator[Procedure]:
     """Yield the build of each cluster that has nodes. Both receive, because failback reverses the direction."""
-    primary, standby = addressed_clusters(clusters.design)
+    primary, standby = (addressed_clusters if clusters.design.switches else each_cluster)(clusters.design)
     for word, cluster, other in (("Build", primary, standby), ("BuildStandby", standby, primary)):
         if cluster.nodes:
             own, nodes = build(cluster, dialect), tuple(node.name for node in cluster.nodes)
@@ -77,13 +77,13 @@ def _receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Itera
         "-ReplicationAllowedFromAnyServer $false -Force"
     )
     entry = unless_found(
-        "Get-VMReplicationAuthorizationEntry -AllowedPrimaryServer $Sender",
-        "New-VMReplicationAuthorizationEntry -AllowedPrimaryServer $Sender -ReplicaStorageLocation $Path "
+        "Get-VMReplicationAuthorizationEntry -AllowedPrimaryServer $Allowed",
+        "New-VMReplicationAuthorizationEntry -AllowedPrimaryServer $Allowed -ReplicaStorageLocation $Path "
         "-TrustGroup 'Replica'",
     )
     yield Step(
         msg("Accept replication from {name}", name=broker_name(other)),
-        (command(server, _first_path(cluster), f"$Sender = {commands.fqdn(other)}", *entry, source="S272"),),
+        (command(server, _first_path(cluster), f"$Allowed = {commands.fqdn(other)}", *entry, source="S272"),),
         (command(f"Get-VMReplicationServer -ComputerName {hosts}", source="S272"),),
         msg("Replication is enabled on every node."),
         notes=() if has_certificates else (msg("Kerberos needs one domain, or a trust, and does not encrypt."),),
@@ -127,6 +127,7 @@ def _broker_step(design: Design, cluster: Design) -> Step:
         *when(
             "(Get-ClusterGroup -Name $Broker).State -ne 'Online'",
             f"$Values = @{{ Network = $Network.Name; Address = {address}; SubnetMask = $Network.AddressMask }}",
+            "$Values.EnableDhcp = 0",
             "Get-ClusterResource -Name ($Broker + ' IP Address') | Set-ClusterParameter -Multiple $Values",
             "$Values = @{ Name = $Broker; DnsName = $Broker }",
             "Get-ClusterResource -Name ($Broker + ' Network Name') | Set-ClusterParameter -Multiple $Values",

@@ -1,5 +1,6 @@
 """Write the runbook as a PowerShell script that shows each step and asks for confirmation before running it."""
 
+import re
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
@@ -30,6 +31,7 @@ _NO: dict[Language, tuple[str, ...]] = {"en": ("n", "no"), "cs": ("n", "ne")}
 """The answers that skip an optional step. Any other answer stops the script."""
 
 _POLL_S = 10
+_ASSIGNMENT = re.compile(r"\$\w+ = ")
 
 # ShouldProcess serves -WhatIf only: PowerShell's own prompt takes a bare Enter as yes.
 _STEP = """
@@ -239,7 +241,8 @@ class _Writer:
 
     def _block(self, option: str, run: list[tuple[Command, str]]) -> Iterator[str]:
         if run:
-            lines = [f"    {line}{shown}" for command, shown in run for line in command.text.split("\n")]
+            each = ((line, shown) for command, shown in run for line in command.text.split("\n"))
+            lines = [f"    {line}{'' if _ASSIGNMENT.match(line) else shown}" for line, shown in each]
             yield "\n".join((f"{option} {{", *self._parameter_guards(run), *lines, "}"))
 
     def _parameter_guards(self, run: Iterable[tuple[Command, str]]) -> Iterator[str]:

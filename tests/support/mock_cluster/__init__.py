@@ -13,8 +13,10 @@ from designer.model.addresses import subnets_in
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.products import product_of
+from designer.model.replica import ReplicaAuthentication
 from designer.model.witness import WitnessKind
 from designer.planning.network.addresses import address_plan
+from designer.replica.clusters import broker_name, each_cluster
 from designer.runbook.assemble import assemble
 from designer.runbook.products.replica import has_replicas
 from designer.runbook.writers.script import script
@@ -22,7 +24,7 @@ from designer.runbook.writers.script import script
 POWERSHELL = os.environ.get("GEOCLUSTER_PWSH") or shutil.which("pwsh")
 _HERE = Path(__file__).parent
 _COLLECTOR = _HERE.parents[2] / "resources" / "collectors" / "hyper-v.ps1"
-_MOCKS = ("state", "failover_clusters", "hyper_v", "network", "iscsi", "placement", "arrays", "storage")
+_MOCKS = ("state", "failover_clusters", "hyper_v", "network", "iscsi", "placement", "arrays", "replica")
 _KINDS = {
     "srdf-ce": "srdf",
     "mirrorview-ce": "mirrorview",
@@ -37,6 +39,10 @@ _VALUES = {
     "ClusterAddress": "192.0.2.10",
     "WitnessShare": r"\\files\witness",
     "WitnessDisk": "Quorum",
+    "BrokerAddress": "192.0.2.20",
+    "PrimaryThumbprint": "AA",
+    "StandbyThumbprint": "BB",
+    "VMFolder": "V:",
     "ReplicationSubnet": REPLICATION_SUBNET,
 }
 ENGLISH_NAMES = {
@@ -63,22 +69,40 @@ class Result:
 
 
 def perform(
-    design: Design, acts: dict[str, dict[str, object]], folder: Path, names: dict = ENGLISH_NAMES
+    design: Design,
+    acts: dict[str, dict[str, object]],
+    folder: Path,
+    names: dict = ENGLISH_NAMES,
+    *,
+    site: Design | None = None,
 ) -> dict[str, Result]:
-    """Perform the acts in order on one mock cluster; ``administrator.ps1`` lists their kinds."""
+    """Perform the acts in order on one mock cluster; ``administrator.ps1`` lists their kinds.
+
+    Of two clusters, the mocks are the bare hardware of one ``site``, or else both sites, already built.
+    """
     runbook, module = assemble(design), folder / "FailoverClusters"
     module.mkdir()
-    mocks = "\n".join((_HERE / f"{name}.ps1").read_text("utf-8") for name in _MOCKS)
+    are_both = design.replica is not None and site is None
+    files = (*_MOCKS, *(("two_sites",) if are_both else ()), "storage")
+    mocks = "\n".join((_HERE / f"{name}.ps1").read_text("utf-8") for name in files)
     values = {blank.name: _VALUES.get(blank.name, "example") for blank in runbook.blanks if not blank.default}
+    for number, name in enumerate(("PrimaryAddresses", "StandbyAddresses"), start=1):
+        if name in values:
+            values[name] = str(folder / name)
+            line = f"VM-01,192.0.2.{number},255.255.255.0,192.0.2.254,192.0.2.53"
+            (folder / name).write_text(f"Name,Address,Mask,Gateway,Dns\n{line}\n", "utf-8")
+    lab = _lab(site or design) | {"Names": names} | (_two_sites(design) if are_both else {})
     plan = {"Acts": [act | {"Name": name} for name, act in acts.items()], "Parameters": values}
     (module / "FailoverClusters.psm1").write_text(mocks, "utf-8")
-    (folder / "ServerManager").mkdir()
-    (folder / "ServerManager" / "ServerManager.psm1").touch()
+    for name in ("ServerManager", "Hyper-V"):
+        (folder / name).mkdir()
+        (folder / name / f"{name}.psm1").touch()
     (folder / "runbook.ps1").write_text(script(runbook, ENGLISH), "utf-8", newline="")
-    (folder / "lab.json").write_text(json.dumps(_lab(design) | {"Names": names}), "utf-8")
+    (folder / "lab.json").write_text(json.dumps(lab), "utf-8")
     (folder / "acts.json").write_text(json.dumps(plan | {"Collector": str(_COLLECTOR)}), "utf-8")
     environment = {
         "MOCK_LAB": str(folder / "lab.json"),
+        "USERDNSDOMAIN": "example.com",
         "PSModulePath": str(folder),
         "POWERSHELL_TELEMETRY_OPTOUT": "1",
         "POWERSHELL_UPDATECHECK": "Off",
@@ -137,6 +161,22 @@ def _lab(design: Design) -> dict[str, object]:
     }
 
 
+def _two_sites(design: Design) -> dict[str, object]:
+    has_certificates = design.replica.authentication is ReplicaAuthentication.CERTIFICATE
+    sites = [
+        {
+            "Id": cluster.nodes[0].site,
+            "Cluster": cluster.cluster.name,
+            "Broker": broker_name(cluster),
+            "Nodes": [node.name for node in cluster.nodes],
+            "Volumes": [lun.name for lun in cluster.luns],
+            "Thumbprint": thumbprint if has_certificates else "",
+        }
+        for cluster, thumbprint in zip(each_cluster(design), ("AA", "BB"), strict=True)
+    ]
+    return {"Sites": sites, "Vms": [{"Name": vm.name, "Node": design.name_of(vm.node)} for vm in design.vms]}
+
+
 def _lun(design: Design, lun: LunPair) -> dict[str, object]:
     kind = _KINDS.get(product_of(design, lun).id, "active") if lun.r2 else "single"
     home = design.store(lun.r1.array).site
@@ -147,6 +187,6 @@ def _lun(design: Design, lun: LunPair) -> dict[str, object]:
         "Size": lun.r1.size_gib * 2**30,
         "Home": home,
         "Away": design.store(lun.r2.array).site if lun.r2 else None,
-        "Writable": "*" if kind in {"active", "metro", "peer", "ontap"} else home,
+        "Writable": "*" if kind in {"active", "metro", "peer", "ontap"} or design.is_single_site else home,
         "State": "Synchronized" if kind in {"srdf", "mirrorview", "metro"} else "Unpaired",
     }

@@ -12,7 +12,7 @@ function Assert-Mocked([string] $Text) {
     $known = @((Get-Module FailoverClusters).ExportedFunctions.Keys) + @(
         'ForEach-Object', 'Where-Object', 'Select-Object', 'New-Object', 'Format-Table', 'Format-List', 'Out-Host', 'Out-Null',
         'Read-Host', 'Write-Host', 'Import-Module', 'Set-StrictMode', 'Invoke-Step', 'Read-Answer', 'Select-Branch',
-        'Get-Variable', 'Wait-State', 'Start-Sleep'
+        'Get-Variable', 'Wait-State', 'Start-Sleep', 'Sort-Object', 'Import-Csv', 'Write-Warning'
     )
     foreach ($command in $tree.FindAll({ $args[0] -is [Management.Automation.Language.CommandAst] }, $true)) {
         $word = $command.GetCommandName()
@@ -22,6 +22,7 @@ function Assert-Mocked([string] $Text) {
 
 function Invoke-ByHand([string] $Text) {
     $Text = $Text -replace '(?m)^# Where: ([^'']+)\.$', 'Connect-MockArray ''$1'''
+    foreach ($blank in $act.Fill.Keys) { $Text = $Text.Replace($blank, $act.Fill[$blank]) }
     Assert-Mocked $Text
     $mock = Get-MockState
     foreach ($subnet in $mock.Lab.Subnets) { $Text = $Text.Replace("<SUBNET of $($subnet.Name)>", $subnet.Address) }
@@ -99,6 +100,7 @@ function Read-Host([string] $Prompt) {
             $env:COMPUTERNAME = $console
             if ($ByHand) { Invoke-ByHand ($ByHand -join "`n") }
         }
+        if ($act.On) { $env:COMPUTERNAME = $act.On }
         Invoke-Checklist $Title $Told
         if ($act.IsResumed -and $Commands) { $null = & $Commands }
         return 'y'
@@ -108,6 +110,7 @@ function Read-Host([string] $Prompt) {
         'Are the copies at Primary*' { $false }
         { $_ -like 'Are * still waiting*' -or $_ -like 'Are the copies at Secondary*' } { [bool] $mock.Roles.Where({ $_.State -ne 'Online' }) }
         'Did the site fail*' { [bool] $mock.Nodes.Where({ $_.State -eq 'Down' }) }
+        'Is the latest recovery point*' { $false }
         'Do these VMs have to return*' { $true }
         default { throw "Unexpected question: $Prompt" }
     }
@@ -120,6 +123,7 @@ $plan = Get-Content -Raw -LiteralPath (Join-Path $Folder acts.json) | ConvertFro
 $results = foreach ($act in $plan.Acts) {
     (Get-MockState).Events.Clear()
     $failure = $null
+    if ($act.On) { $env:COMPUTERNAME = $act.On }
     try {
         $values = $plan.Parameters + ($act.With ?? @{})
         if ($act.Run) { $null = & $runbook -Procedure $act.Run @values -AllowPowerShell7:(-not $act.AsUser) -From ($act.From ?? 1) -WhatIf:([bool] $act.WhatIf) }

@@ -70,8 +70,9 @@ function Get-ClusterParameter { [CmdletBinding()] param([string] $Name, [Paramet
         [pscustomobject] @{ Name = $Name; Value = $InputObject.Parameters[$Name] }
     }
 }
-function Set-ClusterParameter { [CmdletBinding()] param([string] $Name, $Value, [Parameter(ValueFromPipeline)] $InputObject)
+function Set-ClusterParameter { [CmdletBinding()] param([string] $Name, $Value, [hashtable] $Multiple, [Parameter(ValueFromPipeline)] $InputObject)
     process {
+        if ($Multiple) { return $Multiple.Keys.ForEach({ $InputObject | Set-ClusterParameter $_ $Multiple[$_] }) }
         $null = $InputObject | Get-ClusterParameter $Name
         $InputObject.Parameters[$Name] = $Value
         if ($Name -eq 'DiskSignature') { $InputObject.Lun = find $Luns $Value 'The disk' }
@@ -97,7 +98,13 @@ function Add-ClusterDisk { [CmdletBinding()] param([Parameter(ValueFromPipeline)
     }
 }
 function Add-ClusterResource { [CmdletBinding()] param([string] $Name, [string] $ResourceType, [string] $Group)
-    resource $Name $ResourceType (Get-ClusterGroup $Group) ($ResourceType -eq 'Physical Disk' ? @{ DiskSignature = 0 } : @{})
+    $parameters = switch ($ResourceType) {
+        'Physical Disk' { @{ DiskSignature = 0 } }
+        'IP Address' { @{ Network = ''; Address = ''; SubnetMask = ''; EnableDhcp = 0 } }
+        'Network Name' { @{ Name = ''; DnsName = ''; HostRecordTTL = 1200; RegisterAllProvidersIP = 0 } }
+        default { @{} }
+    }
+    resource $Name $ResourceType (Get-ClusterGroup $Group) $parameters
 }
 function Move-ClusterResource { [CmdletBinding()] param([string] $Name, [string] $Group)
     $moved = Get-ClusterResource $Name
@@ -152,9 +159,11 @@ function Add-ClusterVirtualMachineRole { [CmdletBinding()] param([Alias('Virtual
     $null = resource "Virtual Machine $VMName" 'Virtual Machine' $group @{ VmID = $vm.VMId }
     $null = resource "Virtual Machine Configuration $VMName" 'Virtual Machine Configuration' $group
 }
-function Start-ClusterGroup { [CmdletBinding()] param([string] $Name)
-    $group = Get-ClusterGroup $Name
-    try { place $group $group.OwnerNode Online } catch { if ($ErrorActionPreference -ne 'SilentlyContinue') { throw } }
+function Start-ClusterGroup { [CmdletBinding()] param([string] $Name, [Parameter(ValueFromPipeline)] [Group] $InputObject)
+    process {
+        $group = $InputObject ?? (Get-ClusterGroup $Name)
+        try { place $group $group.OwnerNode Online } catch { if ($ErrorActionPreference -ne 'SilentlyContinue') { throw } }
+    }
 }
 function Stop-ClusterGroup { [CmdletBinding()] param([string] $Name)
     $group = Get-ClusterGroup $Name
@@ -199,6 +208,6 @@ function Suspend-ClusterNode { [CmdletBinding()] param([string] $Name, [switch] 
     if ($Drain) { drainPool }
     $node.State = $Drain -and -not $Wait ? 'Draining' : 'Paused'
 }
-function Resume-ClusterNode { [CmdletBinding()] param([string] $Name, [Parameter(ValueFromPipeline)] [Node] $InputObject)
+function Resume-ClusterNode { [CmdletBinding()] param([string] $Name, [ValidateSet('NoFailback', 'Immediate', 'Policy')] [string] $Failback, [Parameter(ValueFromPipeline)] [Node] $InputObject)
     process { if ($node = $Name ? (find $Nodes $Name 'The node') : $InputObject) { $node.State = 'Up'; repairPool } }
 }

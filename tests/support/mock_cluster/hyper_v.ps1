@@ -38,6 +38,7 @@ function Set-VMHost {
 
 function diskAt([string] $Computer, [string] $Path) {
     # A CSV is visible on every node, and any other disk on its owner only.
+    if (-not $Cluster -and $Path.StartsWith('V:\')) { return 'V:' }
     foreach ($disk in ($Volumes + $Resources).Where({ $_.Lun -and $_.State -eq 'Online' })) {
         $root = $disk.OwnerGroup ? "\\?\Volume{$($disk.Lun.Number)}" : $disk.SharedVolumeInfo[0].FriendlyVolumeName
         if ("$Path\".StartsWith("$root\") -and (-not $disk.OwnerGroup -or $disk.OwnerNode.Name -eq $Computer)) { return $disk }

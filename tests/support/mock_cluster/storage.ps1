@@ -24,6 +24,11 @@ function Format-Volume {
     process { $Partition.Label = $NewFileSystemLabel }
 }
 function Get-Volume { [CmdletBinding()] param([string] $CimSession, [string] $FileSystemLabel)
+    if ($Lab.Sites -or -not $Cluster) {
+        $lun = $Luns.Where({ $_.Label -eq $FileSystemLabel -and $_.HasLetter })[0]
+        $isThere = $Lab.Sites ? (siteWith $CimSession).Volumes -contains $FileSystemLabel : $lun
+        return $isThere ? [pscustomobject] @{ DriveLetter = [char] 'V' } : $(throw "$CimSession has no drive $FileSystemLabel.")
+    }
     $disk = $Resources.Where({ $_.Lun.Label -eq $FileSystemLabel -and $_.State -eq 'Online' -and $_.OwnerNode.Name -eq $CimSession })
     if (-not $disk) { throw "$CimSession has no volume $FileSystemLabel." }
     [pscustomobject] @{ Path = "\\?\Volume{$($disk[0].Lun.Number)}\" }

@@ -1,0 +1,219 @@
+"""The runbooks of two clusters and of a single site, run in PowerShell against mock cmdlets that keep state.
+
+The expected orders are those of Microsoft's guide "Fail over a replicated virtual machine" (S271).
+"""
+
+from functools import cache
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import pytest
+
+from designer.model.design import Design
+from designer.model.link import SanProtocol
+from designer.model.replica import ReplicaAuthentication, ReplicaSettings
+from designer.model.workload import StartPriority
+from designer.replica.clusters import each_cluster
+from tests.support.designs import changed
+from tests.support.mock_cluster import POWERSHELL, Result, perform
+from tests.support.unstretched import replicated, single_site
+
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(
+        POWERSHELL is None, reason="PowerShell is not installed: put pwsh on PATH or in GEOCLUSTER_PWSH"
+    ),
+]
+ODD = "it's $(Restart-Computer)"
+SECURE = ReplicaSettings(authentication=ReplicaAuthentication.CERTIFICATE, interval_s=30, history_h=4)
+ONLY_REPLICATED = ["VM-03", "VM-01", ODD]
+"""In start order."""
+EARLIER = {"At": "latest recovery point", "Answer": "y"}
+
+
+def design_of(shape: str) -> Design:
+    design = replicated(*map(int, shape.split("+")), vms=4, settings=SECURE if shape == "3+1" else None)
+    design = changed(design, "vms", "vm-03", priority=StartPriority.HIGH)
+    return changed(changed(design, "vms", "vm-02", name=ODD), "vms", "vm-04", replicated=False)
+
+
+@cache
+def story(shape: str) -> dict[str, Result]:
+    """Each procedure runs where the runbook says."""
+    both, standby = {"On": "S1" if shape.startswith("1") else "P1"}, {"On": "S1"}
+    acts = {
+        "set up": {"Run": "BuildReplication", "IsResumed": True, **both},
+        "health": {"Run": "Health", "On": "P1"},
+        "test": {"Run": "Test", "IsResumed": True, **standby},
+        "needless": {"Run": "Protect", **both},
+        "move": {"Run": "Move", "IsResumed": True, **both},
+        "back": {"Run": "Return", **both},
+        "fail": {"Fail": "site-p"},
+        "refused": {"Run": "Loss", "At": "accepts the loss", "Answer": "no", **standby},
+        "too large": {"Type": "Set-MockTooLarge 'VM-03'"},
+        "partly": {"Run": "Loss", "At": "replicas are running", "Answer": "no", **standby},
+        "fits": {"Type": "Set-MockTooLarge ''"},
+        "loss": {"Run": "Loss", "From": 3, **standby},
+        "repair": {"Repair": True},
+        "unasked": {"Run": "Protect", "At": "accepted the data loss", "Answer": "no", **both},
+        "too early": {"Run": "Return", **both},
+        "protect": {"Run": "Protect", "IsResumed": True, **both},
+        "home": {"Run": "Return", **both},
+        "cut": {"Fail": "site-s"},
+        "wait": {"Run": "Cut", "On": "P1"},
+    }
+    if shape.startswith("3"):
+        acts |= {
+            "linked": {"Repair": True},
+            "crash": {"Type": "Stop-MockNode 'P1' 'P2'"},
+            "stale": {"Run": "Move", "On": "P2", "With": {"VMNames": ["VM-01"]}},
+            "resync": {"Run": "Resync", "On": "P2"},
+        }
+    with TemporaryDirectory() as folder:
+        return perform(design_of(shape), acts, Path(folder))
+
+
+def done(result: Result, vm: str) -> list[str]:
+    """Return what was done to a VM, and at which site."""
+    changes = (change.removeprefix("changed: ").rpartition(f" {vm} on ") for change in result.changes)
+    return [f"{what} at {node[0]}" for what, _, node in changes if what]
+
+
+def running(result: Result) -> set[str]:
+    return {name for name, (state, _) in result.vms.items() if state.startswith("Running")}
+
+
+def at(site: str) -> set[str]:
+    return {f"{vm}@{site}" for vm in ONLY_REPLICATED}
+
+
+@pytest.fixture(params=["3+2", "3+1", "1+2", "1+1"])
+def acts(request: pytest.FixtureRequest) -> dict[str, Result]:
+    return story(request.param)
+
+
+def test_only_a_refusal_stops_a_procedure(acts: dict[str, Result]) -> None:
+    errors = {name: result.error for name, result in acts.items() if result.error}
+
+    assert errors.keys() == {"refused", "partly", "unasked"}, "\n".join(map(str, errors.items()))
+
+
+def test_only_the_chosen_vms_get_a_connected_replica(acts: dict[str, Result]) -> None:
+    result = acts["set up"]
+
+    assert {name for name, (state, _) in result.vms.items() if state == "Off Replica Replicating"} == at("site-s")
+    assert result.vms["VM-04@site-p"][0] == "Running None Disabled"
+    assert {"connected External at S", "addressed 192.0.2.2 at S", "addressed 192.0.2.1 at P"} <= set(
+        done(result, "VM-01")
+    )
+
+
+def test_replicas_are_placed_before_the_first_copy() -> None:
+    result = story("3+2")["set up"]
+
+    assert done(result, "VM-01")[:3] == [
+        "enabled Kerberos/80/300/0 at P",
+        "stored in C:\\ClusterStorage\\CSV-01-Replica\\VM-01 at S",
+        "copied at P",
+    ]
+    assert {result.vms[name][1] for name in at("site-s")} == {"S1", "S2"}
+    assert done(story("3+1")["set up"], "VM-01")[0] == "enabled Certificate/443/30/4 at P"
+
+
+def test_a_test_failover_leaves_nothing_behind(acts: dict[str, Result]) -> None:
+    assert done(acts["test"], "VM-01 - Test") == ["started at S"]
+    assert acts["test"].vms == acts["set up"].vms
+
+
+def test_a_planned_failover_follows_microsofts_order_one_vm_at_a_time(acts: dict[str, Result]) -> None:
+    for name, (old, new) in {"move": "PS", "back": "SP", "home": "SP"}.items():
+        order = [f"shut down at {old}", f"prepared at {old}", *(f"{it} at {new}" for it in ("failed over", "reversed"))]
+        assert done(acts[name], ODD) == [*order, f"started at {new}"]
+        assert all(f" {ONLY_REPLICATED[place // 5]} on " in it for place, it in enumerate(acts[name].changes))
+    assert acts["home"].vms == acts["back"].vms == acts["set up"].vms
+
+
+def test_an_unplanned_failover_needs_consent_and_only_the_standby(acts: dict[str, Result]) -> None:
+    assert not acts["refused"].changes
+    assert done(acts["partly"], "VM-01") + done(acts["loss"], "VM-01") == [
+        "failed over at S",
+        "started at S",
+        "completed at S",
+    ]
+    assert running(acts["loss"]) == at("site-s")
+
+
+def test_a_vm_without_memory_does_not_hold_up_the_others(acts: dict[str, Result]) -> None:
+    assert running(acts["partly"]) == at("site-s") - {"VM-03@site-s"}
+
+
+def test_the_old_vms_are_turned_off_and_overwritten_only_with_consent(acts: dict[str, Result]) -> None:
+    assert done(acts["unasked"], "VM-01") == ["turned off at P"]
+    assert running(acts["unasked"]) == at("site-s") | {"VM-04@site-p"}
+    assert done(acts["protect"], "VM-01") == ["demoted at P", "reversed at S", "copied at S"]
+
+
+def test_a_procedure_at_the_wrong_time_changes_nothing(acts: dict[str, Result]) -> None:
+    assert not acts["needless"].changes + acts["too early"].changes + acts["wait"].changes
+
+
+def test_a_crashed_nodes_vms_are_resynchronized_on_their_new_node() -> None:
+    acts = story("3+2")
+
+    assert not acts["stale"].changes
+    assert acts["resync"].changes == ["changed: resynchronized VM-01 on P2"]
+
+
+def test_an_earlier_point_replaces_the_latest_before_the_failover_is_completed(tmp_path: Path) -> None:
+    acts = {
+        "set up": {"Run": "BuildReplication", "On": "P1"},
+        "fail": {"Fail": "site-p"},
+        "loss": {"Run": "Loss", "On": "S1", "Fill": {"<VM>": "VM-01", "<NODE>": "S1"}, **EARLIER},
+    }
+    loss = perform(design_of("3+1"), acts, tmp_path)["loss"]
+
+    assert loss.error is None
+    assert [it.removesuffix(" at S") for it in done(loss, "VM-01")] == [
+        *("failed over", "started", "turned off", "cancelled", "rolled back", "started", "completed")
+    ]
+
+
+@pytest.mark.parametrize(
+    ("design", "accepted"),
+    [
+        (
+            lambda: replicated(3, 2, vms=4, san=SanProtocol.ISCSI),
+            ["HVSTANDBY-BRK.example.com by Kerberos 80", "HVCLUSTER-BRK.example.com by Kerberos 80"],
+        ),
+        (
+            lambda: design_of("3+1"),
+            ["S1.example.com by Certificate 443", "HVCLUSTER-BRK.example.com by Certificate 443"],
+        ),
+        (lambda: design_of("1+1"), ["S1.example.com by Kerberos 80", "P1.example.com by Kerberos 80"]),
+    ],
+    ids=["3+2", "3+1", "1+1"],
+)
+def test_each_site_is_built_on_its_own_nodes_and_accepts_the_other(design, accepted, tmp_path: Path) -> None:
+    whole = design()
+    for word, cluster, entry, wrong in zip(
+        ("Build", "BuildStandby"), each_cluster(whole), accepted, ("S1", "P1"), strict=True
+    ):
+        (folder := tmp_path / word).mkdir()
+        acts = {
+            "build": {"Run": word, "On": cluster.nodes[0].name, "IsResumed": True},
+            "elsewhere": {"Run": word, "On": wrong, "At": "^(?!Enable the firewall)", "Answer": "y"},
+        }
+        build, elsewhere = perform(whole, acts, folder, site=cluster).values()
+
+        assert build.error is None
+        assert [it.partition(" in ")[0] for it in build.events if it.startswith("accepted")] == [f"accepted: {entry}"]
+        assert {it.rpartition(" ")[2] for it in build.events if "opened" in it} == {it.name for it in cluster.nodes}
+        assert "Run this procedure on one of these" in elsewhere.error
+
+
+def test_a_single_site_is_built_and_operated(tmp_path: Path) -> None:
+    acts = {word: {"Run": word, "With": {"NodeName": "P3"}} for word in ("Build", "Maintain", "Node", "Storage")}
+    results = perform(single_site(3, vms=2), acts, tmp_path)
+
+    assert [result.error for result in results.values()] == [None] * 4
+    assert results["Storage"].vms == {"VM-01": ["Online", "P1"], "VM-02": ["Online", "P2"]}
