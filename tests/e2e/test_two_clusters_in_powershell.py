@@ -13,7 +13,7 @@ from designer.model.design import Design
 from designer.model.link import SanProtocol
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.model.workload import StartPriority
-from designer.replica.clusters import each_cluster
+from designer.planning.network.addresses import addressed_clusters
 from tests.support.designs import changed
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 from tests.support.unstretched import replicated, single_site
@@ -196,7 +196,7 @@ def test_an_earlier_point_replaces_the_latest_before_the_failover_is_completed(t
 def test_each_site_is_built_on_its_own_nodes_and_accepts_the_other(design, accepted, tmp_path: Path) -> None:
     whole = design()
     for word, cluster, entry, wrong in zip(
-        ("Build", "BuildStandby"), each_cluster(whole), accepted, ("S1", "P1"), strict=True
+        ("Build", "BuildStandby"), addressed_clusters(whole), accepted, ("S1", "P1"), strict=True
     ):
         (folder := tmp_path / word).mkdir()
         acts = {
@@ -212,7 +212,7 @@ def test_each_site_is_built_on_its_own_nodes_and_accepts_the_other(design, accep
 
 
 def test_a_single_site_is_built_and_operated(tmp_path: Path) -> None:
-    acts = {word: {"Run": word, "With": {"NodeName": "P3"}} for word in ("Build", "Maintain", "Node", "Storage")}
+    acts = {word: {"Run": word} for word in ("Build", "Maintain", "Node", "Storage")}
     results = perform(single_site(3, vms=2), acts, tmp_path)
 
     assert [result.error for result in results.values()] == [None] * 4

@@ -42,6 +42,7 @@ _VALUES = {
     "BrokerAddress": "192.0.2.20",
     "PrimaryThumbprint": "AA",
     "StandbyThumbprint": "BB",
+    "NodeName": "P3",
     "VMFolder": "V:",
     "ReplicationSubnet": REPLICATION_SUBNET,
 }

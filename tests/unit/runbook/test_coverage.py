@@ -23,10 +23,11 @@ from designer.model.workload import FurtherKind, FurtherResource, MemoryKind, Re
 from designer.planning import blueprint
 from designer.planning.storage_change import StorageChoice
 from designer.runbook.dialect import dialect_of
-from designer.runbook.procedures.building import build
+from designer.runbook.unstretched import building_procedures
 from tests.support.added_roles import project_with_roles
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.networked import with_two_vms
+from tests.support.unstretched import replicated
 
 Place = blueprint.WitnessPlace
 SHORT = ResourceSettings(restart_delay_ms=7)
@@ -92,6 +93,10 @@ def routed() -> Design:
     return with_two_vms("s2d-stretch", "converged")
 
 
+def two_clusters() -> Design:
+    return replicated(2, 2, vms=2)
+
+
 def iscsi() -> Design:
     return with_two_vms("activecluster", "converged", san=SanProtocol.ISCSI)
 
@@ -125,6 +130,9 @@ def other_site(value: str | None) -> str:
 
 
 COMMANDS: dict[str, Change] = {
+    **_on(two_clusters, "ReplicaSettings", interval_s=30, history_h=more, authentication="certificate"),
+    **_on(two_clusters, "ReplicaSettings", standby_name=renamed, changes_addresses=other),
+    **_on(two_clusters, "VirtualMachine", replicated=other),
     **_on(plain, "Site", name=renamed, place="Brno", role=lambda role: "third" if role == "secondary" else role),
     **_on(plain, "Node", name=renamed, site=other_site, os="2012", votes=0, virtual_switch=renamed),
     **_on(plain, "Node", processor_compatibility=other),
@@ -221,13 +229,13 @@ NO_SETTING: dict[str, str] = {
     "WitnessPath.name VirtualMachine.service VirtualMachine.service_role Node.preset Array.preset",
     "arranges the diagram": "Design.layout",
     "decides what is drawn next": "Design.platform Design.network_layout",
-    "is a price": "*.cost *.cost_per_year ClusterSettings.costs",
+    "is a price": "*.cost *.cost_per_year ClusterSettings.costs ReplicaSettings.has_recovery_rights",
     "is a requirement that the design is checked against": "ClusterSettings.targets VirtualMachine.time_sensitive "
     "QuorumSettings.automatic_failover_wanted",
     "is an assumed duration or rate": "ClusterSettings.timings StoragePool.repair_mib_s VirtualMachine.start_ms "
-    "FurtherResource.online_ms FurtherResource.offline_ms",
+    "FurtherResource.online_ms FurtherResource.offline_ms ReplicaSettings.failover_ms ReplicaSettings.readdress_ms",
     "is an expected load": "LunPair.write_mib_s LunPair.peak_write_mib_s VirtualMachine.dirty_mib_s "
-    "VirtualMachine.hot_set_mib VmMemory.demand_mib",
+    "VirtualMachine.hot_set_mib VmMemory.demand_mib ReplicaSettings.change_percent",
     "is a parameter of the live migration model": "MigrationSettings.efficiency_percent MigrationSettings.rounds "
     "MigrationSettings.law MigrationSettings.downtime_target_ms MigrationSettings.tcp_tolerance_ms "
     "MigrationSettings.tcp_window_kib MigrationSettings.compression_saving_percent "
@@ -283,8 +291,8 @@ def _with(value: Any, field: str, change: Any) -> Any:
 
 
 def _written(design: Design) -> tuple[list[str], list[str]]:
-    """Return the commands and the checklist items of the Build procedure."""
-    steps = build(design, dialect_of(design)).steps
+    """Return the commands and the checklist items of the Build procedures."""
+    steps = [step for procedure in building_procedures(design, dialect_of(design)) for step in procedure.steps]
     commands = [command.text for step in steps for command in step.commands]
     return commands, [ENGLISH.render(point) for step in steps for point in step.points]
 
