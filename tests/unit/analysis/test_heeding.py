@@ -7,23 +7,26 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.analysis.finding import Finding
+from designer.analysis.joined_findings import is_of_whole_design, joined_findings
 from designer.analysis.rule import FIGURES, Rule
 from designer.analysis.run import RULES, analyse
 from designer.base.frozen import Frozen
 from designer.model.design import Design
 from designer.model.workload import MemoryKind, VmMemory
+from designer.replica.clusters import each_cluster
 from tests.support.designs import changed, never_seen
 from tests.support.otherwise import otherwise
 from tests.support.shipped import sample_designs
+from tests.support.unstretched import replicated, single_site
 from tests.unit.analysis.test_rules import CASES
 
-SHIPPED = tuple(sample_designs().values())
+SHIPPED = (*sample_designs().values(), replicated(vms=4), single_site(vms=4))
 
 
 def cases(rule: Rule) -> Iterator[Design]:
     """Designs of which nothing is remembered: one that breaks the rule, one that just does not, and all that ship."""
     for design in (*(make() for make in CASES[rule.id]), *SHIPPED):
-        yield never_seen(design)
+        yield from map(never_seen, (design,) if is_of_whole_design(rule) else each_cluster(design))
 
 
 @pytest.fixture
@@ -67,7 +70,11 @@ def test_names_break_no_rule_but_those_that_judge_them():
 
 
 def asked_one_by_one(design: Design) -> tuple[Finding, ...]:
-    found = (finding for rule in RULES for finding in rule.findings(design))
+    def asked(checked: Design, *, of_whole: bool = False) -> Iterator[Finding]:
+        rules = (rule for rule in RULES if is_of_whole_design(rule) is of_whole)
+        return (finding for rule in rules for finding in rule.findings(checked))
+
+    found = (*(joined_findings(design, asked) if design.replica else asked(design)), *asked(design, of_whole=True))
     return tuple(sorted(found, key=lambda finding: (finding.severity.rank, finding.rule, finding.subjects)))
 
 

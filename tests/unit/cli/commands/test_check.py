@@ -12,6 +12,7 @@ from designer.model.note import Waiver
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from tests.support.replica_findings import ten_terabytes
 
 
 @pytest.fixture
@@ -117,6 +118,21 @@ def test_figures_hold_the_line_and_what_is_licensed(check):
         "MirrorView/S": 2,
     }
     assert found["cost"]["total"] is None
+
+
+def test_figures_of_hyper_v_replica(tmp_path, capsys):
+    path = tmp_path / "replica.geocluster"
+    save(Project(designs=(ten_terabytes(300), ten_terabytes(50).evolve(id="slow"))), path)
+
+    def figures(*words):
+        code = main(["check", str(path), "--json", "--figures", *words])
+        return code, json.loads(capsys.readouterr().out)["figures"]["replica"]
+
+    (code, sized), (slow_code, slow) = figures("--design", ten_terabytes().id), figures("--design", "slow")
+
+    assert (code, sized["required_mbit"]) == (0, 226)
+    assert (sized["first_copy_s"] / 86_400, sized["log_space_gb"]) == pytest.approx((4.8, 5000), rel=0.01)
+    assert (slow_code, slow["first_copy_s"], slow["rpo_s"]) == (1, None, None)
 
 
 def test_figures_in_words(check):

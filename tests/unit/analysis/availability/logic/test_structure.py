@@ -22,12 +22,13 @@ from designer.model.link import NetworkLink
 from designer.model.node import Nic
 from designer.model.policy import FailoverPolicy
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
+from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.scripts import with_share
 from tests.support.shipped import sample_designs
 
-SHIPPED = [pytest.param(design, id=name) for name, design in sample_designs().items()]
+SHIPPED = [pytest.param(each_cluster(design)[0], id=name) for name, design in sample_designs().items()]
 DEPTH = 3 if os.environ.get("HYPOTHESIS_PROFILE") == "thorough" else 2
 
 
