@@ -82,11 +82,11 @@ def test_the_tree_says_what_the_evaluator_says(design):
     """Of every single part, every pair of a sample, and all at once."""
     found, root = exported(design)
     reader = Reader(root)
-    names = [part.id for part in found.wiring.parts]
+    names = [part.id for part in found.structure.wiring.parts]
     states = [set(), set(names), *({name} for name in names), *({one, names[-1 - at]} for at, one in enumerate(names))]
 
     for state in states:
-        stopped = found.structure.judge.is_stopped(found.wiring.losses(frozenset(state)))
+        stopped = found.structure.judge.is_stopped(found.structure.wiring.losses(frozenset(state)))
         assert reader.gate("stopped", state, {}) == stopped, state
 
 
