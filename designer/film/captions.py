@@ -7,6 +7,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import (
+    CLUSTER,
     STANDBY_CLUSTER,
     ClusterState,
     NodeCondition,
@@ -417,7 +418,8 @@ def _arbitration(_design: Design, passage: Passage) -> Caption:
 
 
 def _quorum(design: Design, passage: Passage) -> Caption:
-    living = passage.after.quorums[passage.steps[-1].subject == STANDBY_CLUSTER].living
+    told = zip((CLUSTER, STANDBY_CLUSTER), passage.after.quorums, strict=False)
+    living = [node_id for subject, quorum in told if subject in _subjects(passage) for node_id in quorum.living]
     if not living:
         return msg("Quorum is lost: the cluster stops"), msg("No group of nodes has enough votes to run VMs.")
     return msg("The cluster has quorum"), msg("It runs on {nodes}.", nodes=_names(design, living))

@@ -3,10 +3,13 @@
 from dataclasses import replace
 
 from designer.model.era import Era
+from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
 from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
+
+PLANNED = Movement(kind=MovementKind.PLANNED_FAILOVER)
 
 
 def _built(primary, secondary, product, vms, witness, **options):
@@ -22,3 +25,14 @@ def replicated(primary=3, secondary=2, *, vms=12, witness=WitnessPlace.DISK, set
 
 def single_site(nodes=3, *, vms=12, witness=WitnessPlace.DISK, **options):
     return _built(nodes, 0, NO_REPLICATION, vms, witness, **options)
+
+
+def script(*events):
+    """Return a scenario of a movement and of ``TARGET@SECONDS``: a fault, with ``+`` a repair, with ``!`` a cancel."""
+    actions = []
+    for event in (event for event in events if isinstance(event, str)):
+        target, _, seconds = event.lstrip("+!").partition("@")
+        kind = {"+": ActionKind.REPAIR, "!": ActionKind.CANCEL}.get(event[0], ActionKind.FAIL)
+        actions.append(Action(kind=kind, target=target, at_ms=int(seconds or 0) * 1000))
+    movement = next((event for event in events if isinstance(event, Movement)), None)
+    return Scenario(id="test", name="test", movement=movement, actions=tuple(actions))

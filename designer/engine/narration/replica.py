@@ -49,7 +49,11 @@ def explain_backlog_begins(count: int, limit_us: int) -> Narration:
 
 def explain_backlog(passed_us: int, gb: float) -> Narration:
     return Narration(
-        msg("After {time}, the backlog is {size}", time=duration_text(passed_us), size=backlog_text(gb)),
+        msg(
+            "The backlog passes {size} after {time}, and keeps growing",
+            time=duration_text(passed_us),
+            size=backlog_text(gb),
+        ),
         msg("If the primary site were lost now, these changes would be lost too."),
         msg("The replicas would stay within one interval of the VMs."),
         f"{_OVERVIEW}; assumed",

@@ -161,8 +161,8 @@ class Failovers:
 
     def _switch(self, start: ReplicaStart, stages: PlannedFailover) -> Story:
         run, primary, vm_id, name = self._run, self._run.primary, start.vm, self._run.design.name_of(start.vm)
-        unfit = [one for one in sorted(self._queued) if not self._may_leave(one)]
-        self._leave(unfit, narration.NOT_CURRENT)
+        if vm_id in self._queued and not self._may_leave(vm_id):
+            self._leave([one for one in sorted(self._queued) if not self._may_leave(one)], narration.NOT_CURRENT)
         if vm_id not in self._queued:
             return
         self._queued.remove(vm_id)

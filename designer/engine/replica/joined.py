@@ -1,11 +1,11 @@
 """Two clusters on one clock: each has its own plan and state, and their steps are told over the whole design."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from heapq import heappush
 from itertools import count
-from typing import Any, TypeVar
+from operator import attrgetter
 
 from designer.base.errors import SimulationRefused
 from designer.base.record import evolve
@@ -20,6 +20,7 @@ from designer.engine.kernel.state import (
     STANDBY_CLUSTER,
     ClusterState,
     NodeCondition,
+    NodeState,
     PartState,
     Phase,
     Procedure,
@@ -33,6 +34,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
+from designer.engine.kernel.tracking.differences import changed_places
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 
@@ -42,7 +44,6 @@ Story = Iterator[int]
 _STANDBY_SERIALS = 1_000_000_000
 """The standby numbers its procedures from here, so that a serial number names one procedure of the run."""
 _OF_THE_SCENARIO = frozenset({StepKind.FAULT, StepKind.REPAIR})
-_Joined = TypeVar("_Joined")
 
 
 @dataclass(eq=False)
@@ -74,6 +75,25 @@ class Side:
         return evolve(self.state.quorum, living=nodes, partitions=partitions, votes_held=len(nodes), settled=True)
 
 
+class _Collection:
+    """One collection of the joined state, in design order. It follows only the parts that change."""
+
+    def __init__(self, run: "JoinedRun", name: str, key: str, ids: Iterable[str]) -> None:
+        self._run, self._read, self._key = run, attrgetter(name), attrgetter(key)
+        self._seen: dict[Side, tuple[object, ...]] = {side: (None,) * len(self._read(side.state)) for side in run.sides}
+        self._parts: dict[str, object] = dict.fromkeys(ids)
+        self._joined: tuple[object, ...] = ()
+
+    def joined(self) -> tuple[object, ...]:
+        for side, seen in self._seen.items():
+            if (parts := self._read(side.state)) is not seen:
+                for part in map(parts.__getitem__, changed_places(seen, parts)):
+                    if (key := self._key(part)) in self._parts and self._run.side_of(key) is side:
+                        self._parts[key] = part
+                self._seen[side], self._joined = parts, tuple(filter(None, self._parts.values()))
+        return self._joined
+
+
 class JoinedRun:
     """The mutable state of one run. ``failed_over`` names the VMs whose copy at the standby is the one that counts."""
 
@@ -81,6 +101,8 @@ class JoinedRun:
         self.design, self.clusters = design, clusters_of(design)
         self.primary, self.standby = self.sides = _sides(self.clusters, begins_at_min)
         self.failed_over: set[str] = set()
+        standby = self.clusters.standby
+        self._at_standby = standby.by_id.keys() - self.clusters.primary.by_id.keys() | {standby.nodes[0].site}
         self.replica = ReplicaState(self.standby.quorum, self.standby.state.witness)
         self.transfer: tuple[Procedure, ...] = ()
         self.sites = tuple(PartState(site.id) for site in design.sites)
@@ -96,10 +118,22 @@ class JoinedRun:
         self._numbers: dict[int | None, int | None] = {None: None}
         self._causes: dict[str, int] = {}
         self._order = count()
-        self._parts: dict[str, tuple[tuple[object, ...], Any]] = {}
+        self._parts: dict[str, tuple[tuple[object, ...], object]] = {}
+        self._collections = {
+            name: _Collection(self, name, key, (element.id for element in elements))
+            for name, key, elements in (
+                ("arrays", "id", design.arrays),
+                ("fabrics", "site", design.sites),
+                ("pairs", "id", design.luns),
+                ("writes", "pair", design.luns),
+                ("groups", "vm", design.vms),
+                ("vms", "id", design.vms),
+            )
+        }
 
-    def side_of(self, vm_id: str) -> Side:
-        return self.primary if vm_id in self.primary.plan.vms and vm_id not in self.failed_over else self.standby
+    def side_of(self, element_id: str) -> Side:
+        """Return the cluster that has an element, or that runs a VM."""
+        return self.standby if element_id in self._at_standby or element_id in self.failed_over else self.primary
 
     def begin(self, story: Story, delay_us: int = 0) -> None:
         heappush(self.stories, (self.now_us + delay_us, next(self._order), story))
@@ -161,23 +195,15 @@ class JoinedRun:
     @property
     def state(self) -> ClusterState:
         """The state of the whole design. Its quorum and its witness are the primary's."""
-        one, other, moves = self.primary.state, self.standby.state, len(self.failed_over)
-        nodes, quorum = (
-            (one.nodes, other.nodes),
-            self._kept("quorum", self._quorum, one.quorum, one.nodes, self.replica),
-        )
+        one, other = self.primary.state, self.standby.state
+        nodes = one.nodes, other.nodes
         return evolve(
             one,
-            nodes=self._kept("nodes", lambda: self._in_order("nodes"), *nodes),
-            arrays=self._kept("arrays", lambda: self._in_order("arrays"), one.arrays, other.arrays),
-            fabrics=self._kept("fabrics", self._fabrics, one.fabrics, other.fabrics),
+            **{name: parts.joined() for name, parts in self._collections.items()},
+            nodes=self._kept("nodes", self._nodes, *nodes),
             sites=self.sites,
             links=self.links,
-            quorum=quorum,
-            pairs=self._kept("pairs", lambda: self._in_order("pairs"), one.pairs, other.pairs),
-            writes=self._kept("writes", self._writes, one.writes, other.writes),
-            groups=self._kept("groups", self._groups, one.groups, other.groups, moves),
-            vms=self._kept("vms", self._vms, one.vms, other.vms, moves),
+            quorum=self._kept("quorum", self._quorum, one.quorum, other.quorum, one.nodes, self.replica.lost),
             procedures=self._kept("work", self._procedures, one.procedures, other.procedures, self.transfer, *nodes),
             queue=one.queue + other.queue,
             moved=one.moved + other.moved,
@@ -186,38 +212,18 @@ class JoinedRun:
             replica=self._replica(),
         )
 
-    def _kept(self, name: str, join: Callable[[], _Joined], *sources: object) -> _Joined:
+    def _kept(self, name: str, join: Callable[[], object], *sources: object) -> object:
         """Join a part only when its sources change, so that steps share what stays the same."""
-        known = self._parts.get(name)
-        if known is None or known[0] != sources:
-            known = self._parts[name] = sources, join()
-        joined: _Joined = known[1]
-        return joined
+        if name not in self._parts or self._parts[name][0] != sources:
+            self._parts[name] = sources, join()
+        return self._parts[name][1]
 
-    def _in_order(self, name: str) -> tuple[Any, ...]:
-        parts = {part.id: part for side in self.sides for part in getattr(side.state, name)}
-        for side in self.sides:
-            if name == "nodes" and not side.counts_votes:
-                parts |= {key: evolve(parts[key], condition=NodeCondition.UP) for key in side.running_nodes}
-        return tuple(parts[element.id] for element in getattr(self.design, "luns" if name == "pairs" else name))
-
-    def _fabrics(self) -> tuple[object, ...]:
-        return tuple(
-            fabric for side in self.sides for fabric in side.state.fabrics if side.plan.design.nodes_in(fabric.site)
-        )
-
-    def _writes(self) -> tuple[object, ...]:
-        accounts = {account.pair: account for side in self.sides for account in side.state.writes}
-        return tuple(accounts[lun.id] for lun in self.design.luns)
-
-    def _vms(self) -> tuple[VmState, ...]:
-        states = {vm.id: vm for vm in self.standby.state.vms}
-        states |= {vm.id: vm for vm in self.primary.state.vms if vm.id not in self.failed_over}
-        return tuple([states[vm.id] for vm in self.design.vms])
-
-    def _groups(self) -> tuple[object, ...]:
-        groups = {one.vm: one for side in self.sides for one in side.state.groups if self.side_of(one.vm) is side}
-        return tuple([groups[group.vm] for group in self.design.groups if group.vm in groups])
+    def _nodes(self) -> tuple[NodeState, ...]:
+        """A single host has no Cluster service that could be stopped."""
+        nodes = {node.id: node for side in self.sides for node in side.state.nodes}
+        hosts = (key for side in self.sides if not side.counts_votes for key in side.running_nodes)
+        nodes |= {key: evolve(nodes[key], condition=NodeCondition.UP) for key in hosts}
+        return tuple(nodes[node.id] for node in self.design.nodes)
 
     def _procedures(self) -> tuple[Procedure, ...]:
         return self.transfer + tuple(

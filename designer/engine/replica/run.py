@@ -146,7 +146,7 @@ class TwoClusters:
             self._failovers.refuse(narration.NO_FAILBACK)
             return
         subject = movement.vm or movement.lun or movement.node or ""
-        side = run.standby if subject in run.clusters.standby.by_id else run.primary
+        side = run.side_of(subject)
         if movement.to is None or movement.to in side.plan.nodes:
             self._react(side, entry, entry.event)
             return

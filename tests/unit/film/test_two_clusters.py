@@ -1,0 +1,79 @@
+"""The films of Hyper-V Replica and of a single site."""
+
+import re
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.drawing.overlays.overlay import condition_at
+from designer.engine.run import run
+from designer.film.chapters import told_phases
+from designer.film.next_action import next_action
+from designer.film.pacing import beats_of
+from designer.model.scenario import Movement, MovementKind
+from tests.support.unstretched import PLANNED, replicated, script, single_site
+
+
+def titles(design, *events):
+    return [ENGLISH.render(beat.title) for beat in beats_of(design, run(design, script(*events)))]
+
+
+@pytest.mark.parametrize("vms", [2, 60])
+def test_a_planned_failover_has_one_beat_for_each_stage(vms):
+    assert titles(replicated(vms=vms), PLANNED)[1:] == [
+        f"A planned failover of {vms} VMs to Secondary site begins",
+        "Each VM shuts down in turn",
+        "Its last changes are sent",
+        "The direction of replication is reversed",
+        "The replicas boot at Secondary site",
+        "Clients find the new IP addresses",
+        f"{vms} VMs now run at Secondary site",
+    ]
+
+
+def test_the_loss_of_the_primary_is_told_in_four_phases_and_ends_with_the_data_lost():
+    design = replicated(vms=60)
+    timeline = run(design, script("site:site-p", "+failover@1800"))
+    beats = beats_of(design, timeline)
+
+    assert len(beats) == 8
+    assert list(dict.fromkeys(told_phases(timeline))) == ["failure", "administrator", "start", "addresses"]
+    assert "of changes are lost" in ENGLISH.render(beats[-1].detail)
+
+
+def test_the_arrow_shows_a_backlog_that_grows_with_time():
+    design = replicated(vms=4)
+    design = design.evolve(vms=tuple(vm.evolve(disk_gib=2328) for vm in design.vms))  # 500 GB of changes a day
+    timeline = run(design, script("link:link-lan"))
+    arrows = [condition_at(design, timeline.at(hours * 3_600_000_000)).replica for hours in (2, 6)]
+
+    assert [ENGLISH.render(arrow.note).split() for arrow in arrows] == [["42", "GB", "behind"], ["120", "GB", "behind"]]
+    assert not any(arrow.is_flowing for arrow in arrows)
+
+
+def test_the_administrator_fails_over_and_then_repairs():
+    design, scenario, labels = replicated(vms=2), script("site:site-p"), []
+    while (action := next_action(design, scenario, run(design, scenario))) is not None:
+        labels.append(ENGLISH.render(action.label))
+        scenario = action.applied_to(scenario)
+
+    assert labels == ["Fail over to the replicas", "Repair: Primary site"]
+
+
+@pytest.mark.parametrize(
+    "events",
+    [
+        ("node:p1", "+node:p1@600", Movement(kind=MovementKind.FAILBACK)),
+        ("node:p1+node:p2+witness",),
+        ("site:site-p",),
+        ("array:array-p",),
+        (Movement(kind=MovementKind.LIVE, vm="vm-01", to="p2"),),
+    ],
+)
+def test_a_single_site_never_mentions_another(events):
+    design = single_site(vms=3)
+    timeline = run(design, script(*events))
+    said = [text for step in timeline.steps for text in (step.text, step.why, step.otherwise)]
+    said += [text for beat in beats_of(design, timeline) for text in (beat.title, beat.detail) if text]
+
+    assert not re.findall("other site|sites|replica|stretch|one side|site failure", " ".join(map(ENGLISH.render, said)))
