@@ -30,6 +30,7 @@ from designer.editing.quick_fixes.half_drawn import (
 )
 from designer.editing.quick_fixes.network import NETWORK_FIXES
 from designer.editing.quick_fixes.storage import STORAGE_FIXES, replicating_arrays
+from designer.editing.quick_fixes.unstretched import UNSTRETCHED_FIXES
 from designer.editing.support.naming import free_computer_name, free_name
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
@@ -53,6 +54,7 @@ from designer.model.reference import limits
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
 from designer.model.workload import MemoryKind, ResourceGroup, ResourceSettings, VirtualMachine
+from designer.planning.storage_choice import is_unstretched
 from designer.resilience.cluster.isolation import STRETCHED_PERIOD_S
 from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.resilience.network.ports import needed_ports
@@ -70,8 +72,8 @@ def fix_for(
     Equal findings get equal commands. Subjects that no longer exist are ignored. Raises ``UnknownElement`` only for an
     unknown design. ``words`` names the elements that the fix adds.
     """
-    make = _FIXES.get(rule)
     design = project.design(design_id)
+    make = UNSTRETCHED_FIXES[rule] if rule in UNSTRETCHED_FIXES and is_unstretched(design) else _FIXES.get(rule)
     if make is None:
         return None
     steps = FixBuilder(project, design_id, words)
@@ -92,7 +94,7 @@ def preview(project: Project, fix: Command) -> ChangeSet:
 
 def fixable_rules() -> frozenset[str]:
     """Return the ids of the rules that may have a fix."""
-    return frozenset(_FIXES)
+    return frozenset(_FIXES) | {rule for rule, make in UNSTRETCHED_FIXES.items() if make}
 
 
 # --- Cluster and groups -----------------------------------------------------------------------------------------------

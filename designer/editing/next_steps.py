@@ -1,6 +1,6 @@
-"""What a design still lacks to be a two-site cluster, each part with the command that adds it."""
+"""What a design still lacks to be whole, each part with the command that adds it."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from designer.base.errors import EditRefused
@@ -13,9 +13,8 @@ from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.quick_fixes.trade_offs import WITNESS_RACE
-from designer.editing.support.auto_storage import has_storage_at_both_sites, is_replicated
+from designer.editing.support.auto_storage import has_storage_at_both_sites, is_replicated, vms_without_volume
 from designer.editing.support.auto_wiring import are_sites_linked
-from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -26,6 +25,7 @@ from designer.model.project import Project
 from designer.model.witness import WitnessKind
 from designer.planning.platforms import platform_of
 from designer.planning.storage_change import main_sites
+from designer.planning.storage_choice import is_unstretched
 from designer.storage.lookup import kind_for
 from designer.storage.selection import mirrored_volumes
 
@@ -62,7 +62,10 @@ def next_steps(design: Design, words: DefaultNames = ENGLISH_NAMES, *, vms: int 
 
     The last, playing a live migration, is no edit and never done. The design is whole when no other is due.
     """
-    play = msg("Play a live migration")
+    play = msg("Play a planned failover") if design.replica else msg("Play a live migration")
+    last = NextStep("migration", play, is_done=False, button=play)
+    if is_unstretched(design):
+        return (*_hosts(design, words), _vms(design, vms), *_within_sites(design, words), last)
     parts = (
         _sites(design, words),
         _nodes(design, words),
@@ -71,7 +74,34 @@ def next_steps(design: Design, words: DefaultNames = ENGLISH_NAMES, *, vms: int 
         *_quorum(design, words),
     )
     offers = () if any(step.is_due for step in parts) else _site_failover(design, words)
-    return (*parts, *offers, NextStep("migration", play, is_done=False, button=play))
+    return (*parts, *offers, last)
+
+
+def _hosts(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
+    if design.replica is not None:
+        return _sites(design, words), _nodes(design, words)
+    site = NextStep("sites", msg("A site"), bool(main_sites(design)), msg("Add a site"))
+    nodes = NextStep("nodes", msg("Nodes"), bool(design.nodes), msg("Add a node"))
+    return (
+        _adding(design, site, missing_parts.sites(design, words)),
+        _adding(design, nodes, missing_parts.nodes(design, words)),
+    )
+
+
+def _within_sites(design: Design, words: DefaultNames) -> Iterator[NextStep]:
+    """Yield the storage and the witness of clusters that keep to their site. Single hosts need neither."""
+    sites, arrays = missing_parts.array_sites(design), missing_parts.arrays(design, words)
+    if sites:
+        button = msg("Add an array") if len(arrays) == 1 else msg("Add arrays")
+        yield _adding(design, NextStep("storage", msg("Shared storage"), not arrays, button), arrays)
+    if any(design.arrays_in(design.node(vm.node).site) for vm in vms_without_volume(design)):
+        wiring = WireStorage(design.id, words)
+        yield NextStep("replication", msg("Volumes"), is_done=False, button=msg("Set up the volumes"), command=wiring)
+    votes = [sum(node.votes for node in design.nodes_in(site.id)) for site in sites]
+    if any(facts(platform_of(design).era).dynamic_witness or count % 2 == 0 for count in votes):
+        title = msg("A witness in each cluster") if len(sites) > 1 else msg("A witness")
+        step = NextStep("witness", title, design.witness is not None, msg("Add a witness"))
+        yield step if arrays else _adding(design, step, missing_parts.witness(design, words))
 
 
 def _sites(design: Design, words: DefaultNames) -> NextStep:
@@ -130,7 +160,7 @@ def _quorum(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
         return (step,)
     if not suits and not missing_parts.nodes(design, words):
         return ()
-    return (_adding(design, step, [AddElement(design.id, ElementKind.WITNESS, wording=words, wired=True)]),)
+    return (_adding(design, step, missing_parts.witness(design, words)),)
 
 
 def _site_failover(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:

@@ -12,7 +12,6 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.connections import Connect
 from designer.editing.fixes import fix_for
-from designer.editing.support.unstretched import is_unstretched
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.enabler.configure import configured, managed_arrays, releases_for
@@ -26,6 +25,7 @@ from designer.model.products import (
 )
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
+from designer.planning.storage_choice import is_unstretched
 from designer.resilience.evaluation.name_lists import named
 
 

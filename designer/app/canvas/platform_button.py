@@ -13,7 +13,7 @@ from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.properties import SetClusterSetting
 from designer.model.design_platform import Platform
 from designer.model.era import Era, facts
-from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.catalogue import CHOICES
 from designer.planning.advice import products_for
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import configured_platform, platform_of, product_label
@@ -52,7 +52,7 @@ class PlatformButton(QPushButton):
             platform = Platform(era=era, storage=now.storage if fits else products_for(era)[0].id)
             self._offer(facts(era).label if fits else platform.label, platform, now)
         self.choices.addSeparator()
-        for product in OFFERED:
+        for product in CHOICES:
             self._offer(product_label(product, now.era), now.evolve(storage=product.id), configured_platform(design))
 
     def _offer(self, text: Message | str, platform: Platform, now: Platform) -> None:

@@ -2,7 +2,6 @@
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, milliseconds_text, rate_text
-from designer.editing.support.unstretched import is_unstretched
 from designer.help.choice_labels import name_of_choice
 from designer.help.role_texts import role_counts
 from designer.model.array import Array, LunPair, model_name
@@ -15,6 +14,7 @@ from designer.model.site import Site
 from designer.model.switch import Switch
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.planning.storage_choice import is_unstretched
 from designer.replica.sizing import replicated_vms
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import pool_of

@@ -18,10 +18,10 @@ from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.base.texts import msg, msg_in
 from designer.base.units import memory_text, percent_text
 from designer.drawing.graphics.ink import Role
-from designer.editing.support.unstretched import stays_at_one_site
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.planning.storage_choice import is_unstretched
 from designer.resilience.cluster.admission import target_mib
 
 _OPTIONAL_COLUMNS, _FULL_WIDTH = (1, 3), 860
@@ -67,7 +67,7 @@ class CapacityTable(QWidget):
         design = self._controller.design
         rows = () if design is None else tuple(self._row(design, node) for node in design.nodes)
         self.table.facts.change(rows)
-        self.table.setColumnHidden(_LAST, design is not None and stays_at_one_site(design))
+        self.table.setColumnHidden(_LAST, design is not None and design.is_single_site and is_unstretched(design))
         self._fit_columns()
         self.sizes.show_design(design, self._controller.project.prices)
 

@@ -16,9 +16,9 @@ from designer.app.widgets.parts import PADDING, plain_label, separator
 from designer.app.widgets.verdicts import verdict_cell
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
-from designer.editing.support.unstretched import is_unstretched
 from designer.model.design import Design
 from designer.model.site import SiteRole
+from designer.planning.storage_choice import is_unstretched
 from designer.replica.clusters import voting_clusters
 from designer.resilience.cluster.votes import (
     initial_quorum,

@@ -4,7 +4,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.auto_storage import with_wired_storage
 from designer.editing.support.auto_wiring import prepared, with_lan
-from designer.editing.support.lookups import in_design
+from designer.editing.support.lookups import design_for_label, in_design
 from designer.editing.support.platform_change import with_platform
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import MergeKey, refusal, refusing
@@ -13,7 +13,7 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.project import Project
 from designer.planning.platforms import platform_of
-from designer.planning.storage_choice import misfit, usual_choice
+from designer.planning.storage_choice import is_unstretched, misfit, usual_choice
 
 
 @record
@@ -74,8 +74,10 @@ class WireStorage:
     def merge_key(self) -> MergeKey:
         return None
 
-    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
-        return msg("Set up the volumes and their replication")
+    def label(self, project: Project) -> Message:
+        design = design_for_label(project, self.design_id)
+        is_plain = design is not None and is_unstretched(design)
+        return msg("Set up the volumes") if is_plain else msg("Set up the volumes and their replication")
 
     @refusing
     def apply(self, project: Project) -> Project:

@@ -11,6 +11,7 @@ from designer.editing.layout.shifting import pinned, with_places
 from designer.editing.layout.slots import kept_level, kept_over_gap
 from designer.editing.layout.spacing import uncovered, with_free_positions
 from designer.editing.support import allowed_connections, auto_wiring, new_elements
+from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import (
     captions,
@@ -39,7 +40,6 @@ from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine, WorkloadKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
-from designer.storage.follow_vms import with_storage_following
 
 _TYPES: dict[ElementKind, type[Element]] = {
     ElementKind.ARRAY: Array,
@@ -235,7 +235,7 @@ class RemoveElements:
 
         def removed(design: Design) -> Design:
             after = without(design, in_listing_order(design, self.element_ids))
-            return with_storage_following(after, {vm.id for vm in after.vms if vm.node != design.vm(vm.id).node})
+            return with_volumes_following(after, {vm.id for vm in after.vms if vm.node != design.vm(vm.id).node})
 
         return in_design(project, self.design_id, removed)
 

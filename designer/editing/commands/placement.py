@@ -16,6 +16,7 @@ from designer.editing.layout.collision import free_space_for
 from designer.editing.layout.shifting import shifted, with_places
 from designer.editing.layout.spacing import kept_apart, uncovered, with_free_positions
 from designer.editing.support import allowed_connections
+from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import (
     LINK_TYPES,
@@ -39,7 +40,6 @@ from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.witness import Witness
 from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP, arrange
-from designer.storage.follow_vms import with_storage_following
 
 _MAX_PASSES = 24
 _MAX_GROWTH = 1.25
@@ -498,7 +498,7 @@ def put_into_site(design: Design, element_ids: tuple[str, ...], site_id: str) ->
             design = with_mediator_paths(design) if isinstance(element, Mediator) else design
             newcomers.append(element_id)
     carried = {vm.id for vm in design.vms if vm.node in newcomers}
-    return with_storage_following(cabled(without(design, _invalid_links(design)), newcomers), carried)
+    return with_volumes_following(cabled(without(design, _invalid_links(design)), newcomers), carried)
 
 
 def _invalid_links(design: Design) -> tuple[str, ...]:

@@ -11,6 +11,7 @@ from designer.base.texts import Message, msg
 from designer.editing.commands.elements import renamed
 from designer.editing.commands.placement import moved_into_site, put_into_site
 from designer.editing.layout.spacing import offset_into_site, with_free_positions
+from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.lookups import captions, design_for_label, element_of, in_design, shortened, with_element
 from designer.editing.support.new_elements import with_mediator_paths
 from designer.editing.undo.command import MergeKey, refusal, refusing
@@ -25,7 +26,6 @@ from designer.model.project_data.register import Translation
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
-from designer.storage.follow_vms import with_storage_following
 from designer.topology.fibre import rtt_after_change_us
 
 Value = object
@@ -264,7 +264,7 @@ class MoveVms:
                     if design.node(vm.node).site != node.site:
                         others.sort(key=lambda owner: design.node(owner).site != node.site)
                     changed.append(group.evolve(preferred_owners=(node.id, *others)))
-            return with_storage_following(with_element(design, *changed), self.vm_ids)
+            return with_volumes_following(with_element(design, *changed), self.vm_ids)
 
         return in_design(project, self.design_id, rehomed)
 

@@ -2,9 +2,11 @@
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
+from itertools import cycle
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.lookups import design_for_label, in_design, with_element
 from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.model.array import LunPair
@@ -22,7 +24,7 @@ class SwapSiteRoles:
     Production runs at the primary site, which holds R1 and the preferred owners (docs/model/failures.md, CL11). If most
     VMs would end up at the secondary site, the sites therefore exchange their VMs and the pairs swap R1/R2. A VM stays
     if its disks have no copy at the other site or it has no possible owner there. Nodes, arrays, votes and links are
-    unchanged; default site names follow the role.
+    unchanged; default site names follow the role. With Hyper-V Replica, the VMs take their volumes along.
     """
 
     design_id: str
@@ -50,11 +52,24 @@ class SwapSiteRoles:
         if _runs_mostly_at(design, coming, rather_than=going):
             return _with_tie_breakers(renamed, {going.id: coming.id})
         across = {going.id: coming.id, coming.id: going.id}
+        if design.replica is not None:
+            return _with_workloads_exchanged(renamed, across)
         moves = _moves(design, across)
         if design.vms and not moves:
             return renamed
         exchanged = with_element(renamed, *_moved(design, moves), *_swapped_pairs(design, across, moves))
         return _with_tie_breakers(exchanged, across)
+
+
+def _with_workloads_exchanged(design: Design, across: Mapping[str, str]) -> Design:
+    """Put each cluster's VMs on the other's nodes in turn, and its volumes on the other's array."""
+    if not all(map(design.nodes_in, across)):
+        return design
+    hosts = {site: cycle(design.nodes_in(other)) for site, other in across.items()}
+    arrays = {old.id: new.id for old in design.arrays for new in design.arrays_in(across[old.site])[:1]}
+    vms = tuple(vm.evolve(node=next(hosts[design.node(vm.node).site]).id) for vm in design.vms)
+    luns = tuple(lun.evolve(r1=lun.r1.evolve(array=arrays.get(lun.r1.array, lun.r1.array))) for lun in design.luns)
+    return with_volumes_following(design.evolve(vms=vms, luns=luns), {vm.id for vm in vms})
 
 
 def _runs_mostly_at(design: Design, site: Site, *, rather_than: Site) -> bool:

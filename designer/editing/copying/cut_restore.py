@@ -15,6 +15,7 @@ from designer.editing.layout import bounds
 from designer.editing.layout.shifting import shifted
 from designer.editing.layout.spacing import collision_free_offset, with_free_positions
 from designer.editing.support import allowed_connections
+from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.lookups import element_of, with_element
 from designer.editing.support.naming import free_name, names_in
 from designer.editing.support.new_elements import groups_with_owners
@@ -26,7 +27,6 @@ from designer.model.node import Node
 from designer.model.note import Waiver
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
-from designer.storage.follow_vms import with_storage_following
 
 _Value = TypeVar("_Value")
 _Member = TypeVar("_Member", bound=Element | Place | Route)
@@ -180,7 +180,7 @@ def _move_to_host(design: Design, was: Design, cut: tuple[str, ...], inside: str
         vms = (element_of(design, key) for key in cut)
         homeless = (vm for vm in vms if isinstance(vm, VirtualMachine) and vm.node not in cut)
         moved = [vm.evolve(node=target.id) for vm in homeless]
-        return with_storage_following(with_element(design, *moved), [vm.id for vm in moved])
+        return with_volumes_following(with_element(design, *moved), [vm.id for vm in moved])
     return design
 
 

@@ -20,6 +20,7 @@ from designer.base.texts import msg
 from designer.editing.layout.shifting import ends_of, pinned, with_places
 from designer.editing.layout.spacing import collision_free_offset, with_free_positions
 from designer.editing.support import allowed_connections
+from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import with_new
 from designer.editing.support.naming import (
@@ -50,7 +51,6 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.host_ports import uncabled
 from designer.planning.network.layouts import with_network
 from designer.planning.network.san import with_supported_san
-from designer.storage.follow_vms import with_storage_following
 from designer.topology.address_plan import claims_of, unclaimed
 
 _ORDER: tuple[type[Element], ...] = (
@@ -122,7 +122,7 @@ def pasted(design: Design, fragment: Fragment, *, offset: tuple[int, int] | None
     if witness is not None:
         quorum = after.cluster.quorum.evolve(mode=QUORUM_MODES[witness.kind])
         after = after.evolve(cluster=after.cluster.evolve(quorum=quorum))
-    after = with_storage_following(after, {element.id for element in added if isinstance(element, VirtualMachine)})
+    after = with_volumes_following(after, {element.id for element in added if isinstance(element, VirtualMachine)})
     if new_nodes and not design.nodes and design.network_layout is None and fragment.network_layout is not None:
         after = with_network(with_supported_san(after.evolve(san=fragment.san)), fragment.network_layout)
     return _with_layout(after, fragment, receiver, offset)

@@ -6,9 +6,11 @@ from designer.editing.commands.elements import AddElement
 from designer.editing.support.new_elements import ElementKind
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
-from designer.model.site import SiteRole
+from designer.model.site import Site, SiteRole
+from designer.model.storage.catalogue import NO_REPLICATION
 from designer.planning.platforms import platform_of
 from designer.planning.storage_change import main_sites
+from designer.planning.storage_choice import is_unstretched
 from designer.planning.storage_plans import plan_for
 from designer.storage.lookup import kind_for
 
@@ -16,7 +18,9 @@ USUAL_VMS, MOST_VMS = 6, 200
 
 
 def sites(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
-    roles = (role for role in (SiteRole.PRIMARY, SiteRole.SECONDARY) if design.site_with_role(role) is None)
+    is_single = platform_of(design).product is NO_REPLICATION
+    wanted = (SiteRole.PRIMARY,) if is_single else (SiteRole.PRIMARY, SiteRole.SECONDARY)
+    roles = (role for role in wanted if design.site_with_role(role) is None)
     return tuple(AddElement(design.id, ElementKind.SITE, role=role, wording=words, wired=True) for role in roles)
 
 
@@ -39,6 +43,16 @@ def vms(design: Design, count: int, host_id: str) -> tuple[AddElement, ...]:
 
 def arrays(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
     """Add an array to each site that has none."""
-    needed = main_sites(design) if kind_for(platform_of(design).product).has_arrays else ()
-    bare = [site for site in needed if not design.arrays_in(site.id)]
+    bare = [site for site in array_sites(design) if not design.arrays_in(site.id)]
     return tuple(AddElement(design.id, ElementKind.ARRAY, inside=site.id, wording=words, wired=True) for site in bare)
+
+
+def array_sites(design: Design) -> tuple[Site, ...]:
+    """Return the sites that need an array. A single host may use its own disks."""
+    if is_unstretched(design):
+        return tuple(site for site in main_sites(design) if len(design.nodes_in(site.id)) > 1)
+    return main_sites(design) if kind_for(platform_of(design).product).has_arrays else ()
+
+
+def witness(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
+    return () if design.witness else (AddElement(design.id, ElementKind.WITNESS, wording=words, wired=True),)

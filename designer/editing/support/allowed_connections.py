@@ -147,6 +147,8 @@ def _san_refusal(design: Design, first: Element, second: Element) -> Message | N
 
 
 def _replication_refusal(design: Design, first: Element, second: Element) -> Message | None:
+    if design.replica is not None:
+        return msg("With Hyper-V Replica the hosts replicate, not the arrays. Link the two sites instead.")
     if are_connected(design, first.id, second.id):
         return _already_connected(design.name_of(first.id), design.name_of(second.id))
     return None

@@ -1,5 +1,6 @@
 """Automatic storage: volumes for the VMs, then replication, host paths and mediator, or the pool."""
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from designer.base.ids import next_id
@@ -7,7 +8,8 @@ from designer.editing.layout.spacing import with_free_positions
 from designer.editing.support.lookups import with_element, with_new
 from designer.editing.support.naming import free_id, free_name, names_in
 from designer.editing.support.new_elements import new_lun
-from designer.editing.support.volumes import shared_volume, volume_loads
+from designer.editing.support.removal import without
+from designer.editing.support.volumes import is_out_of_reach, is_shared, shared_volume, volume_loads
 from designer.model.array import Array, LunPair
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
@@ -26,10 +28,18 @@ from designer.planning.storage_change import (
     with_fitting_pools,
     with_storage,
 )
-from designer.planning.storage_choice import USUAL_VOLUMES, MediatorPlace, host_paths, mediator_place, usual_choice
+from designer.planning.storage_choice import (
+    USUAL_VOLUMES,
+    MediatorPlace,
+    host_paths,
+    is_unstretched,
+    mediator_place,
+    usual_choice,
+)
 from designer.planning.storage_plans import plan_for
 from designer.planning.volumes import resized
 from designer.storage.capacity.usage import volume_usage
+from designer.storage.follow_vms import with_storage_following
 from designer.storage.lookup import kind_for, spans_racks
 
 
@@ -58,7 +68,8 @@ def with_wired_storage(design: Design, words: DefaultNames) -> Design:
 def on_product(design: Design, product: StorageProduct, words: DefaultNames) -> Design:
     """Put a design with two sites on the product with its usual options. Every symbol stays where it is."""
     csvs, place = sum(lun.csv for lun in design.luns), mediator_place(design)
-    choice = usual_choice(product, *node_counts(design)).keeping(None, None if place is MediatorPlace.NONE else place)
+    counts = node_counts(design)
+    choice = usual_choice(product, counts[0], counts[-1]).keeping(None, None if place is MediatorPlace.NONE else place)
     after = with_storage(design, replace(choice, volumes=csvs if csvs > 1 else USUAL_VOLUMES), words)
     after = after.evolve(layout=design.layout.without(frozenset(design.by_id.keys() - after.by_id.keys())))
     return with_free_positions(after, [key for key in after.by_id if key not in design.by_id])
@@ -68,18 +79,41 @@ def with_volumes(design: Design) -> Design:
     """Give each VM and role without a disk a volume, if there is storage."""
     if not design.arrays and not design.pools:
         return design
-    for vm in [vm for vm in design.vms if not vm.luns]:
+    for vm in vms_without_volume(design):
         design = with_volume_for(design, vm)
     return design
+
+
+def vms_without_volume(design: Design) -> list[VirtualMachine]:
+    """Return the VMs and roles that have no disk that they can use."""
+    return [
+        vm
+        for vm in design.vms
+        if all(is_out_of_reach(design, design.lun(key), design.node(vm.node).site) for key in vm.luns)
+    ]
+
+
+def with_volumes_following(design: Design, vm_ids: Collection[str]) -> Design:
+    """Let the storage of moved VMs follow. In another cluster they need a volume of its own, or a host's disks."""
+    if design.replica is None:
+        return with_storage_following(design, vm_ids)
+    strays = [vm for vm in vms_without_volume(design) if vm.luns or vm.id in vm_ids]
+    for vm in strays:
+        design = with_volume_for(design, vm)
+    left = {key for vm in strays for key in vm.luns} - volume_loads(design).keys()
+    return without(design, tuple(key for key in left if not is_shared(design, design.lun(key))))
 
 
 def with_volume_for(design: Design, vm: VirtualMachine) -> Design:
     """Put the VM on a CSV that its site can write to, or on a LUN of its own, and make room for its disk."""
     product, site_id = platform_of(design).product, design.node(vm.node).site
-    is_sharing = vm.is_vm and product.uses_csv and (design.platform is not None or any(lun.csv for lun in design.luns))
+    if design.replica is not None and not design.arrays_in(site_id):
+        return with_element(design, vm.evolve(luns=()))
+    is_modern = design.platform is not None or design.replica is not None
+    is_sharing = vm.is_vm and product.uses_csv and (is_modern or any(lun.csv for lun in design.luns))
     loads = volume_loads(design)
     volume = shared_volume(design, site_id, loads) if is_sharing else None
-    if volume is None or (loads[volume.id] and _is_written_elsewhere(design, volume, site_id)):
+    if volume is None or (loads[volume.id] and _needs_another_volume(design, volume, site_id)):
         volume = _new_volume(design, vm, product, shared=is_sharing)
         design = with_new(design, [volume])
     elif _is_written_elsewhere(design, volume, site_id):
@@ -103,6 +137,13 @@ def with_node_storage(before: Design, design: Design, node: Node) -> Design:
         taken = design.by_id
         design = with_new(design, remote_paths(own, design.replication_links, lambda key: free_id(key, taken)))
     return with_fitting_pools(before, design)
+
+
+def _needs_another_volume(design: Design, volume: LunPair, site_id: str) -> bool:
+    """Without replication, no later step spreads the VMs of a drawn design over the usual number of volumes."""
+    if design.platform is not None and is_unstretched(design):
+        return len(design.luns_on(volume.r1.array)) < min(USUAL_VOLUMES, len(design.nodes_in(site_id)))
+    return _is_written_elsewhere(design, volume, site_id)
 
 
 def _is_written_elsewhere(design: Design, volume: LunPair, site_id: str) -> bool:

@@ -12,7 +12,7 @@ from designer.editing.support import auto_storage
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import with_element, with_new
 from designer.editing.support.naming import ROLE_LETTERS, free_id, free_name, names_in
-from designer.editing.support.new_elements import new_site
+from designer.editing.support.new_elements import new_group, new_site, new_witness, with_witness
 from designer.editing.support.platform_change import started_on
 from designer.editing.support.removal import without
 from designer.editing.undo.command import refusal
@@ -24,12 +24,14 @@ from designer.model.link import WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Nic, Node
 from designer.model.site import Site, SiteRole
+from designer.model.storage.catalogue import NO_REPLICATION
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.network.layouts import suitable_layout, with_network
 from designer.planning.platforms import platform_of, template
 from designer.planning.storage_change import main_sites
-from designer.planning.storage_choice import MediatorPlace, mediator_places
+from designer.planning.storage_choice import MediatorPlace, is_unstretched, mediator_places
+from designer.replica.clusters import voting_clusters
 from designer.storage.lookup import kind_for
 
 
@@ -44,13 +46,15 @@ def wired(before: Design, after: Design, element_id: str, words: DefaultNames) -
     """Return ``after``, which is ``before`` with the element, with all that the element needs."""
     match element := after.by_id[element_id]:
         case Site(role=role) if role is not SiteRole.THIRD:
-            return with_witness_paths(with_lan(after))
+            return _with_site(before, after, element)
         case Node():
             return _with_node(before, after, element, words)
         case Array():
             return _with_array(before, after, element, words)
         case VirtualMachine():
             return _with_vm(before, after, element)
+        case Witness(kind=WitnessKind.FILE_SHARE) if (array := _witness_array(after, element)) is not None:
+            return _with_disk_witness(before, element, array)
         case Witness(kind=WitnessKind.FILE_SHARE, site=None):
             return with_witness_paths(_at_third_site(after, element, words))
         case Mediator(site=None) if not _has_cloud_mediator(after):
@@ -98,11 +102,33 @@ def with_witness_paths(design: Design) -> Design:
     return design
 
 
+def _with_site(before: Design, design: Design, site: Site) -> Design:
+    if site.role is SiteRole.SECONDARY and platform_of(before).product is NO_REPLICATION:
+        reason = msg("Without replication, a design has one site. For a second, change the storage product.")
+        raise refusal("cannot-stand-there", reason)
+    return with_witness_paths(with_lan(design))
+
+
+def _witness_array(design: Design, witness: Witness) -> Array | None:
+    """Return the array for a disk, if each cluster keeps to one site and has one. A share at a third site stays."""
+    clusters = voting_clusters(design) if is_unstretched(design) else ()
+    is_outside = witness.site is not None and design.site(witness.site).role is SiteRole.THIRD
+    return clusters[0].arrays[0] if clusters and not is_outside and all(one.arrays for one in clusters) else None
+
+
+def _with_disk_witness(design: Design, share: Witness, array: Array) -> Design:
+    disk = new_witness(design, WitnessKind.DISK, array.id, "").evolve(id=share.id)
+    return with_free_positions(with_witness(design, disk), (disk.id,))
+
+
 def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) -> Design:
     platform = platform_of(before)
     usual = template(platform)
     if not before.nodes:
-        design = design if before.networks else design.evolve(networks=usual.networks)
+        networks = usual.networks
+        if platform.product is NO_REPLICATION:
+            networks = tuple(network.evolve(stretched=True) for network in networks)
+        design = design if before.networks else design.evolve(networks=networks)
         nics = tuple(Nic(network=nic.network, rate_mbit=usual.nodes[0].nics[0].rate_mbit) for nic in node.nics)
         node = usual.nodes[0].evolve(id=node.id, name=node.name, site=node.site, nics=nics)
         slow = tuple(path.id for path in design.san_links_of(node.id))
@@ -110,7 +136,9 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
         if design.platform is not None and design.network_layout is None:
             design = with_network(design, suitable_layout(design))
     opens_primary = design.site(node.site).role is SiteRole.PRIMARY and not before.nodes_in(node.site)
-    if opens_primary and design.platform is not None:
+    if is_unstretched(design) and len(before.nodes) == 1 and not design.groups:  # a single host becomes a cluster
+        design = with_new(design, [new_group(design, vm, free_id(f"group-{vm.id}", design.by_id)) for vm in design.vms])
+    if opens_primary and design.platform is not None and not is_unstretched(design):
         preferred = usual.cluster.quorum.preferred_site and node.site
         quorum = design.cluster.quorum.evolve(preferred_site=preferred, core_group_site=node.site)
         design = design.evolve(cluster=design.cluster.evolve(quorum=quorum))
@@ -140,7 +168,7 @@ def _with_vm(before: Design, design: Design, vm: VirtualMachine) -> Design:
         )
         if vm.is_vm and vm.disk_gib is None:
             vm = vm.evolve(guest_os=usual.vms[0].guest_os, disk_gib=USUAL_DISK_GIB)
-    if design.platform is None and not any(lun.csv for lun in design.luns):
+    if design.platform is None and design.replica is None and not any(lun.csv for lun in design.luns):
         return design
     design = with_element(design, vm.evolve(luns=())).evolve(luns=before.luns)
     return auto_storage.with_volume_for(design, design.vm(vm.id)) if design.arrays or design.pools else design

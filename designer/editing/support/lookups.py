@@ -6,6 +6,7 @@ from designer.base.frozen import Frozen
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.layout.shifting import pinned
 from designer.editing.layout.spacing import kept_apart
+from designer.editing.support.own_site import with_separate_clusters
 from designer.editing.support.variant_labels import with_following_label
 from designer.editing.undo.command import refusal
 from designer.model.array import Array, ConsistencyGroup, LunPair
@@ -51,7 +52,8 @@ def in_design(project: Project, design_id: str, change: Callable[[Design], Desig
     Return the same project if nothing changes.
     """
     before = project.design(design_id)
-    after = kept_apart(before, pinned(before, with_following_network(before, change(before))))
+    changed = with_following_network(before, with_separate_clusters(before, change(before)))
+    after = kept_apart(before, pinned(before, changed))
     if after is before or after == before:
         return project
     return project.with_design(with_following_label(project, before, after))

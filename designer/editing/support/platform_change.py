@@ -10,10 +10,14 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.node import Node
 from designer.model.policy import ClusterSettings
+from designer.model.replica import ReplicaSettings
+from designer.model.site import SiteRole
+from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
+from designer.planning import unstretched
 from designer.planning.era_change import in_era
 from designer.planning.network.host_ports import port_rate_mbit, with_rate
 from designer.planning.platforms import platform_of, template
-from designer.planning.storage_choice import mediator_places
+from designer.planning.storage_choice import is_unstretched, mediator_places
 
 _Value = TypeVar("_Value", bound=Frozen)
 
@@ -21,7 +25,9 @@ _Value = TypeVar("_Value", bound=Frozen)
 def started_on(design: Design, platform: Platform) -> Design:
     """Give a design without nodes or storage the wizard's cluster settings; entered ones are kept."""
     old = ClusterSettings() if design.platform is None else _settings(design.platform)
-    return design.evolve(platform=platform, cluster=_rebased(design.cluster, old, _settings(platform)))
+    replica = (design.replica or ReplicaSettings()) if platform.product is HYPER_V_REPLICA else None
+    cluster = _rebased(design.cluster, old, _settings(platform)).evolve(replica=replica)
+    return design.evolve(platform=platform, cluster=cluster)
 
 
 def with_platform(design: Design, platform: Platform, words: DefaultNames) -> Design:
@@ -39,7 +45,11 @@ def with_platform(design: Design, platform: Platform, words: DefaultNames) -> De
 
 
 def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNames) -> Design:
-    if has_storage_at_both_sites(design):
+    if is_unstretched(design) or new.product in (HYPER_V_REPLICA, NO_REPLICATION):
+        if _can_convert(design, new):
+            return on_product(design, new.product, words).evolve(platform=new)
+        design = _reshaped(design, new)
+    elif has_storage_at_both_sites(design):
         design = on_product(design, new.product, words)
         return design.evolve(platform=new, networks=_with_defaults(design, old, new).networks)
     usual = template(new).arrays
@@ -48,6 +58,23 @@ def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNa
     design = _with_defaults(without(design, tuple(gone)), old, new)
     arrays = tuple(usual[0].evolve(id=array.id, name=array.name, site=array.site) for array in design.arrays)
     return with_wired_storage(design.evolve(arrays=arrays, platform=new), words)
+
+
+def _can_convert(design: Design, new: Platform) -> bool:
+    """Whether each site that the conversion starts from has nodes. It adds or removes the second site itself."""
+    is_one_enough = NO_REPLICATION in (platform_of(design).product, new.product)
+    roles = (SiteRole.PRIMARY,) if is_one_enough else (SiteRole.PRIMARY, SiteRole.SECONDARY)
+    return {design.site(node.site).role for node in design.nodes}.issuperset(roles)
+
+
+def _reshaped(design: Design, new: Platform) -> Design:
+    """Give a half-drawn design the sites, clusters and links of the platform."""
+    if new.product is HYPER_V_REPLICA:
+        design = without(design, tuple(link.id for link in design.replication_links))
+        return unstretched.with_replica(design, ReplicaSettings())
+    design = unstretched.as_one_cluster(design)
+    standby = design.site_with_role(SiteRole.SECONDARY)
+    return without(design, (standby.id,)) if standby and new.product is NO_REPLICATION else design
 
 
 def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
@@ -72,7 +99,7 @@ def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
 def _settings(platform: Platform) -> ClusterSettings:
     """Return the wizard's cluster settings, without those that depend on sites and a witness."""
     cluster = template(platform).cluster
-    return cluster.evolve(quorum=ClusterSettings().quorum.evolve(dynamic=cluster.quorum.dynamic))
+    return cluster.evolve(quorum=ClusterSettings().quorum.evolve(dynamic=cluster.quorum.dynamic), replica=None)
 
 
 def _rebased(value: _Value, old: _Value, new: _Value) -> _Value:

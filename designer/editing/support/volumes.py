@@ -15,14 +15,19 @@ def is_shared(design: Design, lun: LunPair) -> bool:
     return lun.csv and product_of(design, lun).uses_csv
 
 
+def is_out_of_reach(design: Design, lun: LunPair, site_id: str) -> bool:
+    """Whether the volume belongs to the other cluster of a design with Hyper-V Replica."""
+    return design.replica is not None and design.site_of(lun.r1.array) != site_id
+
+
 def volume_loads(design: Design) -> Counter[str]:
     """Count the VMs on each LUN."""
     return Counter(lun_id for vm in design.vms for lun_id in vm.luns)
 
 
 def shared_volume(design: Design, site_id: str, loads: Counter[str]) -> LunPair | None:
-    """Return the CSV with the fewest VMs, preferring those served from this site; None if the design has none."""
-    shared = (lun for lun in design.luns if is_shared(design, lun))
+    """Return the CSV with the fewest VMs, preferring those served from this site; None if there is none to use."""
+    shared = (lun for lun in design.luns if is_shared(design, lun) and not is_out_of_reach(design, lun, site_id))
     return min(shared, key=lambda lun: (design.site_of(lun.writable_array) != site_id, loads[lun.id]), default=None)
 
 

@@ -1,7 +1,6 @@
 """Which inspector fields apply to a design's storage product, and what the product calls them."""
 
 from designer.base.texts import Message, msg
-from designer.editing.support.unstretched import is_unstretched
 from designer.help.choice_labels import short_name_of_choice
 from designer.model.array import Array, LunPair, PairState, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design, Element
@@ -14,6 +13,7 @@ from designer.model.site import Site
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
+from designer.planning.storage_choice import is_unstretched
 from designer.storage.arbitration import lacks_preference
 from designer.storage.lookup import kind_for, kinds_of, pool_of, uses_arrays
 

@@ -36,7 +36,6 @@ from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.network import SetReplicationCarrier
 from designer.editing.support.replication_carrier import with_carrier
-from designer.editing.support.unstretched import is_unstretched
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array, LunPair
@@ -49,6 +48,7 @@ from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.storage_choice import is_unstretched
 from designer.topology.carriers import is_on_routes
 
 if TYPE_CHECKING:

@@ -15,7 +15,6 @@ from designer.app.search.command_palette import folded
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Language, Message, Translator, msg
 from designer.editing.support.new_elements import ElementKind
-from designer.editing.support.unstretched import is_unstretched
 from designer.editing.undo.command import Command
 from designer.help.choice_labels import name_of_choice
 from designer.model.array import LunPair, PairState
@@ -25,6 +24,7 @@ from designer.model.node import Node
 from designer.model.products import product_of, products_of, words_of
 from designer.model.workload import MemoryKind, VirtualMachine, WorkloadKind
 from designer.planning.blueprint import Blueprint, build
+from designer.planning.storage_choice import is_unstretched
 
 YES, NO = ("yes", "ano", "true", "1", "x", "✓"), ("no", "ne", "false", "0", "-", "")
 _FORMULA = re.compile(r"'*\s*(?!-[\d.,]*$)[=+\-@]")

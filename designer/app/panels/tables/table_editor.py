@@ -49,9 +49,9 @@ from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.copying import clipboard
 from designer.editing.copying.clipboard import Paste
 from designer.editing.copying.cut_restore import Cutting
-from designer.editing.support.unstretched import is_unstretched
 from designer.editing.undo.undo_selection import main_elements
 from designer.model.design import Design
+from designer.planning.storage_choice import is_unstretched
 
 _ROW, _NARROWEST, _WIDEST = 24, 56, 320
 _MAX_MEASURED_ROWS = 50
