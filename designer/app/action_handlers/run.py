@@ -65,8 +65,8 @@ class RunHandlers(QObject):
         if design is None:
             return
         if design.replica is not None:
-            name, movement = self._context.text(msg("Planned failover")), Movement(kind=MovementKind.PLANNED_FAILOVER)
-            self.run_scenario(Scenario(id="run", name=name, movement=movement))
+            movement = Movement(kind=MovementKind.PLANNED_FAILOVER)
+            self.run_scenario(Scenario(id="run", name=design.label, movement=movement))
             return
         role, is_local = design.vm(role_id), is_unstretched(design)
         group, home = design.group_of(role.id), design.node(role.node).site

@@ -55,12 +55,8 @@ def wired(before: Design, after: Design, element_id: str, words: DefaultNames) -
             return _with_vm(before, after, element)
         case Witness(kind=WitnessKind.FILE_SHARE) if (array := _witness_array(after, element)) is not None:
             return _with_disk_witness(before, element, array)
-        case Witness(kind=WitnessKind.FILE_SHARE, site=None):
-            return with_witness_paths(_at_third_site(after, element, words))
-        case Mediator(site=None) if not _has_cloud_mediator(after):
-            return with_witness_paths(_at_third_site(after, element, words))
         case Witness() | Mediator():
-            return with_witness_paths(after)
+            return with_witness_paths(_at_third_site(after, element, words) if _needs_site(after, element) else after)
         case _:
             return after
 
@@ -174,8 +170,10 @@ def _with_vm(before: Design, design: Design, vm: VirtualMachine) -> Design:
     return auto_storage.with_volume_for(design, design.vm(vm.id)) if design.arrays or design.pools else design
 
 
-def _has_cloud_mediator(design: Design) -> bool:
-    return MediatorPlace.CLOUD in mediator_places(platform_of(design).product)
+def _needs_site(design: Design, element: Witness | Mediator) -> bool:
+    if isinstance(element, Witness):
+        return element.site is None and element.kind is WitnessKind.FILE_SHARE
+    return element.site is None and MediatorPlace.CLOUD not in mediator_places(platform_of(design).product)
 
 
 def _at_third_site(design: Design, element: Witness | Mediator, words: DefaultNames) -> Design:
