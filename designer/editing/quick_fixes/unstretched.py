@@ -36,9 +36,11 @@ def _raise_link(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
 _replicate = set_all(VirtualMachine, "replicated", True, lambda what: msg("Replicate {what}", what=what))
 
 UNSTRETCHED_FIXES: dict[str, MakeFix | None] = {
-    **dict.fromkeys(("CL08", "CL10", "NE19", "QU03", "QU05", "QU18", "ST05", "ST17", "ST29", "ST45")),
-    **dict.fromkeys(("QU02", "QU06", "QU08", "QU10", "MG03", "QU21")),
+    **dict.fromkeys(("CL08", "CL10", "NE19", "QU03", "QU05", "QU18", "ST17", "ST29", "ST45")),
+    **dict.fromkeys(("QU02", "QU06", "QU08", "QU10", "MG03")),
     "QU01": _add_witness,
+    "QU21": add_missing_nodes,
+    "ST05": _complete_storage,
     "CL34": _complete_storage,
     "ST35": first_of(add_local_paths, _complete_storage),
     "SF01": first_of(_complete_storage, _add_witness),

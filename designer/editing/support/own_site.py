@@ -31,12 +31,14 @@ def _local(before: Design, design: Design, turn: int, group: ResourceGroup) -> R
     home = design.node(design.vm(group.vm).node)
     nodes = [node.id for node in design.nodes_in(home.site)]
     former = {node.id for node in before.nodes if node.site == home.site}
+    if not group.possible_owners:  # they were all removed
+        group = group.evolve(preferred_owners=owners_by_turn(nodes, home.id, turn), possible_owners=tuple(nodes))
     if former == set(nodes) and group.named_owners <= former:
         return group
 
     def local(owners: tuple[str, ...]) -> tuple[str, ...]:
         kept = tuple(owner for owner in owners if owner in nodes)
-        is_left_behind = len(kept) <= 1 and kept != owners
+        is_left_behind = home.id not in former or (len(kept) <= 1 and kept != owners)
         if not owners or not (is_left_behind or former.intersection(nodes).issubset(kept)):
             return kept
         return tuple(dict.fromkeys((*kept, *owners_by_turn(nodes, home.id, turn))))
