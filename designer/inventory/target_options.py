@@ -72,9 +72,9 @@ class Sized:
 
     @property
     def size_text(self) -> Message:
-        if self.standby in {None, self.size}:
+        if self.standby is None or self.standby == self.size:
             return self.size.label
-        return msg("{size}; standby {standby}", size=self.size.label, standby=(self.standby or self.size).label)
+        return msg("{size}; standby {standby}", size=self.size.label, standby=self.standby.label)
 
     @property
     def is_stretched(self) -> bool:

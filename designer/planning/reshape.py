@@ -154,14 +154,14 @@ def product_after(design: Design, shape: Shape) -> StorageProduct | None:
     choice = storage_choice_of(design)
     if choice is not None and choice.product == NO_REPLICATION and shape.secondary:
         return products_for(oldest_era(design))[0]
-    return choice and choice.product
+    return None if choice is None else choice.product
 
 
 def witness_after(design: Design, shape: Shape) -> WitnessPlace:
     """Return the design's witness, unless it is the usual one and the shape is another kind of design."""
     present, product, era = shape_of(design), product_after(design, shape), oldest_era(design)
     before = Blueprint(present.primary, present.secondary, era=era, storage=storage_choice_of(design))
-    after = Blueprint(shape.primary, shape.secondary, era=era, storage=product and StorageChoice(product))
+    after = Blueprint(shape.primary, shape.secondary, era=era, storage=StorageChoice(product) if product else None)
     is_usual = present.witness in {usual_witness_of(before), WitnessPlace.SECONDARY}
     fits = present.witness in witnesses_for(era, product) or not shape.storage
     stays = fits and ((before.is_stretched and after.is_stretched) or not is_usual)

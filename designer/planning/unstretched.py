@@ -186,7 +186,8 @@ def _renamed(link: NetworkLink, old: str, new: str) -> str:
 def _without_idle_sites(design: Design) -> Design:
     """Drop a third site, and the paths to it, that neither the witness nor anything else needs."""
     witness = design.witness
-    used = {element.site for element in (*design.nodes, *design.arrays, *design.switches)}
+    used: set[str | None] = {switch.site for switch in design.switches}
+    used |= {design.site_of(element.id) for element in (*design.nodes, *design.arrays)}
     used |= {end for link in design.network_links for end in (link.a, link.b)} | {witness and witness.site}
     sites = tuple(site for site in design.sites if site.role is not SiteRole.THIRD or site.id in used)
     is_outside = witness is not None and witness.kind is not WitnessKind.DISK
