@@ -186,9 +186,9 @@ def _renamed(link: NetworkLink, old: str, new: str) -> str:
 def _without_idle_sites(design: Design) -> Design:
     """Drop a third site, and the paths to it, that neither the witness nor anything else needs."""
     witness = design.witness
-    used: set[str | None] = {switch.site for switch in design.switches}
-    used |= {design.site_of(element.id) for element in (*design.nodes, *design.arrays)}
-    used |= {end for link in design.network_links for end in (link.a, link.b)} | {witness and witness.site}
+    used = {node.site for node in design.nodes} | {array.site for array in design.arrays}
+    used |= {switch.site for switch in design.switches} | ({witness.site} if witness and witness.site else set())
+    used |= {end for link in design.network_links for end in (link.a, link.b)}
     sites = tuple(site for site in design.sites if site.role is not SiteRole.THIRD or site.id in used)
     is_outside = witness is not None and witness.kind is not WitnessKind.DISK
     return _evolved(design, sites=sites, witness_paths=design.witness_paths if is_outside else ())
