@@ -4,7 +4,6 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.era import Era
 from designer.model.link import SanProtocol
-from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
@@ -68,7 +67,7 @@ class Sized:
 
     @property
     def label(self) -> str:
-        return label_of(self.primary, self.secondary, is_replica=self.product == HYPER_V_REPLICA)
+        return label_of(self.primary, self.secondary, is_replica=not self.is_stretched)
 
     @property
     def size_text(self) -> Message:
@@ -78,4 +77,4 @@ class Sized:
 
     @property
     def is_stretched(self) -> bool:
-        return self.secondary > 0 and self.product != HYPER_V_REPLICA
+        return self.secondary > 0 and not (self.product and self.product.replicates_vms)

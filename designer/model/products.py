@@ -11,7 +11,14 @@ from designer.model.mediator import Mediator
 from designer.model.policy import GenericArrays
 from designer.model.pool import StoragePool
 from designer.model.reference.limits import Limit, Standing
-from designer.model.storage.catalogue import ACTIVE_ACTIVE, CHOICES, OTHER_ARRAYS, PRODUCTS
+from designer.model.storage.catalogue import (
+    ACTIVE_ACTIVE,
+    CHOICES,
+    HYPER_V_REPLICA,
+    NO_REPLICATION,
+    OTHER_ARRAYS,
+    PRODUCTS,
+)
 from designer.model.storage.product import StorageProduct, Switching, Vocabulary
 
 _BY_TECHNOLOGY = {product.technology: product for product in PRODUCTS}
@@ -91,6 +98,11 @@ def product_named(product_id: str) -> StorageProduct:
     known = tuple(product.id for product in CHOICES)
     message = msg("There is no storage product “{id}”; the products are {known}.", id=product_id, known=known)
     raise DesignerError("product-unknown", message)
+
+
+def unstretched_product(*, has_standby: bool) -> StorageProduct:
+    """Return the choice that stands for two clusters, or for a single site."""
+    return HYPER_V_REPLICA if has_standby else NO_REPLICATION
 
 
 def words_of(design: Design, lun: LunPair) -> Vocabulary:

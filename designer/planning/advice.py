@@ -7,7 +7,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import Era, facts
-from designer.model.storage.catalogue import HYPER_V_REPLICA, OFFERED
+from designer.model.storage.catalogue import CHOICES, OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.network.layouts import layout_for
@@ -61,7 +61,7 @@ def products_for(era: Era) -> tuple[StorageProduct, ...]:
 
 def two_site_products(era: Era) -> tuple[StorageProduct, ...]:
     """Return those, and Hyper-V Replica if the version has it."""
-    return tuple(product for product in (*OFFERED, HYPER_V_REPLICA) if runs_on(product, era))
+    return tuple(product for product in CHOICES if runs_on(product, era) and not product.is_for_one_site)
 
 
 def usual_era(products: Collection[StorageProduct]) -> Era | None:

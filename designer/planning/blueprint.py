@@ -22,8 +22,8 @@ from designer.model.policy import (
     QuorumSettings,
     Targets,
 )
+from designer.model.products import unstretched_product
 from designer.model.site import Site, SiteRole
-from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.model.witness import Witness, WitnessKind
@@ -117,7 +117,7 @@ class Blueprint:
 
     @property
     def is_stretched(self) -> bool:
-        return self.secondary > 0 and (self.storage is None or self.storage.product != HYPER_V_REPLICA)
+        return self.secondary > 0 and (self.storage is None or not self.storage.product.replicates_vms)
 
     @property
     def design_id(self) -> str:
@@ -142,7 +142,11 @@ def build(blueprint: Blueprint) -> Design:
     design = _on_own_luns(blueprint)
     storage = blueprint.storage
     if not blueprint.secondary:
-        storage = StorageChoice(NO_REPLICATION) if storage is None else replace(storage, product=NO_REPLICATION)
+        storage = (
+            StorageChoice(unstretched_product(has_standby=False))
+            if storage is None
+            else replace(storage, product=unstretched_product(has_standby=False))
+        )
     if storage is None:
         return design.evolve(layout=arrange(design))
     design = with_storage(_with_advised_settings(design, blueprint, storage), storage, blueprint.wording)
@@ -287,7 +291,7 @@ def site_misfit(product: StorageProduct | None, secondary: int, witness: Witness
     if secondary:
         return (
             msg("Two sites need replication; choose a product, or no secondary nodes.")
-            if product == NO_REPLICATION
+            if product and product.is_for_one_site
             else None
         )
     if product is not None and product.array is None:

@@ -8,8 +8,8 @@ from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct
-from designer.model.products import native_product, product_of, products_of
-from designer.model.storage.catalogue import CHOICES, HYPER_V_REPLICA, NO_REPLICATION, PRODUCTS
+from designer.model.products import native_product, product_of, products_of, unstretched_product
+from designer.model.storage.catalogue import CHOICES, PRODUCTS
 from designer.model.storage.product import StorageProduct
 from designer.planning.advice import advised, todays_blueprint
 from designer.planning.blueprint import build
@@ -20,7 +20,7 @@ from designer.planning.storage_choice import runs_on, usual_choice
 def platform_of(design: Design) -> Platform:
     """Return the version of the nodes and the product of the volumes; while there are none, the chosen ones."""
     chosen = design.platform or Platform()
-    products = [HYPER_V_REPLICA] if design.replica else [*products_of(design)]
+    products = [unstretched_product(has_standby=True)] if design.replica else [*products_of(design)]
     if design.platform is None:
         products += [product_of(design, lun) for lun in design.luns[:1]]
         products += [native_product(array.family) for array in design.arrays]
@@ -47,6 +47,8 @@ def product_label(product: StorageProduct, era: Era) -> Message | str:
 @cache
 def template(platform: Platform) -> Design:
     """Return the wizard's default cluster on this platform, whose parts a drawn design copies."""
-    product = HYPER_V_REPLICA if platform.product == NO_REPLICATION else platform.product  # has links to copy
+    product = (
+        unstretched_product(has_standby=True) if platform.product.is_for_one_site else platform.product
+    )  # has links to copy
     storage = usual_choice(product, 2, 2) if product in CHOICES else None
     return build(advised(replace(todays_blueprint(), era=platform.era, storage=storage, network=None)))

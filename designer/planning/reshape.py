@@ -15,9 +15,8 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import SanLink, WitnessPath
 from designer.model.node import Node
-from designer.model.products import product_named, products_of
+from designer.model.products import product_named, products_of, unstretched_product
 from designer.model.site import Site, SiteRole
-from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -139,8 +138,10 @@ def reshape(design: Design, shape: Shape, words: DefaultNames = ENGLISH_NAMES) -
     product = product_after(design, shape)
     if (reason := site_misfit(product, shape.secondary, shape.witness)) is not None:
         raise DesignerError("storage-misfit", reason, subjects=(design.id,))
-    if is_unstretched(design) or not shape.secondary or product == HYPER_V_REPLICA:
-        design = _restructured(design, shape, product if product and shape.secondary else NO_REPLICATION, words)
+    if is_unstretched(design) or not shape.secondary or (product and product.replicates_vms):
+        design = _restructured(
+            design, shape, product if product and shape.secondary else unstretched_product(has_standby=False), words
+        )
     else:
         design = _with_nodes(_on_product(design, product, words) if product and shape.storage else design, shape)
     label = label_of(shape.primary, shape.secondary, is_replica=design.replica is not None, words=words)
@@ -152,7 +153,7 @@ def product_after(design: Design, shape: Shape) -> StorageProduct | None:
     if shape.storage:
         return _product_for(design, shape.storage)
     choice = storage_choice_of(design)
-    if choice is not None and choice.product == NO_REPLICATION and shape.secondary:
+    if choice is not None and choice.product.is_for_one_site and shape.secondary:
         return products_for(oldest_era(design))[0]
     return None if choice is None else choice.product
 

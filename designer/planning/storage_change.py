@@ -24,7 +24,7 @@ from designer.model.products import products_of
 from designer.model.reference import limits
 from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
-from designer.model.storage.catalogue import NO_REPLICATION, OFFERED
+from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, change_by_class
@@ -70,7 +70,7 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
         message = msg("A design must have 1 to {most} CSVs, not {count}.", most=MAX_VOLUMES, count=choice.volumes)
         raise DesignerError("storage-volumes", message)
     start, product = design, choice.product
-    if is_unstretched(design) and design.is_single_site and main_sites(design) and product != NO_REPLICATION:
+    if is_unstretched(design) and design.is_single_site and main_sites(design) and not product.is_for_one_site:
         start = unstretched.with_second_site(unstretched.with_roles(design), words)
     if product in OFFERED:
         changed = _Change(
@@ -78,7 +78,7 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
         ).result()
     else:
         changed = _unstretched(start, choice, words)
-    if product == NO_REPLICATION or (design.platform and (is_unstretched(design) or changed.replica)):
+    if product.is_for_one_site or (design.platform and (is_unstretched(design) or changed.replica)):
         changed = changed.evolve(platform=Platform(era=oldest_era(design), storage=product.id))
     changed = with_following_network(start, with_enough_drives(changed))
     if is_unstretched(design) and product in OFFERED:
@@ -88,7 +88,7 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
 
 def _unstretched(design: Design, choice: StorageChoice, words: DefaultNames) -> Design:
     """Return the design with Hyper-V Replica or at one site. If it was so already, its VMs and arrays stay."""
-    is_replica = choice.product != NO_REPLICATION
+    is_replica = not choice.product.is_for_one_site
     stays = design.replica is not None if is_replica else design.is_single_site
     home = design.site_with_role(SiteRole.PRIMARY)
     if home is not None and not stays:
@@ -176,7 +176,7 @@ class _Change:
 
     def __init__(self, design: Design, choice: StorageChoice, words: DefaultNames) -> None:
         primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
-        if primary is None or (secondary is None and choice.product != NO_REPLICATION):
+        if primary is None or (secondary is None and not choice.product.is_for_one_site):
             message = msg(
                 "To choose a storage product, {design} needs a primary and a secondary site.", design=design.label
             )

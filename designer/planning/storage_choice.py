@@ -9,10 +9,10 @@ from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.pool import Copies
-from designer.model.products import mediator_of, products_of
+from designer.model.products import mediator_of, products_of, unstretched_product
 from designer.model.replica import Interval
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION, OFFERED
+from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.planning.storage_plans import plan_for
 from designer.storage.lookup import kind_of
@@ -98,7 +98,7 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
             first=facts(product.first_era).label,
             os=facts(era).label,
         )
-    if product == HYPER_V_REPLICA and era is Era.W2012 and choice.interval_s != USUAL_INTERVAL_S:
+    if product.replicates_vms and era is Era.W2012 and choice.interval_s != USUAL_INTERVAL_S:
         return msg("{os} replicates only every 5 minutes.", os=facts(era).label)
     if paths and choice.paths not in paths:
         return msg("{product} needs paths from every node to both arrays; use uniform paths.", product=product.label)
@@ -109,16 +109,20 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
 
 def is_unstretched(design: Design) -> bool:
     """Whether the design has Hyper-V Replica or is meant for one site, unlike a stretched one that is half drawn."""
-    is_for_one_site = design.platform is not None and design.platform.product == NO_REPLICATION
+    is_for_one_site = design.platform is not None and design.platform.product.is_for_one_site
     return design.replica is not None or (is_for_one_site and design.is_single_site)
 
 
 def storage_choice_of(design: Design) -> StorageChoice | None:
     """Return the design's first offered product with its options, or None. Options that it lacks have their default."""
     if is_unstretched(design):
-        choice = StorageChoice(NO_REPLICATION, sum(lun.csv for lun in design.luns) or USUAL_VOLUMES)
+        choice = StorageChoice(
+            unstretched_product(has_standby=False), sum(lun.csv for lun in design.luns) or USUAL_VOLUMES
+        )
         return (
-            replace(choice, product=HYPER_V_REPLICA, interval_s=design.replica.interval_s) if design.replica else choice
+            replace(choice, product=unstretched_product(has_standby=True), interval_s=design.replica.interval_s)
+            if design.replica
+            else choice
         )
     offered = {product.id: product for product in OFFERED}
     product = next((offered[product.id] for product in products_of(design) if product.id in offered), None)

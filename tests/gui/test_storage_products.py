@@ -317,7 +317,7 @@ def test_the_wizard_offers_the_same_vms_stretched_replicated_and_at_one_site(wiz
 
 
 def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, context):
-    controller.adopt(Project(designs=(single_site(),)))
+    controller.adopt(Project(designs=(single_site(),)), None)
     dialog = NewVariantDialog(controller, context, controller.design)
     qtbot.addWidget(dialog)
 
@@ -330,7 +330,7 @@ def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, conte
 
 
 def test_the_storage_dialog_changes_the_interval_of_hyper_v_replica(qtbot, controller, context):
-    controller.adopt(Project(designs=(replicated(),)))
+    controller.adopt(Project(designs=(replicated(),)), None)
     dialog = StorageDialog(controller, context, controller.design)
     qtbot.addWidget(dialog)
     assert dialog.changes.text() == "The product and its options stay the same."

@@ -277,6 +277,8 @@ def stretch_or_replicate() -> Project:
         ),
         targets,
     )
+    for label in (("3+3 stretched", "3+3 roztažený"), ("3+2 Replica",) * 2, ("3, one site", "3, jedna lokalita")):
+        made.text(label)
     planned = Movement(kind=MovementKind.PLANNED_FAILOVER)
     made.scenario("planned-failover", ("Planned failover", "Plánovaný failover"), design=replica, movement=planned)
     made.scenario(
@@ -303,8 +305,8 @@ def stretch_or_replicate() -> Project:
         RegisterKind.REQUIREMENT,
         (
             (
-                "After the loss of the primary site, all VMs run again within four hours and lose at most 15 minutes of "
-                "data."
+                "After the loss of the primary site, all VMs run again within four hours and lose at most 15 minutes "
+                "of data."
             ),
             "Po ztrátě primární lokality všechny VM znovu běží do čtyř hodin a ztratí nejvýše 15 minut dat.",
         ),

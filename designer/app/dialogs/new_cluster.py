@@ -18,7 +18,6 @@ from designer.model.design import Design
 from designer.model.era import ERA_FACTS, Era
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project, new_project
-from designer.model.storage.catalogue import NO_REPLICATION
 from designer.planning.advice import advised, check_fit, todays_blueprint, witnesses_for
 from designer.planning.blueprint import MAX_MIGRATION_MBIT, MAX_VMS, Blueprint, WitnessPlace, build
 from designer.planning.labels import distinguished, joined_labels
@@ -166,7 +165,7 @@ class NewClusterDialog(PreviewDialog):
     def _variants(self) -> tuple[Variant, ...]:
         """Without replication, only the primary site's nodes count."""
         variants = parse_counts(self.counts.text())
-        if self.storage.chosen != NO_REPLICATION:
+        if self.storage.chosen is None or not self.storage.chosen.is_for_one_site:
             return variants
         return tuple(variant if variant.product else Variant(variant.primary, 0) for variant in variants)
 

@@ -15,10 +15,10 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.policy import FailoverPolicy
-from designer.model.products import product_named
+from designer.model.products import product_named, unstretched_product
 from designer.model.project import new_project
 from designer.model.replica import INTERVALS_S
-from designer.model.storage.catalogue import CHOICES, HYPER_V_REPLICA, NO_REPLICATION
+from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.persistence.codec import encode
@@ -283,10 +283,10 @@ def _refuse_misplaced(arguments: Namespace, variants: Sequence[Variant]) -> None
 
 
 def _misplaced(arguments: Namespace, variant: Variant) -> Iterator[tuple[str, Message]]:
-    product = variant.product if variant.secondary else NO_REPLICATION
+    product = variant.product if variant.secondary else unstretched_product(has_standby=False)
     if product is None:
         return
-    kind, is_replica = kind_for(product), product == HYPER_V_REPLICA
+    kind, is_replica = kind_for(product), product.replicates_vms
     no_arbitration, no_enabler = msg("it has no active-active arrays"), msg("it has no Cluster Enabler")
     has_link = is_replica or product.protocol is not None
     for option, is_misplaced, reason in (

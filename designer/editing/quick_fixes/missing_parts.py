@@ -7,7 +7,6 @@ from designer.editing.support.new_elements import ElementKind
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.site import Site, SiteRole
-from designer.model.storage.catalogue import NO_REPLICATION
 from designer.planning.platforms import platform_of
 from designer.planning.storage_change import main_sites
 from designer.planning.storage_choice import is_unstretched
@@ -18,7 +17,7 @@ USUAL_VMS, MOST_VMS = 6, 200
 
 
 def sites(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
-    is_single = platform_of(design).product is NO_REPLICATION
+    is_single = platform_of(design).product.is_for_one_site
     wanted = (SiteRole.PRIMARY,) if is_single else (SiteRole.PRIMARY, SiteRole.SECONDARY)
     roles = (role for role in wanted if design.site_with_role(role) is None)
     return tuple(AddElement(design.id, ElementKind.SITE, role=role, wording=words, wired=True) for role in roles)

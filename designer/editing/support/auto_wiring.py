@@ -24,7 +24,6 @@ from designer.model.link import WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Nic, Node
 from designer.model.site import Site, SiteRole
-from designer.model.storage.catalogue import NO_REPLICATION
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.network.layouts import suitable_layout, with_network
@@ -99,7 +98,7 @@ def with_witness_paths(design: Design) -> Design:
 
 
 def _with_site(before: Design, design: Design, site: Site) -> Design:
-    if site.role is SiteRole.SECONDARY and platform_of(before).product is NO_REPLICATION:
+    if site.role is SiteRole.SECONDARY and platform_of(before).product.is_for_one_site:
         reason = msg("Without replication, a design has one site. For a second, change the storage product.")
         raise refusal("cannot-stand-there", reason)
     return with_witness_paths(with_lan(design))
@@ -122,7 +121,7 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
     usual = template(platform)
     if not before.nodes:
         networks = usual.networks
-        if platform.product is NO_REPLICATION:
+        if platform.product.is_for_one_site:
             networks = tuple(network.evolve(stretched=True) for network in networks)
         design = design if before.networks else design.evolve(networks=networks)
         nics = tuple(Nic(network=nic.network, rate_mbit=usual.nodes[0].nics[0].rate_mbit) for nic in node.nics)

@@ -12,7 +12,6 @@ from designer.model.node import Node
 from designer.model.policy import ClusterSettings
 from designer.model.replica import ReplicaSettings
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
 from designer.planning import unstretched
 from designer.planning.era_change import in_era
 from designer.planning.network.host_ports import port_rate_mbit, with_rate
@@ -25,7 +24,7 @@ _Value = TypeVar("_Value", bound=Frozen)
 def started_on(design: Design, platform: Platform) -> Design:
     """Give a design without nodes or storage the wizard's cluster settings; entered ones are kept."""
     old = ClusterSettings() if design.platform is None else _settings(design.platform)
-    replica = (design.replica or ReplicaSettings()) if platform.product is HYPER_V_REPLICA else None
+    replica = (design.replica or ReplicaSettings()) if platform.product.replicates_vms else None
     cluster = _rebased(design.cluster, old, _settings(platform)).evolve(replica=replica)
     return design.evolve(platform=platform, cluster=cluster)
 
@@ -45,7 +44,7 @@ def with_platform(design: Design, platform: Platform, words: DefaultNames) -> De
 
 
 def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNames) -> Design:
-    if is_unstretched(design) or new.product in (HYPER_V_REPLICA, NO_REPLICATION):
+    if is_unstretched(design) or new.product.replicates_vms or new.product.is_for_one_site:
         if _can_convert(design, new):
             return on_product(design, new.product, words).evolve(platform=new)
         design = _reshaped(design, new)
@@ -62,19 +61,19 @@ def _with_product(design: Design, old: Platform, new: Platform, words: DefaultNa
 
 def _can_convert(design: Design, new: Platform) -> bool:
     """Whether each site that the conversion starts from has nodes. It adds or removes the second site itself."""
-    is_one_enough = NO_REPLICATION in (platform_of(design).product, new.product)
+    is_one_enough = platform_of(design).product.is_for_one_site or new.product.is_for_one_site
     roles = (SiteRole.PRIMARY,) if is_one_enough else (SiteRole.PRIMARY, SiteRole.SECONDARY)
     return {design.site(node.site).role for node in design.nodes}.issuperset(roles)
 
 
 def _reshaped(design: Design, new: Platform) -> Design:
     """Give a half-drawn design the sites, clusters and links of the platform."""
-    if new.product is HYPER_V_REPLICA:
+    if new.product.replicates_vms:
         design = without(design, tuple(link.id for link in design.replication_links))
         return unstretched.with_replica(design, ReplicaSettings())
     design = unstretched.as_one_cluster(design)
     standby = design.site_with_role(SiteRole.SECONDARY)
-    return without(design, (standby.id,)) if standby and new.product is NO_REPLICATION else design
+    return without(design, (standby.id,)) if standby and new.product.is_for_one_site else design
 
 
 def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:

@@ -7,7 +7,6 @@ from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.inventory.target.proposal import Plan
 from designer.inventory.target_options import Sized
 from designer.model.era import facts
-from designer.model.storage.catalogue import HYPER_V_REPLICA
 from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.replica.sizing import USUAL_CHANGE_PERCENT
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
@@ -32,7 +31,7 @@ def _unstretched(plan: Plan) -> Iterator[Message]:
         ratio=Decimal(target.vcpus_per_core),
     )
     yield from (shortfall(sized) for sized in plan.sizes if not sized.fits)
-    if plan.product == HYPER_V_REPLICA:
+    if plan.product.replicates_vms:
         yield msg(
             "With Hyper-V Replica, the standby is sized for all VMs, and the WAN for a daily change of "
             "{percent}\u00a0% of their disks.",

@@ -11,7 +11,7 @@ from designer.inventory.target_options import Sized, Target
 from designer.model.era import Era, facts
 from designer.model.node import root_reserve_mib
 from designer.model.reference import limits
-from designer.model.storage.catalogue import HYPER_V_REPLICA, NO_REPLICATION
+from designer.model.storage.catalogue import OFFERED
 from designer.model.workload import VirtualMachine
 from designer.planning.sizing.hardware import NodeSize, cpu_steps, node_sizes
 from designer.planning.sizing.packing import memory_for_vms_mib, memory_need_mib, memory_step_mib, surviving_nodes
@@ -51,13 +51,13 @@ class NodeSizing:
     def _surviving(self, count: int) -> Variant:
         """Return the smallest variant in which this many nodes survive."""
         product = self._target.storage
-        if product not in (HYPER_V_REPLICA, NO_REPLICATION):
+        if product is None or product in OFFERED:
             return Variant(count, count)
-        return Variant(count + 1, count if product == HYPER_V_REPLICA else 0)
+        return Variant(count + 1, count if product.replicates_vms else 0)
 
     def _variant(self, variant: Variant) -> Sized:
         primary, secondary, product = variant
-        if secondary and product != HYPER_V_REPLICA:
+        if secondary and not (product and product.replicates_vms):
             return replace(self._sized(primary, secondary), product=product)
         counts = surviving_nodes(primary, secondary, is_stretched=False)[: 2 if secondary else 1]
         sites = [self._sized(count, count) for count in counts]

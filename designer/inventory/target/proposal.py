@@ -14,7 +14,7 @@ from designer.inventory.target.node_sizing import NodeSizing
 from designer.inventory.target_options import Sized, Target
 from designer.model.era import Era, facts
 from designer.model.link import SanProtocol
-from designer.model.storage.catalogue import NO_REPLICATION
+from designer.model.products import unstretched_product
 from designer.model.storage.product import StorageProduct
 from designer.planning import storage_plans
 from designer.planning.advice import advised, check_fit, products_for, usual_witness_of, witnesses_for
@@ -42,7 +42,9 @@ class Plan:
 
     def of(self, sized: Sized) -> "Plan":
         """Return the plan on the variant's own product."""
-        return replace(self, product=(sized.product or self.product) if sized.secondary else NO_REPLICATION)
+        return replace(
+            self, product=(sized.product or self.product) if sized.secondary else unstretched_product(has_standby=False)
+        )
 
     def blueprint(self, sized: Sized) -> Blueprint:
         """Return the variant without VMs. Raises ``DesignerError`` if product, version and witness do not fit."""

@@ -302,7 +302,12 @@ NO_REPLICATION = StorageProduct(
 """One array at a single site."""
 
 HYPER_V_REPLICA = replace(
-    NO_REPLICATION, id="hyper-v-replica", label="Hyper-V Replica", sources=("S270",), first_era=Era.W2012
+    NO_REPLICATION,
+    id="hyper-v-replica",
+    label="Hyper-V Replica",
+    sources=("S270",),
+    first_era=Era.W2012,
+    replicates_vms=True,
 )
 """A cluster at each site, each on unreplicated storage. The hosts replicate VMs, so no volume has this product."""
 

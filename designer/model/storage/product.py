@@ -129,11 +129,17 @@ class StorageProduct:
     """Whether nodes can reach its arrays, if it has any, over iSCSI."""
     ip_protocol: LinkProtocol = LinkProtocol.IP
     """The transport that takes the place of Fibre Channel in a design with iSCSI."""
+    replicates_vms: bool = False
+    """Whether the hosts replicate VMs to a second cluster, and no volume has a second copy."""
+
+    @property
+    def is_for_one_site(self) -> bool:
+        return self.switching is Switching.NONE and not self.replicates_vms
 
     @property
     def title(self) -> Message | str:
         """The label, translated unless it is a product's name."""
-        return msg("No replication") if self.id == "none" else self.label
+        return msg("No replication") if self.is_for_one_site else self.label
 
     @property
     def is_identified(self) -> bool:

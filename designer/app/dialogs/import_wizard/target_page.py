@@ -29,8 +29,8 @@ from designer.inventory.target_options import (
     Target,
 )
 from designer.model.era import ERA_FACTS, Era
-from designer.model.products import product_named
-from designer.model.storage.catalogue import NO_REPLICATION, OFFERED
+from designer.model.products import product_named, unstretched_product
+from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.advice import two_site_products, witnesses_for
 from designer.planning.blueprint import WitnessPlace
@@ -171,7 +171,9 @@ class TargetPage(QWidget):
 
     def _offer_what_applies(self) -> None:
         form, era = self._form, Era(self.era.currentData())
-        products = ((product.id, product.title) for product in (*two_site_products(era), NO_REPLICATION))
+        products = (
+            (product.id, product.title) for product in (*two_site_products(era), unstretched_product(has_standby=False))
+        )
         form.fill(self.product, products)
         product = self._product()
         self.san.follow(product)

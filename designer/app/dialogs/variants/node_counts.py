@@ -11,7 +11,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
-from designer.model.storage.catalogue import HYPER_V_REPLICA
+from designer.model.products import unstretched_product
 from designer.planning.storage_choice import Variant
 
 MAX_VARIANTS = 6
@@ -38,7 +38,11 @@ def parse_counts(text: str) -> tuple[Variant, ...]:
         raise DesignerError("node-counts", message)
     counts = tuple(
         dict.fromkeys(
-            Variant(int(match[1]), int(match[2]), HYPER_V_REPLICA if match[3] and int(match[2]) else None)
+            Variant(
+                int(match[1]),
+                int(match[2]),
+                unstretched_product(has_standby=True) if match[3] and int(match[2]) else None,
+            )
             for match in found
         )
     )

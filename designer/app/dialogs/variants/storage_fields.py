@@ -14,7 +14,7 @@ from designer.help.field_labels import field_label
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.replica import INTERVALS_S
-from designer.model.storage.catalogue import CHOICES, HYPER_V_REPLICA
+from designer.model.storage.catalogue import CHOICES
 from designer.model.storage.product import HostPaths, StorageProduct
 from designer.planning.advice import products_for, usual_choice
 from designer.planning.platforms import product_label
@@ -75,7 +75,7 @@ class StorageFields:
         counts = ((str(count), str(count)) for count in plan_for(product).copy_counts)
         form.fill(self.copies, ((_UNSET, msg("by cluster size")), *counts), fallback=_UNSET)
         form.offer(self.volumes, applies=product is not None and product.uses_csv)
-        form.offer(self.interval, applies=product == HYPER_V_REPLICA)
+        form.offer(self.interval, applies=product is not None and product.replicates_vms)
         form.offer(self.paths, applies=bool(paths))
         form.offer(self.mediator, applies=bool(places))
         form.offer(self.copies, applies=bool(plan_for(product).copy_counts))
@@ -99,7 +99,7 @@ class StorageFields:
         if product is None:
             return None
         choice = replace(usual_choice(product, primary, secondary), volumes=self.volumes.value())
-        if product == HYPER_V_REPLICA:
+        if product.replicates_vms:
             choice = replace(choice, interval_s=INTERVALS_S[self.interval.currentIndex()])
         if host_paths(product):
             choice = choice.keeping(HostPaths(self.paths.currentData()), MediatorPlace(self.mediator.currentData()))

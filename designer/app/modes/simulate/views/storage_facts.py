@@ -22,8 +22,7 @@ from designer.film.replica_captions import protection_texts
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.pool import StoragePool
-from designer.model.products import product_of, words_of
-from designer.model.storage.catalogue import HYPER_V_REPLICA
+from designer.model.products import product_of, unstretched_product, words_of
 from designer.storage.arbitration import lacks_preference
 from designer.storage.lookup import kind_for, pool_of, spans_racks
 
@@ -113,7 +112,7 @@ class StorageFacts:
     def objects(self, state: ClusterState) -> Iterator[ObjectState]:
         if state.replica is not None:
             words, detail = _REPLICA_STATES[state.replica.status], sentences(*protection_texts(state))
-            yield ObjectState(REPLICA, HYPER_V_REPLICA.label, msg("Replication"), *words, detail)
+            yield ObjectState(REPLICA, unstretched_product(has_standby=True).label, msg("Replication"), *words, detail)
         for array in state.arrays:
             yield ObjectState(array.id, self.design.name_of(array.id), msg("Array"), *health_words(array.health))
         for fabric in state.fabrics:
