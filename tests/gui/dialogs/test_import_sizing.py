@@ -243,3 +243,14 @@ def test_a_clean_list_shows_its_totals_and_no_warning(open_wizard, qtbot, tmp_pa
 
     assert wizard.columns.totals.text() == "5 of 5 VMs: 20 vCPUs, 64\u00a0GiB of memory, 1,000\u00a0GiB of disks"
     assert (wizard.columns.questions.isVisible(), wizard.warnings.isVisible()) == (False, False)
+
+
+def test_variants_with_hyper_v_replica_and_at_one_site_are_typed(open_wizard, tmp_path):
+    wizard = open_wizard(inventory(tmp_path, 100))
+    for _ in range(2):
+        click(wizard.next)
+
+    wizard.target.counts.setText("3+1 Replica, 3+0")
+
+    assert labels(wizard.target.variants)[-2:] == ["3+1 Replica", "3, one site"]
+    assert [design.label for design in wizard.command().others[-2:]] == ["3+1 Replica", "3, one site"]
