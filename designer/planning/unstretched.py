@@ -51,7 +51,9 @@ def with_replica(design: Design, settings: ReplicaSettings) -> Design:
         return changed
     links, management = replica_links(design), management_network(design)
     carried = () if management is None else (management.id,)
-    wan = [link.evolve(name=_renamed(link, "LAN", "WAN"), networks=carried, route="") for link in links[:1]]
+    wan = [
+        link.evolve(name=_renamed(link, "LAN", "WAN"), networks=carried, route="", switches=()) for link in links[:1]
+    ]
     others = (link for link in design.network_links if link not in links)
     networks = tuple(network.evolve(stretched=False) for network in design.networks)
     return with_fitting_wan(None, _evolved(changed, networks=networks, network_links=(*wan, *others)))

@@ -88,7 +88,7 @@ SEVERITY: dict[Severity, Message] = {
 DATA_LOSS: dict[DataLoss, Message] = {
     DataLoss.NONE: msg_in("loss of data", "none"),
     DataLoss.SECONDS: msg_in("loss of data", "seconds"),
-    DataLoss.INTERVAL: msg_in("loss of data", "the changes not yet sent"),
+    DataLoss.INTERVAL: msg_in("loss of data", "unsent changes"),
     DataLoss.SINCE_SUSPEND: msg_in("loss of data", "since replication stopped"),
     DataLoss.POSSIBLE: msg_in("loss of data", "possible"),
 }

@@ -217,7 +217,8 @@ def _with_new_links(before: Design, design: Design) -> Design:
     if before.replica or any(site.id not in before.by_id and design.switches_in(site.id) for site in design.sites):
         design = switching.with_second_route(design)
     ends = {link.id: (link.a, link.b) for link in before.network_links}
-    changed = (link for link in design.network_links if ends.get(link.id) != (link.a, link.b))
+    is_stretched_anew = before.replica is not None and design.replica is None
+    changed = (link for link in design.network_links if is_stretched_anew or ends.get(link.id) != (link.a, link.b))
     loose = {link.id for link in changed if not switching.ends_at_its_sites(design, link)}
     design = switching.with_route_ends(design, loose)
     if not design.nodes or design.replica:

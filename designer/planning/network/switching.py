@@ -76,12 +76,15 @@ def ends_at_its_sites(design: Design, link: NetworkLink) -> bool:
 
 
 def with_route_ends(design: Design, loose: Collection[str]) -> Design:
-    """End each of these links on the switch of either site that has the fewest routes."""
+    """End each of these links on the switch of either site that has the fewest routes.
+
+    The WAN of Hyper-V Replica is routed by the client's core network, so it ends on none.
+    """
     load = Counter(switch for link in design.network_links if link.id not in loose for switch in link.switches)
 
     def ended(link: NetworkLink) -> NetworkLink:
         choices = [[switch.id for switch in design.switches_in(site_id)] for site_id in (link.a, link.b)]
-        ends = tuple(min(ids, key=load.__getitem__) for ids in choices) if all(choices) else ()
+        ends = tuple(min(ids, key=load.__getitem__) for ids in choices) if all(choices) and not design.replica else ()
         load.update(ends)
         return link.evolve(switches=ends)
 

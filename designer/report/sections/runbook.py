@@ -185,6 +185,15 @@ def _procedure(runbook: Runbook, procedure: Procedure, *, assumed: bool) -> Sect
         blocks.append(Checklist(blanks, label=msg("Set these variables in every new session:")))
         blocks.append(Commands("\n".join(blank.assignment for blank in runbook.blanks)))
     earlier = runbook.procedures[: runbook.procedures.index(procedure)]
+    if procedure.word == "BuildStandby" and earlier:
+        known = {step.title for step in earlier[0].steps}
+        own = tuple(step for step in procedure.steps if step.title not in known)
+        text = msg(
+            "Follow “{procedure}” with this site's names, addresses and volumes, but create only the VMs that run "
+            "here. The exported runbook has every step with these values. The following steps differ.",
+            procedure=earlier[0].title,
+        )
+        blocks, procedure = [*blocks, Paragraph(text)], replace(procedure, steps=own)
     return Section(procedure.title, (*blocks, *_step_sections(procedure, assumed=assumed, earlier=earlier)))
 
 

@@ -42,7 +42,7 @@ from designer.report.content import (
     texts_in,
 )
 from designer.report.evidence import Evidence
-from designer.report.sections.replica.overview import failover_text, layout_text, servers_text
+from designer.report.sections.replica.overview import failover_text, layout_text, servers_text, times_note
 from designer.report.sections.requirements import errors_note
 from designer.report.sections.variants import site_loss_text
 from designer.runbook.steps import is_plain_host
@@ -249,7 +249,7 @@ def _variants(evidence: Evidence) -> Iterator[Block]:
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
     is_safe = not any(effect.rpo_s for effect in chosen.singles.of())
     note = sentences(
-        msg("Times are estimates and end when the guest has booted."),
+        times_note(chosen.design),
         msg("The prices are examples.") if cost is not None and cost.is_example else None,
         msg("No single failure loses data in {label}.", label=chosen.design.label) if is_safe else None,
         unequal_vms_note([variant.design for variant in variants]),

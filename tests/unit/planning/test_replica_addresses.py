@@ -2,7 +2,7 @@
 
 from designer.model.switch import NetworkLayout
 from designer.planning.network.addresses import address_plan, addressed_clusters, device_name
-from designer.planning.network.routing import Router, router_of
+from designer.planning.network.routing import Router, planned_networks, router_of
 from tests.support.unstretched import replicated
 
 
@@ -27,6 +27,12 @@ def test_a_single_host_needs_neither():
 def test_only_the_management_network_is_routed():
     design = replicated(3, 2)
     assert [network.name for network in design.networks if router_of(design, network) is not Router.NONE] == ["Client"]
+
+
+def test_the_core_network_routes_the_wan_so_no_vlan_spans_the_sites():
+    design = replicated(3, 2, network=NetworkLayout.CONVERGED)
+    assert not design.network_links[0].switches
+    assert not any(network.stretched for network in planned_networks(design))
 
 
 def test_a_cluster_alone_proposes_the_addresses_of_the_whole_design():

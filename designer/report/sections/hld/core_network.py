@@ -54,7 +54,7 @@ def client_topics(design: Design) -> Iterator[_Row]:
         mtus = [
             network.mtu
             for cable in (cables_of(design) if design.switches else ())
-            if cable.use in BETWEEN_SITES
+            if cable.use in BETWEEN_SITES and (cable.a.port or design.replica is None)
             for network in _networks_on(design, cable)
         ]
         is_diverse = len({link.route or link.id for link in design.network_links}) > 1 or any(

@@ -15,6 +15,7 @@ from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Tone
 from designer.report.evidence import Evidence
+from designer.report.sections.replica.overview import standby_loss_text, times_note
 from designer.report.sections.requirements import errors_note
 from designer.storage.failover_table import DataLoss
 
@@ -28,7 +29,8 @@ def outages_chapter(evidence: Evidence) -> Section | None:
         return None
     intro = sentences(
         msg("Each row is the worst case of its kind in {label}.", label=design.label),
-        msg("Times are estimates and end when the guest has booted."),
+        times_note(design),
+        standby_loss_text(assessment),
         arbiter_note(design),
     )
     tables = (

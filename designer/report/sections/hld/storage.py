@@ -78,7 +78,11 @@ def _volumes_table(assessment: Assessment) -> Table:
         )
     titles = (msg("Count"), msg("Size"), msg("Total"), msg("VM disks"))
     second = msg("Protection") if design.is_stretched else msg("Array")
-    columns = (Column(msg("Volumes"), share=3), Column(second), *(Column(t, Align.RIGHT) for t in titles))
+    columns = (
+        Column(msg("Volumes"), share=3),
+        Column(second, least=0 if design.is_stretched else 60),
+        *(Column(t, Align.RIGHT) for t in titles),
+    )
     shown = None if any(row[-1] != "–" for row in rows) else -1
     note = (
         sentences(

@@ -27,6 +27,7 @@ from designer.report.clusters import by_cluster, real_clusters
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names, merge_identical_rows, rows_of_equals
+from designer.report.sections.hld.topics import clauses
 from designer.report.sections.inventory.addresses import has_vlans
 from designer.report.sections.inventory.roles import roles_table
 from designer.report.sections.inventory.vms import memory_cells, vm_tables
@@ -149,17 +150,23 @@ def _owners(design: Design, group: ResourceGroup) -> Text:
 def settings_section(studied: AnalysedDesign, *, briefly: bool = False) -> Section | None:
     """The settings that differ from Windows' defaults and, unless ``briefly``, the others; None if that is nothing."""
     changed = (*studied.assessment.settings, *operating_settings(studied.design))
-    clusters = () if briefly else real_clusters(studied.design)
-    blocks: list[Block] = []
+    blocks: list[Block] = [] if briefly else [Facts(_shared_settings(studied.design))]
     if changed:
         intro = msg(
             "These design decisions change Windows' defaults. The figures in this document hold only if they are "
             "applied."
         )
         blocks += [Paragraph(intro), _changed_settings(changed)]
-    own = by_cluster(studied.design, clusters, lambda cluster: (Facts(tuple(_settings(cluster))),))
-    shown = (*blocks, *own) if studied.design.replica else (*own, *blocks)
-    return Section(msg("Cluster settings"), shown) if shown else None
+    return Section(msg("Cluster settings"), tuple(blocks)) if blocks else None
+
+
+def _shared_settings(design: Design) -> tuple[tuple[Text, Text], ...]:
+    """Give each setting once, with both values where two clusters differ in it."""
+    values: defaultdict[Text, dict[Text, None]] = defaultdict(dict)
+    for cluster in real_clusters(design):
+        for name, value in _settings(cluster):
+            values[name][value] = None
+    return tuple((name, clauses(*own)) for name, own in values.items())
 
 
 def operating_settings(design: Design) -> Iterator[ChangedSetting]:
@@ -193,7 +200,7 @@ def _changed_settings(changed: tuple[ChangedSetting, ...]) -> Table:
     return Table(msg("Settings that differ from Windows' defaults"), columns, rows)
 
 
-def _settings(design: Design) -> Iterator[tuple[Text, Cell | Text]]:
+def _settings(design: Design) -> Iterator[tuple[Text, Text]]:
     """The settings that the design's Windows version and storage product have."""
     cluster = design.cluster
     beat, rounds = cluster.heartbeat, cluster.migration.rounds
@@ -216,7 +223,7 @@ def _settings(design: Design) -> Iterator[tuple[Text, Cell | Text]]:
     yield msg("Automatic VM start"), msg("yes") if cluster.auto_start else msg("no")
 
 
-def _resiliency(design: Design) -> tuple[tuple[Text, Cell | Text], ...]:
+def _resiliency(design: Design) -> tuple[tuple[Text, Text], ...]:
     """Isolation and quarantine settings, if the Windows version supports VM resiliency."""
     if not supports_resiliency(design):
         return ()

@@ -1,8 +1,9 @@
-"""Two clusters in a few sentences, for the summary and the architecture."""
+"""Two clusters in a few sentences, for the summary, the architecture and the failures."""
 
 from math import inf
 
 from designer.assessment.assess import Assessment
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.targets import rpo_text
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -30,9 +31,7 @@ def layout_text(design: Design) -> Message:
 
 def failover_text(assessment: Assessment, *, with_figures: bool) -> Message:
     """Say that failover is manual, with the RTO and RPO of the primary site's loss."""
-    primary = assessment.design.site_with_role(SiteRole.PRIMARY)
-    losses = assessment.singles.of(FailureKind.SITE)
-    loss = next((effect for effect in losses if primary and effect.event == f"site:{primary.id}"), None)
+    loss = _loss_of(assessment, SiteRole.PRIMARY)
     if not with_figures or loss is None or not loss.changes_site or not loss.outage_us or loss.rpo_s == inf:
         return msg("Failover to the standby is manual.")
     return msg(
@@ -61,3 +60,20 @@ def extent_text(design: Design) -> Message:
         else msg("Each cluster has its own quorum and storage, so neither needs the other to keep running."),
         msg_n("{n} VM has no replica.", "{n} VMs have no replica.", bare) if bare else None,
     )
+
+
+def times_note(design: Design) -> Message:
+    if design.replica is not None and design.replica.changes_addresses:
+        return msg("Times are estimates; a failover includes the guests' boot and change of address.")
+    return msg("Times are estimates and end when the guest has booted.")
+
+
+def standby_loss_text(assessment: Assessment) -> Message | None:
+    """The table's row for a site shows the primary, which is the worse case."""
+    loss = _loss_of(assessment, SiteRole.SECONDARY) if assessment.design.replica else None
+    return loss and msg("If the standby site is lost: {effect}", effect=loss.reason)
+
+
+def _loss_of(assessment: Assessment, role: SiteRole) -> Effect | None:
+    site, losses = assessment.design.site_with_role(role), assessment.singles.of(FailureKind.SITE)
+    return next((effect for effect in losses if site and effect.event == f"site:{site.id}"), None)
