@@ -174,7 +174,9 @@ class _Page:
         elif recommendation is None:
             yield from (status_sentence(chosen), *drawbacks(chosen))
         elif _first(evidence) is chosen:
-            yield from (recommendation.deciding, *(drawbacks(chosen) if is_brief else recommendation.gives_up))
+            is_told = chosen.design.replica is not None and chosen.meets_targets  # by the opening sentence
+            yield recommendation.deciding
+            yield from recommendation.gives_up if not is_brief else () if is_told else drawbacks(chosen)
             yield from filter(None, (recommendation.price_request,) * repeats_options)
         else:
             yield from (msg("{name}", name=reason),) * bool(reason)
@@ -297,7 +299,8 @@ def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
     )
     if worst.lossiest.data_loss is DataLoss.INTERVAL:
         text = msg("{first}, {second}", first=text, second=lost_data_note(worst.rpo_s))
-    elif worst.rpo_s:
+        return Cell(text, Tone.BAD if worst.rpo_s == inf else Tone.CAUTION)
+    if worst.rpo_s:
         text = msg("{first}, {second}", first=text, second=msg("data may be lost"))
     return Cell(text, Tone.BAD if worst.rto_s == inf or effect.is_harmful else Tone.PLAIN)
 

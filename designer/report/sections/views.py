@@ -10,6 +10,8 @@ from designer.report.paper import PORTRAIT
 from designer.report.sections.variants import alt_text, caption_of
 
 _CAPTION_ROOM, _OVERVIEW_HEIGHT = 50.0, 400.0
+_ONE_SITE_SCALE = 0.65
+"""About the scale at which two sites fill the column."""
 _CAPTIONS = {
     View.NETWORK: msg("Network view: switches, ports, teams and routes"),
     View.STORAGE: msg("Storage view: paths, volumes and their copies"),
@@ -29,6 +31,7 @@ def view_figure(evidence: Evidence, view: View) -> Block:
         return Figure(scene, caption_of(chosen.design), alt_text(chosen.design), scale)
     options = PictureOptions(least_text=LARGEST_TEXT)
     scene = compose_view(chosen.design, view, evidence.ruler, evidence.translator, options=options)
-    scale = min(1.0, fitting_scale(scene.bounds, PORTRAIT.room_width, PORTRAIT.room_height - _CAPTION_ROOM))
+    largest = _ONE_SITE_SCALE if chosen.design.is_single_site else 1.0
+    scale = min(largest, fitting_scale(scene.bounds, PORTRAIT.room_width, PORTRAIT.room_height - _CAPTION_ROOM))
     caption = (_CAPTIONS if chosen.design.is_stretched else _UNSTRETCHED_CAPTIONS)[view]
     return Figure(scene, caption, caption, scale)

@@ -22,6 +22,7 @@ from designer.report.document import DOCUMENT_KINDS, report
 from designer.report.evidence import gather
 from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
+from tests.support.sample_projects import sample_project
 from tests.support.unstretched import replicated, single_site
 
 SECOND_SITE = re.compile(
@@ -192,6 +193,15 @@ def test_a_mixed_project_keeps_the_limits_whichever_is_the_subject(subject, lang
     assert len(pages) <= 18
     assert ("Decision requested" if language == "en" else "Požadované rozhodnutí") in pages[2]
     assert len(pages[2].split()) <= 300
+
+
+@pytest.mark.slow
+def test_the_summary_of_the_sample_fits_without_being_cut():
+    evidence = gather(sample_project("stretch-or-replicate"), ENGLISH, BundledRuler())
+    text = rendered(texts_of(assemble(evidence, Profile.HLD, "")))
+
+    assert "Failover to the standby is manual: it takes about" in text
+    assert "Background" not in text
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.analysis.availability.logic.assumptions import assumptions_of
 from designer.analysis.availability.texts import hours_text
-from designer.analysis.caveats import caveats
+from designer.analysis.caveats import Caveat, Result, caveats
 from designer.analysis.lookups import swaps_roles
 from designer.assessment.assess import Assessment
 from designer.assets.reliability import reliability
@@ -37,9 +37,14 @@ def assumptions_section(assessment: Assessment) -> Section | None:
         HLD_TITLES[Chapter.ASSUMPTIONS],
         (
             Table("", (Column(msg("Assumption"), share=3), Column(msg("Value"), Align.RIGHT, share=2)), rows, note),
-            Bullets(tuple(caveat.text for caveat in caveats(design))),
+            Bullets(tuple(caveat.text for caveat in caveats(design) if _is_relevant(design, caveat))),
         ),
     )
+
+
+def _is_relevant(design: Design, caveat: Caveat) -> bool:
+    """Only a stretched cluster's document has the times of a live migration."""
+    return design.is_stretched or caveat.affects != (Result.MIGRATION,)
 
 
 def _times(design: Design) -> Iterator[Topic]:

@@ -85,7 +85,9 @@ def _data(design: Design, worst: WorstCase) -> Cell:
     elif effect.rpo_s < inf:
         loss = msg_in("data", "{time} lost", time=rpo_text(effect))
     is_missed = any(exceeds_rpo(design, each) for each in worst.effects)
-    return Cell(msg("{value}, target missed", value=loss) if is_missed else loss, Tone.BAD)
+    if is_missed:
+        return Cell(msg("{value}, target missed", value=loss), Tone.BAD)
+    return Cell(loss, Tone.CAUTION if effect.data_loss is DataLoss.INTERVAL else Tone.BAD)
 
 
 def _recovery(worst: WorstCase) -> Message | str:

@@ -143,6 +143,8 @@ def bill_note(design: Design, cost: CostFigure | None) -> Message:
             "drives, the network of the management controllers, racks, core switches and CALs are not "
             "included."
         )
+        if design.switches and not design.is_single_site
+        else msg("Transceivers, boot drives, out-of-band management, racks, core switches and CALs are not included.")
         if design.switches
         else msg("Racks, cabling, network switches and CALs are not included."),
         msg("Hyper-V Server does not license Windows in the VMs.")

@@ -54,7 +54,7 @@ def storage_section(studied: AnalysedDesign, *, briefly: bool = False) -> Sectio
         blocks.append(intro)
     if design.luns:
         blocks.append(lun_sizes(design) if briefly and len(design.luns) > MOST_ROWS else lun_map(design))
-    return Section(heading_in(design, Chapter.STORAGE), (*blocks, *usage_tables(design)))
+    return Section(heading_in(design, Chapter.STORAGE), (*blocks, *_usage(design)))
 
 
 def lun_map(design: Design) -> Table:
@@ -312,7 +312,7 @@ def _state(design: Design, lun: LunPair) -> Text:
     return words.state(lun.state) if lun.r2 is not None and words.states else pair_state_text(lun)
 
 
-def usage_tables(design: Design) -> tuple[Table, ...]:
+def _usage(design: Design) -> tuple[Table, ...]:
     """How full each Cluster Shared Volume is; nothing if there is none."""
     usage = volume_usage(design)
     shared = [(lun, usage[lun.id]) for lun in design.luns if lun.csv and lun.id in usage]

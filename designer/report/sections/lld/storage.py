@@ -7,7 +7,7 @@ from designer.model.design import Design
 from designer.report.clusters import by_cluster, with_replicas
 from designer.report.content import Block, Section
 from designer.report.evidence import Evidence
-from designer.report.sections.inventory.storage import arrays_table, lun_map, storage_section, usage_tables
+from designer.report.sections.inventory.storage import arrays_table, lun_map, storage_section
 from designer.report.sections.lld.san import san_sections
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.replica.replication import replication_blocks, setup_section
@@ -32,4 +32,4 @@ def storage_chapter(evidence: Evidence) -> Section:
 
 
 def _volumes(cluster: Design) -> tuple[Block, ...]:
-    return (lun_map(cluster), *usage_tables(cluster), volume_layout(cluster)) if cluster.luns else ()
+    return (lun_map(cluster), volume_layout(cluster)) if cluster.luns else ()
