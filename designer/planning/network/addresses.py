@@ -89,17 +89,24 @@ def address_plan(design: Design) -> AddressPlan:
 
 
 def addressed_clusters(design: Design) -> tuple[Design, ...]:
-    """Return ``each_cluster`` with the whole design's subnets entered, so that both plans propose the same."""
+    """Return ``each_cluster`` with the whole design's subnets and share entered, so that both plans agree."""
     if design.replica is None:
         return (design,)
-    subnets = address_plan(design).subnets
+    plan = address_plan(design)
+
+    def shared(witness: Witness) -> Witness:
+        own = (it.planned.address for it in plan.devices if (it.owner, it.site) == (witness.id, witness.site))
+        return witness if witness.address else witness.evolve(address=str(next(own, None) or ""))
 
     def addressed(cluster: Design, network: Network) -> Network:
-        planned = subnets.get((network.id, cluster.nodes[0].site)) if cluster.nodes else None
+        planned = plan.subnets.get((network.id, cluster.nodes[0].site)) if cluster.nodes else None
         return network if planned is None else network.evolve(subnet=str(planned.subnet))
 
     return tuple(
-        cluster.evolve(networks=tuple(addressed(cluster, network) for network in cluster.networks))
+        cluster.evolve(
+            networks=tuple(addressed(cluster, network) for network in cluster.networks),
+            witness=cluster.witness and shared(cluster.witness),
+        )
         for cluster in each_cluster(design)
     )
 

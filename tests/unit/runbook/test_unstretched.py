@@ -64,6 +64,13 @@ def test_each_cluster_is_built_with_the_addresses_of_the_whole_plan() -> None:
         assert [key for key, text in own.items() if re.search(rf"'{address}['/]", text)] == [site], address
 
 
+def test_both_clusters_use_the_planned_address_of_a_file_share() -> None:
+    design = replicated(2, 2, vms=2, san=SanProtocol.ISCSI, witness=WitnessPlace.THIRD)
+    (share,) = (it.planned.address for it in address_plan(design).devices if it.owner == design.witness.id)
+
+    assert re.findall(r"witness: address ([\d.]+)/", text_of(design)) == [str(share)] * 2
+
+
 @pytest.mark.parametrize("design", [replicated(3, 2, vms=4), replicated(1, 1, vms=4), single_site(3, vms=4)])
 def test_every_manual_recovery_has_its_procedure(design: Design) -> None:
     needs = {Outcome.M_T: {"Loss", "Protect", "Return"}, Outcome.Q: {"Quorum"}, Outcome.QT: {"Quorum", "Loss"}}
