@@ -18,6 +18,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed, changed_all, sound, with_settings
 from tests.support.findings import found
 from tests.support.pool_designs import campus, stretch
+from tests.support.unstretched import replicated
 from tests.unit.analysis.test_rules import CASES, hosts
 
 
@@ -45,6 +46,8 @@ def no_enabler() -> Design:
 BROKEN: dict[str, Callable[[], Design]] = {rule: CASES[rule][0] for rule in sorted(fixable_rules())} | {
     "QU09": lambda: sound().evolve(witness_paths=sound().witness_paths[:1]),  # a slow path is for a person to shorten
     "MG03": lambda: sound().evolve(network_links=()),  # a slow link is for the architect to replace
+    # Capacity is for the architect to buy.
+    "HR05": lambda: RemoveElements(replicated().id, ("array-s",)).apply(project(replicated())).designs[0],
     "SD03": lambda: RemoveElements(campus().id, ("s2",)).apply(project(campus())).designs[0],
     "SD13": lambda: RemoveElements(stretch(3).id, ("s3",)).apply(project(stretch(3))).designs[0],
     "ST17": lambda: sound().evolve(replication_links=()),

@@ -62,7 +62,7 @@ SETTINGS = SectionSpec(
 )
 
 _STRETCHED_SETTINGS = frozenset(
-    {"quorum.preferred_site", "quorum.core_group_site", "targets.restart_on_site"}
+    {"quorum.preferred_site", "quorum.core_group_site"}
     | {f"heartbeat.cross_{span}_{name}" for span in ("site", "subnet") for name in ("delay_ms", "threshold")}
     | {f"access_point.{name}" for name in ("register_all_addresses", "clients_try_all_addresses")}
     | {f"timings.{name}_ms" for name in ("takeover_link_up", "takeover_link_down", "manual_storage")}

@@ -1,0 +1,108 @@
+"""The Design mode with a single site and with Hyper-V Replica."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QPushButton
+
+from designer.app.document.document_controller import Mode
+from designer.app.formatting.descriptions import tip_of
+from designer.app.panels.capacity import CapacityTable
+from designer.app.panels.fields.field_table import cluster_sections, sections_of
+from designer.app.panels.tables.table_cells import Rows, used_columns
+from designer.app.panels.vote_table import VoteTable
+from designer.enabler.obstacles import find_obstacles
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.scenario import MovementKind
+from tests.property.test_drawing_unstretched import canvas, parts
+from tests.support.unstretched import replicated, single_site
+
+DESIGNS = {"3+2": replicated, "1+1": lambda: replicated(1, 1), "3+0": single_site, "1+0": lambda: single_site(1)}
+
+
+def paths(sections) -> set[str]:
+    return {spec.path for section in sections for spec in section.fields}
+
+
+def cells(table) -> list[list[str]]:
+    return [[cell.text for cell in row.cells] for row in table.facts.rows]
+
+
+@pytest.mark.parametrize("shape", DESIGNS)
+def test_nothing_speaks_of_a_stretched_cluster(shape, controller, context, qtbot):
+    design: Design = DESIGNS[shape]()
+    controller.adopt(Project(designs=(design,)), None)
+    fields = paths(cluster_sections(design)).union(*(paths(sections_of(design, one)) for one in design.elements()))
+    fields |= {spec.path for rows in Rows for spec in used_columns(design, rows)}
+    tips = " ".join(tip_of(context, design, element, controller.judgement) for element in design.elements())
+    for panel in (VoteTable(controller, context), CapacityTable(controller, context)):
+        qtbot.addWidget(panel)
+        panel.refresh()
+
+    assert not [path for path in fields if "enabler" in path or "cross_site" in path or path.startswith("r2.")]
+    assert "quorum.preferred_site" not in fields
+    assert ("replicated" in fields) is ("replica.standby_name" in fields) is (design.replica is not None)
+    assert "pair" not in tips
+    assert [obstacle.code for obstacle in find_obstacles(design)] == ["not-needed"]
+
+
+def test_each_cluster_counts_its_own_votes(open_window, qtbot):
+    """Three nodes need two votes, and their witness has none; two nodes and a witness have three."""
+    window = open_window(Project(designs=(replicated(),)))
+    votes = window.each.votes
+    votes.refresh()
+
+    assert window.statusBar().votes.text() == (
+        "HVCLUSTER: current votes 3, 2 needed · HVSTANDBY: current votes 3, 2 needed"
+    )
+    assert [(row[0], row[3]) for row in cells(votes.members) if row[0].startswith("HV")] == [
+        ("HVCLUSTER", "3"),
+        ("HVSTANDBY", "3"),
+    ]
+    qtbot.waitUntil(lambda: bool(cells(votes.losses)))
+    assert [row[1:3] for row in cells(votes.losses)] == [["2", "2"], ["3", "2"], ["2", "2"], ["2", "2"]]
+
+
+def test_the_guide_edits_the_settings_in_place(open_window, workspace, qtbot):
+    window, controller = open_window(Project(designs=(replicated(),))), workspace.controller
+    summary = window.each.guide.summary
+    qtbot.waitUntil(lambda: summary.buttons["replicated"].text() == "12 of 12 VMs")
+    rate, interval = (summary.replica.rows[f"replica.{name}"] for name in ("change_percent", "interval_s"))
+    assert rate.editor.placeholderText() == "5\u00a0% a day (assumed)"
+
+    interval.editor.activated.emit(0)
+    for text in ("0", "2.5"):
+        rate.editor.selectAll()
+        QTest.keyClicks(rate.editor, text)
+        QTest.keyClick(rate.editor, Qt.Key.Key_Return)
+        assert rate.refusal.isHidden() is (text != "0")
+    assert (controller.design.replica.interval_s, controller.design.replica.change_percent) == (30, 2.5)
+
+    controller.undo()
+    qtbot.waitUntil(lambda: not rate.editor.text())
+    assert controller.design.replica.interval_s == 30
+
+    summary.buttons["replicated"].click()
+    model = window.each.tables.model
+    assert model.setData(model.index(0, model.columnCount() - 1), "no")
+    controller.select(())
+    qtbot.waitUntil(lambda: summary.buttons["replicated"].text() == "11 of 12 VMs")
+
+
+@pytest.mark.parametrize(("secondary", "kind"), [(2, MovementKind.PLANNED_FAILOVER), (0, MovementKind.LIVE)])
+def test_the_last_step_and_the_cards_play(secondary, kind, open_window, workspace, qtbot):
+    window, controller = open_window(canvas(secondary)), workspace.controller
+    for drop in parts(2, secondary):
+        controller.run(drop)
+    qtbot.waitUntil(lambda: window.each.guide.steps.findChild(QPushButton, "migration") is not None)
+    window.each.guide.steps.taken.emit("migration", 1)
+
+    qtbot.waitUntil(lambda: window.simulate.playback.is_playing)
+    assert window.simulate.request.scenario.movement.kind is kind
+    for card in window.each.guide.failures.cards:
+        controller.set_mode(Mode.DESIGN)
+        qtbot.waitUntil(card.isEnabled)
+        card.click()
+        qtbot.waitUntil(lambda: window.simulate.playback.is_playing)
+        assert window.simulate.request.scenario.actions[0].target == card.fault
