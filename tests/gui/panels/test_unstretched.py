@@ -106,3 +106,15 @@ def test_the_last_step_and_the_cards_play(secondary, kind, open_window, workspac
         card.click()
         qtbot.waitUntil(lambda: window.simulate.playback.is_playing)
         assert window.simulate.request.scenario.actions[0].target == card.fault
+
+
+def test_the_summary_scrolls_rather_than_clip_a_line(open_window, qtbot):
+    window = open_window(Project(designs=(replicated(),)))
+    window.resize(1280, 640)
+    summary = window.each.guide.summary
+    qtbot.waitUntil(lambda: bool(summary.buttons["workload"].text()))
+    QTest.qWait(50)
+
+    workload, distance = summary.buttons["workload"], summary.buttons["distance"]
+    assert workload.height() >= workload.sizeHint().height()
+    assert workload.geometry().bottom() < distance.y()

@@ -41,6 +41,7 @@ class DesignSummary(QWidget):
         self.buttons = {name: QPushButton() for name in _TITLES}
         self.distance = DistanceField(context.text(_TITLES["distance"]))
         self._distance_km = 0
+        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)  # scroll rather than lose lines
         self._cells = {name: QVBoxLayout() for name in _TITLES}
         self._form = form = QFormLayout(self)
         form.setContentsMargins(0, 0, 0, 0)
