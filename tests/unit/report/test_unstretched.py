@@ -22,7 +22,7 @@ from designer.report.document import DOCUMENT_KINDS, report
 from designer.report.evidence import gather
 from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
-from tests.support.sample_projects import sample_project
+from tests.support.shipped import sample_project
 from tests.support.unstretched import replicated, single_site
 
 SECOND_SITE = re.compile(

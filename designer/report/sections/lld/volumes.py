@@ -70,4 +70,8 @@ def _owner(design: Design, lun: LunPair, host: str | None) -> Text:
     if host is not None:
         return design.name_of(host)
     site = owner_site(design, lun)
-    return msg("any node") if site is None else msg("any node at {site}", site=design.name_of(site))
+    return (
+        msg("any node")
+        if site is None or design.is_single_site
+        else msg("any node at {site}", site=design.name_of(site))
+    )
