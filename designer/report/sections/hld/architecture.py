@@ -21,9 +21,9 @@ from designer.report.clusters import real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.hld.open_findings import findings_tables
-from designer.report.sections.hld.topics import Topic, clauses, lines, topics_table
 from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.inventory.products import product_names
+from designer.report.sections.topics import Topic, clauses, lines, topics_table
 from designer.report.sections.variants import layout_sentences, witness_phrase
 from designer.report.terms import EDITION, ENABLER, QUORUM_MODE
 from designer.resilience.cluster.votes import initial_votes

@@ -19,7 +19,7 @@ from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Bullets, Column, Section, Table
 from designer.report.sections.assumptions import replica_assumptions, timing_titles
-from designer.report.sections.hld.topics import Topic
+from designer.report.sections.topics import Topic
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
 from designer.storage.selection import has_racks
 

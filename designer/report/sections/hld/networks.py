@@ -12,10 +12,10 @@ from designer.model.products import products_of
 from designer.report.by_kind import texts_for
 from designer.report.content import Block, Cell, Column, Paragraph, Section, Table
 from designer.report.sections.hld.core_network import core_network_blocks, core_network_topics
-from designer.report.sections.hld.topics import Topic, topics_table
 from designer.report.sections.inventory.infrastructure import network_tables
 from designer.report.sections.lld.hosts import host_networking_section, vlan_text
 from designer.report.sections.replica.replication import addresses_text
+from designer.report.sections.topics import Topic, topics_table
 from designer.report.terms import NETWORK_ROLE
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites

@@ -16,8 +16,8 @@ from designer.planning.network.cables import CableUse, cables_of
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.content import Align, Cell, Column, Row, Section, Table, Text, highlighted
 from designer.report.sections.hld.core_network import client_topics
-from designer.report.sections.hld.topics import topics_table
 from designer.report.sections.inventory.materials import bill_note
+from designer.report.sections.topics import topics_table
 
 _Items = Counter[tuple[Message, Price]]
 

@@ -27,11 +27,11 @@ from designer.report.clusters import by_cluster, real_clusters
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import MOST_ROWS, abbreviated_names, merge_identical_rows, rows_of_equals
-from designer.report.sections.hld.topics import clauses
 from designer.report.sections.inventory.addresses import has_vlans
 from designer.report.sections.inventory.roles import roles_table
 from designer.report.sections.inventory.vms import memory_cells, vm_tables
 from designer.report.sections.lld.hosts import vlan_text
+from designer.report.sections.topics import clauses
 from designer.report.terms import EDITION, NETWORK_ROLE, PRIORITY, RDMA, SITE_ROLE
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.cluster.votes import initial_votes

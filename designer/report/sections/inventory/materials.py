@@ -28,7 +28,6 @@ from designer.analysis.bom.parts import (
     model_text,
     own_disks_text,
     server_with_rdma_text,
-    spelled_kind,
     switch_text,
     witness_text,
 )
@@ -40,6 +39,7 @@ from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.model.node import Edition, Node
+from designer.model.project_data.part_kinds import spelled_kind
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.site import Site
 from designer.model.switch import Switch

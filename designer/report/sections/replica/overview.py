@@ -71,7 +71,7 @@ def times_note(design: Design) -> Message:
 def standby_loss_text(assessment: Assessment) -> Message | None:
     """The table's row for a site shows the primary, which is the worse case."""
     loss = _loss_of(assessment, SiteRole.SECONDARY) if assessment.design.replica else None
-    return loss and msg("If the standby site is lost: {effect}", effect=loss.reason)
+    return None if loss is None else msg("If the standby site is lost: {effect}", effect=loss.reason)
 
 
 def _loss_of(assessment: Assessment, role: SiteRole) -> Effect | None:

@@ -14,8 +14,8 @@ from designer.report.citations import citations
 from designer.report.clusters import cluster_title
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.row_grouping import rows_of_equals
-from designer.report.sections.hld.topics import Topic, topics_table
 from designer.report.sections.inventory.sizing import sizing_table
+from designer.report.sections.topics import Topic, topics_table
 from designer.resilience.evaluation.name_lists import named
 
 _LISTENER_RULES = {
