@@ -7,8 +7,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.engine.kernel.timeline import Outcome, Timeline
-from designer.engine.replica.script import with_failover
 from designer.engine.run import run
+from designer.engine.scripted_failover import with_failover
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.scenario import Scenario

@@ -199,7 +199,7 @@ def _parse_fault(part: str, design: Design) -> Loss:
             msg(
                 "“{target}” is not a valid target; use {known}, or combine them with + or “then”.",
                 target=part,
-                known=tuple(_FORMS),
+                known=(*_FORMS, LossKind.FAILOVER.value) if design.replica else _FORMS,
             ),
         )
     kind = LossKind(word)

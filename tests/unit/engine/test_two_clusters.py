@@ -7,8 +7,8 @@ from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import ReplicaStatus, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome
-from designer.engine.replica.script import with_failover
 from designer.engine.run import iterate, run
+from designer.engine.scripted_failover import with_failover
 from designer.engine.serialize import run_json
 from designer.model.replica import ReplicaSettings
 from designer.model.scenario import Movement, MovementKind

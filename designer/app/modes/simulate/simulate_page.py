@@ -29,7 +29,7 @@ from designer.base.texts import Message, msg, msg_in
 from designer.base.units import US_PER_MS
 from designer.drawing.graphics.geometry import Point
 from designer.engine.kernel.timeline import Moment, Timeline
-from designer.engine.replica.script import with_failover
+from designer.engine.scripted_failover import with_failover
 from designer.model.design import Design
 from designer.model.scenario import Action, MovementKind, Scenario
 

@@ -23,6 +23,7 @@ from tests.support.networked import networked
 from tests.support.product_designs import design_on
 from tests.support.scenario_list import confirm, open_composer, titles
 from tests.support.switched import in_one_duct
+from tests.support.unstretched import replicated
 
 
 @pytest.fixture
@@ -77,6 +78,7 @@ def test_all_kinds_of_targets_are_offered():
         build(Blueprint(1, 1, witness=WitnessPlace.THIRD)),
         in_one_duct(networked(ACTIVECLUSTER)),
         design_on(S2D_CAMPUS),
+        replicated(vms=1),
     )
     events = (event for design in designs for kind in ActionKind for event in injectable_events(design, kind))
     words = {event.target.partition(":")[0] for event in events}

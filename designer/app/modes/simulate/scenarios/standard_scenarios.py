@@ -7,7 +7,7 @@ from designer.app.modes.simulate.scenarios.event_catalogue import describe_actio
 from designer.base.errors import UnknownElement
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_n
-from designer.engine.replica.script import with_failover
+from designer.engine.scripted_failover import with_failover
 from designer.model.design import Design
 from designer.model.products import mediator_of
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
