@@ -46,7 +46,7 @@ from designer.report.sections.quorum import quorum_section
 from designer.report.sections.registers import registers_section
 from designer.report.sections.replica.failover import planned_failover_section
 from designer.report.sections.runbook import runbook_section
-from designer.report.sections.storage import storage_chapter
+from designer.report.sections.storage_details import storage_chapter
 from designer.report.sections.summary import summary_blocks
 from designer.report.sections.variants import target_section
 from designer.report.sections.views import view_figure
