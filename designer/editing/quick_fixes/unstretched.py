@@ -14,8 +14,9 @@ from designer.replica.sizing import replica_load
 
 def _complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:  # noqa: ARG001 - fix signature
     arrays = missing_parts.arrays(steps.design, steps.words)
-    for command in (*arrays, WireStorage(steps.design_id, steps.words)):
-        steps.do(command)
+    for adding in arrays:
+        steps.do(adding)
+    steps.do(WireStorage(steps.design_id, steps.words))
     return msg("Set up the volumes") if not arrays else msg("Add an array") if len(arrays) == 1 else msg("Add arrays")
 
 

@@ -15,7 +15,7 @@ def with_separate_clusters(before: Design, design: Design) -> Design:
     if any(lun.r2 and lun.id not in before.by_id for lun in design.luns):
         design = design.evolve(luns=tuple(lun.evolve(r2=None, writable=None) for lun in design.luns))
     known = before.by_id.keys() if before.networks else set()
-    if all(element.id in known for element in (*design.networks, *design.network_links)):
+    if all(net.id in known for net in design.networks) and all(link.id in known for link in design.network_links):
         return design
     carried = (management.id,) if (management := management_network(design)) else ()
     return design.evolve(
