@@ -142,6 +142,14 @@ def test_swapping_the_sites_keeps_every_vm_replicated() -> None:
     assert_unstretched(design)
 
 
+def test_the_vms_of_a_single_host_get_roles_with_its_second_node() -> None:
+    host = drawn(1, 0).design(DESIGN).evolve(groups=())
+
+    project = finished(CopyBeside(DESIGN, "p1", 200, 0).apply(Project(designs=(host,))))
+
+    assert row(project.design(DESIGN), "node:p1").verdict.outcome is Outcome.L
+
+
 def test_one_site_takes_no_second() -> None:
     with pytest.raises(EditRefused, match="has one site"):
         AddElement(DESIGN, ElementKind.SITE, wired=True).apply(drawn(3, 0))

@@ -12,7 +12,7 @@ from designer.editing.support import auto_storage
 from designer.editing.support.cabling import cabled
 from designer.editing.support.lookups import with_element, with_new
 from designer.editing.support.naming import ROLE_LETTERS, free_id, free_name, names_in
-from designer.editing.support.new_elements import new_group, new_site, new_witness, with_witness
+from designer.editing.support.new_elements import new_site, new_witness, with_witness
 from designer.editing.support.platform_change import started_on
 from designer.editing.support.removal import without
 from designer.editing.undo.command import refusal
@@ -131,8 +131,6 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
         if design.platform is not None and design.network_layout is None:
             design = with_network(design, suitable_layout(design))
     opens_primary = design.site(node.site).role is SiteRole.PRIMARY and not before.nodes_in(node.site)
-    if is_unstretched(design) and len(before.nodes) == 1 and not design.groups:  # a single host becomes a cluster
-        design = with_new(design, [new_group(design, vm, free_id(f"group-{vm.id}", design.by_id)) for vm in design.vms])
     if opens_primary and design.platform is not None and not is_unstretched(design):
         preferred = usual.cluster.quorum.preferred_site and node.site
         quorum = design.cluster.quorum.evolve(preferred_site=preferred, core_group_site=node.site)

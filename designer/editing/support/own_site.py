@@ -1,13 +1,17 @@
 """With Hyper-V Replica each site is a cluster of its own: keep owners, LUNs and host networks within their site."""
 
+from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup
 from designer.planning.network.routing import management_network
 from designer.planning.sizing.packing import owners_by_turn
+from designer.planning.storage_choice import is_unstretched
 
 
 def with_separate_clusters(before: Design, design: Design) -> Design:
-    """Let what was added or moved since ``before`` keep to its site. Other designs are returned as they are."""
+    """Let what was added or moved since ``before`` keep to its site. A stretched design stays as it is."""
+    if len(before.nodes) == 1 < len(design.nodes) and is_unstretched(design) and not before.groups:
+        design = _with_roles(design)
     if design.replica is None:
         return design
     if (before.nodes, before.vms, before.groups) != (design.nodes, design.vms, design.groups):
@@ -24,6 +28,18 @@ def with_separate_clusters(before: Design, design: Design) -> Design:
             link if link.id in known else link.evolve(networks=carried) for link in design.network_links
         ),
     )
+
+
+def _with_roles(design: Design) -> Design:
+    """Make the VMs of a single host highly available when it becomes a cluster."""
+    groups = list(design.groups)
+    for turn, vm in enumerate(vm for vm in design.vms if design.group_of(vm.id) is None):
+        owners = owners_by_turn([node.id for node in design.nodes], vm.node, turn)
+        group = ResourceGroup(id=free_id(f"group-{vm.id}"[:64], design.by_id), name=vm.name, vm=vm.id)
+            id=free_id(f"group-{vm.id.removeprefix('vm-')}"[:64], design.by_id), name=vm.name, vm=vm.id
+        )
+        groups.append(group.evolve(preferred_owners=owners, possible_owners=owners))
+    return design.evolve(groups=tuple(groups))
 
 
 def _local(before: Design, design: Design, turn: int, group: ResourceGroup) -> ResourceGroup:
