@@ -36,8 +36,6 @@ def _with_roles(design: Design) -> Design:
     for turn, vm in enumerate(vm for vm in design.vms if design.group_of(vm.id) is None):
         owners = owners_by_turn([node.id for node in design.nodes], vm.node, turn)
         group = ResourceGroup(id=free_id(f"group-{vm.id}"[:64], design.by_id), name=vm.name, vm=vm.id)
-            id=free_id(f"group-{vm.id.removeprefix('vm-')}"[:64], design.by_id), name=vm.name, vm=vm.id
-        )
         groups.append(group.evolve(preferred_owners=owners, possible_owners=owners))
     return design.evolve(groups=tuple(groups))
 
