@@ -141,7 +141,7 @@ def _operation(studied: AnalysedDesign) -> Iterator[Topic]:
         yield msg("Maintenance"), msg("VMs move while they run, and pause for up to {time}", time=pause)
     elif is_stretched(design) and design.vms:
         yield msg("Maintenance"), assessment.blackout.reason
-    if changed := (*assessment.settings, *operating_settings(design)):
+    if real_clusters(design) and (changed := (*assessment.settings, *operating_settings(design))):
         yield msg("Changed defaults"), lines(*map(_setting, changed))
 
 
