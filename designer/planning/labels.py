@@ -6,6 +6,7 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.planning.storage_change import node_counts
 from designer.planning.storage_choice import is_unstretched, storage_choice_of
+from designer.planning.unstretched import with_reachable_targets
 
 
 def label_of(primary: int, secondary: int, *, is_replica: bool, words: DefaultNames = ENGLISH_NAMES) -> str:
@@ -28,7 +29,7 @@ def label_beside(design: Design, others: Sequence[Design], words: DefaultNames) 
 def distinguished(designs: Sequence[Design], words: DefaultNames) -> tuple[Design, ...]:
     """Tell new variants apart by their labels. Where a shape repeats, the later id ends in its product."""
     named: dict[str, Design] = {}
-    for design in designs:
+    for design in with_reachable_targets(designs):
         choice = storage_choice_of(design)
         design_id = f"{design.id}-{choice.product.id}" if choice and design.id in named else design.id
         named[design_id] = design.evolve(id=design_id, label=label_beside(design, designs, words))

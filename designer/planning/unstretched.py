@@ -4,6 +4,7 @@ Arrays and volumes are left to ``storage_change``, which calls these steps.
 """
 
 from collections import Counter
+from collections.abc import Sequence
 from math import ceil
 
 from designer.base.ids import next_id
@@ -13,7 +14,7 @@ from designer.model.era import facts
 from designer.model.layout import Layout
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.note import remaining_waivers
-from designer.model.policy import QuorumMode
+from designer.model.policy import ClusterSettings, QuorumMode
 from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.witness import WitnessKind
@@ -24,7 +25,7 @@ from designer.planning.network.routing import management_network
 from designer.planning.network.single_hosts import with_fitting_hosts
 from designer.planning.network.traffic import is_addressed
 from designer.planning.sizing.packing import balance, local_owners, memory_need_mib, starting_at, wan_mbit
-from designer.replica.clusters import clusters_of, on_nodes
+from designer.replica.clusters import clusters_of, each_cluster, on_nodes
 from designer.replica.sizing import disks_gib, replica_links, replica_load
 
 
@@ -57,6 +58,19 @@ def with_replica(design: Design, settings: ReplicaSettings) -> Design:
     others = (link for link in design.network_links if link not in links)
     networks = tuple(network.evolve(stretched=False) for network in design.networks)
     return with_fitting_wan(None, _evolved(changed, networks=networks, network_links=(*wan, *others)))
+
+
+def with_reachable_targets(designs: Sequence[Design]) -> Sequence[Design]:
+    """Accept manual recovery in default targets where none of the variants of a Replica project can do without it."""
+    if any(design.is_stretched for design in designs) or not any(design.replica for design in designs):
+        return designs
+    has_cluster = any(len(each_cluster(design)[0].nodes) > 1 for design in designs)
+
+    def relaxed(cluster: ClusterSettings) -> ClusterSettings:
+        targets = cluster.targets.evolve(automatic_recovery=has_cluster, restart_on_site=has_cluster)
+        return cluster.evolve(targets=targets, quorum=cluster.quorum.evolve(automatic_failover_wanted=False))
+
+    return [one.evolve(cluster=relaxed(one.cluster)) if one.cluster.has_default_targets else one for one in designs]
 
 
 def with_fitting_wan(before: Design | None, design: Design) -> Design:

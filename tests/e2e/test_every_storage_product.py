@@ -1,4 +1,4 @@
-"""Every offered storage product goes through every command, and no output speaks another product's words."""
+"""Every choice of product goes through every command, and no output speaks another product's words."""
 
 import json
 import re
@@ -13,10 +13,12 @@ import pytest
 
 from designer.analysis.sources import SOURCES
 from designer.cli.main import main
-from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.catalogue import CHOICES, HYPER_V_REPLICA, NO_REPLICATION, OFFERED
 from designer.model.storage.product import StorageProduct, Switching
 
 Run = Callable[..., str]
+STRETCHED = {product.id for product in OFFERED}
+TWO_SITES = STRETCHED | {HYPER_V_REPLICA.id}
 OWN_WORDS = {
     r"SRDF|symrdf": {"srdf-ce", "srdf-metro"},
     r"MirrorView|naviseccli": {"mirrorview-ce"},
@@ -31,7 +33,11 @@ OWN_WORDS = {
     r"PowerStore": {"powerstore-metro"},
     r"VPLEX": {"vplex-metro"},
     r"\b[Mm]ediator": {product.id for product in OFFERED if product.arbitration},
-    r"\b[Aa]rrays?\b": {product.id for product in OFFERED if product.array},
+    r"\b[Aa]rrays?\b": {product.id for product in CHOICES if product.array},
+    r"Hyper-V Replica|[Bb]roker|VMReplication|VMFailover": {"hyper-v-replica"},
+    r"[Ss]tretch(ed)? cluster|[Mm]irror|\b[Ss]ynchronous|[Pp]referred ?[Ss]ite|CrossSite": STRETCHED,
+    r"[Rr]eplica|([Ss]econd|[Ss]econdary|other|[Ss]tandby|[Ee]ach|either) site": TWO_SITES,
+    r"([Bb]oth|two|between( the)?) sites|([Ii]nter|[Cc]ross)-site": TWO_SITES,
 }
 """Words, and the products whose outputs may contain them."""
 
@@ -47,7 +53,13 @@ def foreign_words(product: StorageProduct, text: str) -> list[str]:
 
 
 def smallest(product: StorageProduct) -> str:
-    return "2+2" if product.id == "s2d-stretch" else "1+1"
+    """Return the fewest nodes that form a cluster at each of the product's sites."""
+    return {"s2d-stretch": "2+2", "hyper-v-replica": "2+2", "none": "2+0"}.get(product.id, "1+1")
+
+
+def named_in(product: StorageProduct) -> str:
+    """Return what an output must name: the product, or the array of a single site."""
+    return "Array P" if product is NO_REPLICATION else product.label
 
 
 def strings_in(data: Any) -> Iterator[str]:
@@ -63,7 +75,7 @@ def pdf_text(path: Path) -> str:
         return " ".join(" ".join(page.get_textpage().get_text_range() for page in document).split())
 
 
-@pytest.fixture(scope="module", params=OFFERED, ids=lambda product: product.id)
+@pytest.fixture(scope="module", params=CHOICES, ids=lambda product: product.id)
 def product(request: pytest.FixtureRequest) -> StorageProduct:
     return request.param
 
@@ -72,7 +84,8 @@ def product(request: pytest.FixtureRequest) -> StorageProduct:
 def project(product: StorageProduct, tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("product") / "design.geocluster"
     era = "2012r2" if product.switching is Switching.ENABLER else "2025"
-    options = ["--nodes", smallest(product), "--vms", "2", "--era", era, "--witness", "third", "--storage", product.id]
+    witness = "third" if product in OFFERED else "disk"
+    options = ["--nodes", smallest(product), "--vms", "2", "--era", era, "--witness", witness, "--storage", product.id]
     assert main(["new", str(path), *options]) == 0
     return path
 
@@ -81,11 +94,11 @@ def project(product: StorageProduct, tmp_path_factory: pytest.TempPathFactory) -
 def run(product: StorageProduct, project: Path, capsys: pytest.CaptureFixture[str]) -> Run:
     """Run a command on the project; return what it printed, after checking its exit code and its words."""
 
-    def run(command: str, *options: object) -> str:
+    def run(command: str, *options: object, code: int = 0) -> str:
         capsys.readouterr()
-        code = main([command, str(project), *map(str, options)])
+        returned = main([command, str(project), *map(str, options)])
         printed = capsys.readouterr()
-        assert code == 0, printed.out + printed.err
+        assert returned == code, printed.out + printed.err
         if "--json" not in options:
             assert not (found := foreign_words(product, printed.out + printed.err)), "\n".join(found)
         return printed.out
@@ -93,10 +106,10 @@ def run(product: StorageProduct, project: Path, capsys: pytest.CaptureFixture[st
     return run
 
 
-def result(run: Run, command: str, *options: object) -> Any:
+def result(run: Run, command: str, *options: object, code: int = 0) -> Any:
     """Check the command's text, and return its JSON."""
-    run(command, *options)
-    return json.loads(run(command, *options, "--json"))
+    run(command, *options, code=code)
+    return json.loads(run(command, *options, "--json", code=code))
 
 
 def test_a_new_design_has_no_errors(run: Run) -> None:
@@ -104,19 +117,35 @@ def test_a_new_design_has_no_errors(run: Run) -> None:
     run("check", "--figures")
 
 
-def test_the_failure_matrix_survives_the_loss_of_either_site(run: Run) -> None:
-    outcomes = {event["id"]: event["outcome"] for event in result(run, "failures")["events"]}
+def test_the_failure_matrix_has_the_loss_of_each_site(product: StorageProduct, run: Run) -> None:
+    events = {event["id"]: event for event in result(run, "failures")["events"]}
+    lost = events["site:site-p"]
 
-    assert outcomes["site:site-s"] == "N"
-    assert outcomes["site:site-p"] in {"L", "T"}
+    if product is NO_REPLICATION:
+        assert (lost["outcome"], lost["rpo_s"], "site:site-s" in events) == ("O", None, False)
+        return
+    assert (events["site:site-s"]["outcome"], events["site:site-s"]["rpo_s"]) == ("N", 0)
+    if product is HYPER_V_REPLICA:
+        assert (lost["outcome"], lost["data_loss"]) == ("M-T", "interval")
+        assert 300 <= lost["rpo_s"] < 600
+        assert (events["link:link-lan"]["outcome"], events["link:link-lan"]["unprotected"]) == ("N", True)
+    else:
+        assert (lost["outcome"] in {"L", "T"}, lost["rpo_s"]) == (True, 0)
 
 
-def test_a_vm_migrates_to_the_other_site(run: Run) -> None:
-    assert result(run, "simulate", "--migrate", "vm-01", "--to", "s1")["outcome"] == "completed"
+def test_a_vm_migrates_within_its_cluster_only(product: StorageProduct, run: Run) -> None:
+    target = "s1" if product in OFFERED else "p2"
+
+    assert result(run, "simulate", "--migrate", "vm-01", "--to", target)["outcome"] == "completed"
+    if product is HYPER_V_REPLICA:
+        assert result(run, "simulate", "--migrate", "vm-01", "--to", "s1", code=1)["outcome"] == "refused"
+        assert result(run, "simulate", "--planned-failover")["outcome"] == "completed"
 
 
-def test_the_vms_recover_from_a_site_loss(run: Run) -> None:
-    assert result(run, "simulate", "--fail", "site:site-p@10")["outcome"] == "recovered"
+def test_only_a_stretched_cluster_recovers_from_a_site_loss_automatically(product: StorageProduct, run: Run) -> None:
+    outcome = result(run, "simulate", "--fail", "site:site-p@10", code=int(product not in OFFERED))["outcome"]
+
+    assert outcome == ("recovered" if product in OFFERED else "stopped")
 
 
 @pytest.mark.sweep(every=7)
@@ -126,7 +155,8 @@ def test_the_availability_is_estimated(run: Run) -> None:
 
 @pytest.mark.sweep(every=7)
 def test_the_design_is_compared(product: StorageProduct, run: Run) -> None:
-    assert smallest(product) in run("compare")
+    assert ("2, one site" if product is NO_REPLICATION else smallest(product)) in run("compare")
+    run("compare", "--full")
 
 
 def test_only_a_cluster_enabler_is_configured(
@@ -138,7 +168,9 @@ def test_only_a_cluster_enabler_is_configured(
 
     assert (code, out.exists()) == (0, True), printed.out + printed.err
     assert ("needs no Cluster Enabler" in printed.out + printed.err) == (product.switching is not Switching.ENABLER)
-    assert product.label in " ".join((printed.out + printed.err).split())
+    assert ("a single site" if product is NO_REPLICATION else product.label) in " ".join(
+        (printed.out + printed.err).split()
+    )
 
 
 def test_the_drawing_has_the_products_own_words(product: StorageProduct, run: Run, tmp_path: Path) -> None:
@@ -155,7 +187,8 @@ def test_the_runbook_names_the_product(product: StorageProduct, run: Run, tmp_pa
     run("runbook", "-o", tmp_path / f"runbook.{ending}")
     text = (tmp_path / f"runbook.{ending}").read_text("utf-8-sig")
 
-    assert product.label in text
+    assert named_in(product) in text
+    assert product is NO_REPLICATION or re.search(r"\bS1\b", text)
     assert not (found := foreign_words(product, text)), "\n".join(found)
 
 
@@ -165,8 +198,14 @@ def test_no_single_fault_violates_an_invariant(run: Run) -> None:
 
 
 @pytest.mark.slow
-def test_the_shapes_are_swept(product: StorageProduct, run: Run) -> None:
-    assert smallest(product) in run("sweep", "--max", smallest(product), "--executor", "none")
+def test_the_shapes_of_a_stretched_cluster_are_swept(
+    product: StorageProduct, project: Path, run: Run, capsys: pytest.CaptureFixture[str]
+) -> None:
+    if product in OFFERED:
+        assert smallest(product) in run("sweep", "--max", smallest(product), "--executor", "none")
+    else:
+        assert main(["sweep", str(project), "--executor", "none"]) == 2
+        assert "Only stretched clusters" in capsys.readouterr().err
 
 
 @pytest.mark.slow
@@ -185,5 +224,6 @@ def test_the_document_names_the_product(product: StorageProduct, run: Run, tmp_p
     run("report", "--profile", profile, "-o", tmp_path / "design.pdf")
     text = pdf_text(tmp_path / "design.pdf")
 
-    assert product.label in text
+    assert named_in(product) in text
+    assert product is NO_REPLICATION or re.search(r"\bS1\b", text)
     assert not (found := foreign_words(product, text)), "\n".join(found)

@@ -102,7 +102,9 @@ def trade_offs(variant: Assessment, rivals: Sequence[Assessment]) -> tuple[Messa
 def _losses(variant: Assessment, rivals: Sequence[Assessment]) -> Iterator[Message]:
     """Yield lower-case clauses, gravest first: VMs that stay off, the next variant's best row, and what costs more."""
     safest = min(rivals, key=OFF_AFTER_SITE_AND_NODE.figure, default=variant)
-    if OFF_AFTER_SITE_AND_NODE.is_ahead(safest, variant) and not variant.design.is_single_site:
+    # Beside a stretched cluster, what the other architectures give up is the failover itself.
+    is_like_for_like = variant.design.is_stretched or not any(rival.design.is_stretched for rival in rivals)
+    if OFF_AFTER_SITE_AND_NODE.is_ahead(safest, variant) and is_like_for_like and not variant.design.is_single_site:
         yield _left_off(variant, safest)
     if has_third_site(variant) and not all(map(has_third_site, rivals)):
         yield msg("it needs a third site")

@@ -2,14 +2,17 @@
 
 from functools import cache
 
+from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare
 from designer.comparison.summary.key_rows import Topic, key_rows
+from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.era import Era
 from designer.model.policy import RecoveryTargets
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.labels import distinguished
 from tests.support.unstretched import replicated, single_site
 
 COMPONENT = RecoveryTargets(900, 0, is_automatic=True)
@@ -76,3 +79,19 @@ def test_one_site_wins_no_row_for_lacking_a_second():
     topics = (Topic.SITE, Topic.LINK, Topic.SITE_THEN_NODE, Topic.HEADROOM, Topic.DOWNTIME)
 
     assert not any(cells(compared(RELAXED), topic)[0].is_best for topic in topics)
+
+
+def test_what_the_replica_gives_up_is_the_automatic_failover():
+    gives_up = " ".join(map(str, compared(RELAXED).recommendation.gives_up))
+
+    assert "recovery needs an administrator" in gives_up
+    assert "3+3: it fails over automatically when a site is lost" in gives_up
+
+
+def test_a_new_project_demands_automatic_failover_only_if_a_variant_can_have_it():
+    def meets_targets(*designs):
+        return Assessment(distinguished(designs, ENGLISH_NAMES)[0]).meets_targets
+
+    assert meets_targets(replicated(3, 2), single_site(3))
+    assert meets_targets(replicated(1, 1))
+    assert not meets_targets(replicated(3, 2), stretched())
