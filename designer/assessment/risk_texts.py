@@ -40,6 +40,10 @@ _MECHANISMS = {
     Cause.DISCONNECTED: msg("VMs run without a network."),
     Cause.SPLIT_BRAIN: msg("Both sites write to their own copy for a moment."),
 }
+_REPLICA_MECHANISMS = _MECHANISMS | {
+    Cause.STALE_COPY: msg("The VMs are failed over to replicas that have fallen behind."),
+    Cause.MANUAL_FAILOVER: msg("The VMs are failed over to the standby site."),
+}
 _DATA_LOSSES = {
     DataLoss.SECONDS: msg("The last seconds of writes can be lost."),
     DataLoss.SINCE_SUSPEND: msg("Writes since replication stopped are lost."),
@@ -62,7 +66,8 @@ def what_happens(design: Design, failure: FailureClass) -> Message:
     worst, effect = failure.worst, failure.worst.gravest
     if failure.cause is not None:
         is_some = 0 < worst.off_count < len(design.vms)
-        harm = sentences(_MECHANISMS[failure.cause], _off_and_waiting(design, worst) if is_some else None)
+        mechanisms = _REPLICA_MECHANISMS if design.replica else _MECHANISMS
+        harm = sentences(mechanisms[failure.cause], _off_and_waiting(design, worst) if is_some else None)
         return _with_race(design, worst, harm)
     count = effect.stopped_count
     if effect.is_only_pause or (effect.is_only_migration and count):

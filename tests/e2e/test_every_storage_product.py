@@ -204,7 +204,7 @@ def test_the_shapes_of_a_stretched_cluster_are_swept(
     if product in OFFERED:
         assert smallest(product) in run("sweep", "--max", smallest(product), "--executor", "none")
     else:
-        assert main(["sweep", str(project), "--executor", "none"]) == 2
+        assert main(["sweep", str(project), "--max", "2+2", "--executor", "none"]) == 2
         assert "Only stretched clusters" in capsys.readouterr().err
 
 
