@@ -29,7 +29,7 @@ class ChangedSetting:
 
 def changed_settings(design: Design) -> tuple[ChangedSetting, ...]:
     """Return the changed settings that the cluster's Windows version has; none without nodes or for single hosts."""
-    clusters = (one for one in each_cluster(design) if one.nodes and not (design.replica and is_single_host(one)))
+    clusters = (one for one in each_cluster(design) if one.nodes and (design.is_stretched or not is_single_host(one)))
     readers = _resiliency, _heartbeats, _quorum, _migration
     return tuple(dict.fromkeys(setting for cluster in clusters for read in readers for setting in read(cluster)))
 

@@ -7,7 +7,7 @@ from designer.assessment.assess import Assessment, assess
 from designer.assessment.downtime import SHIPPED
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.comparison.criteria import criteria_of, criterion_title
+from designer.comparison.criteria import OF_TWO_SITES, criteria_of, criterion_title
 from designer.comparison.criterion import Criterion
 from designer.comparison.recommend import Recommendation, dismissed_questions, recommendation_of
 from designer.comparison.suggestion import Suggestion, suggestion_for
@@ -69,6 +69,12 @@ class Comparison:
     @property
     def assessments(self) -> tuple[Assessment, ...]:
         return tuple(column.assessment for column in self.columns)
+
+    @property
+    def shown_criteria(self) -> tuple[Criterion, ...]:
+        """The criteria, without those that need two sites if every variant has one."""
+        has_two_sites = not all(column.design.is_single_site for column in self.columns)
+        return tuple(criterion for criterion in self.criteria if has_two_sites or criterion.id not in OF_TWO_SITES)
 
     def criterion(self, criterion_id: str) -> Criterion:
         """The criterion with this id; raises ``KeyError``."""

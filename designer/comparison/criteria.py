@@ -85,6 +85,7 @@ _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Cell]
     "licences": (msg("Windows Server licences"), "", lambda variant: metrics.licences(variant.design)),
     "cost": (msg("Cost"), "", lambda variant: metrics.cost(variant.design, variant.prices)),
 }
+OF_TWO_SITES = frozenset({"lan-cut", "blackout-s", *(name for name in _CRITERIA if "-after-site-" in name)})
 _HIGHER_IS_BETTER = frozenset({"votes-left-after-site-loss", HEADROOM})
 
 

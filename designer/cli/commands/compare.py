@@ -216,7 +216,7 @@ def _print_matrix(comparison: Comparison, console: Console) -> None:
     right = tuple(range(1, len(labels) + 1))
     rows: list[tuple[Message | str, ...]] = [
         (criterion.title, *(_cell_text(cell, criterion.unit) for cell in criterion.cells))
-        for criterion in comparison.criteria
+        for criterion in comparison.shown_criteria
     ]
     console.table((msg("criterion"), *labels), rows, right=right)
     console.line("")

@@ -126,7 +126,7 @@ def _classify(design: Design, event: str) -> tuple[tuple[int, int], Message | No
         return (_SINGLE_ORDER.index(LossKind.LINK), int(is_route)), msg("any one route") if is_route else None
     if len(losses) > 1:
         title = worded_for(SiteText(msg("one node at each site"), msg("one node in each rack")), design)
-        return ((_DOUBLE, 0), title) if kinds == {LossKind.NODE} else ((_DOUBLE, 1), None)
+        return ((_DOUBLE, 0), title) if kinds == {LossKind.NODE} and design.is_stretched else ((_DOUBLE, 1), None)
     kind = losses[0].kind
     rank = _SINGLE_ORDER.index(kind) if kind in _SINGLE_ORDER else _OTHER
     if kind is LossKind.DRIVE:
@@ -136,6 +136,8 @@ def _classify(design: Design, event: str) -> tuple[tuple[int, int], Message | No
     if kind is not LossKind.NODE:
         return (rank, 0), None
     role = design.site(design.node(losses[0].id).site).role
+    if design.is_single_site:
+        return (rank, 0), msg("any node")
     titles = {SiteRole.PRIMARY: msg("any primary node"), SiteRole.SECONDARY: msg("any secondary node")}
     return (rank, list(SiteRole).index(role)), titles.get(role)
 

@@ -16,7 +16,7 @@ from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.link import Network, Rdma
 from designer.planning.network.addresses import AddressPlan, address_plan
-from designer.planning.network.routing import TRANSITS, Router, planned_networks, router_of
+from designer.planning.network.routing import TRANSITS, Router, moves_at_failover, planned_networks, router_of
 
 _ROW, _GAP = 21.0, 14.0
 _HEAD = Style(11, Face.SEMIBOLD, Role.FAINT)
@@ -79,6 +79,8 @@ def _cells(design: Design, network: Network, plan: AddressPlan) -> _Cells:
     apart = msg_in("a network", "routed") if is_routed else msg_in("a network", "not connected")
     if network.is_routed and router_of(design, network) is Router.SWITCHES:
         apart = msg("routed by switches")
+    if moves_at_failover(design, network):
+        apart = msg_in("a network", "moved at failover")
     reach = msg_in("a network", "stretched") if network.stretched else apart
     return (
         network.name,

@@ -11,7 +11,14 @@ from designer.model.mediator import Mediator
 from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.array_ports import array_ports
-from designer.planning.network.routing import TRANSITS, Router, management_network, planned_networks, router_of
+from designer.planning.network.routing import (
+    TRANSITS,
+    Router,
+    management_network,
+    moves_at_failover,
+    planned_networks,
+    router_of,
+)
 from designer.replica.clusters import broker_name, each_cluster
 from designer.topology.address_plan import claims_of
 
@@ -182,7 +189,7 @@ def _subnets(design: Design) -> Iterator[tuple[tuple[str, str], PlannedSubnet]]:
     for network in planned_networks(design):
         own: dict[str, PlannedSubnet] = {}
         for site in sites:
-            if (place := "" if network.stretched else site) not in own:
+            if (place := "" if network.stretched or moves_at_failover(design, network) else site) not in own:
                 entered = _entered_subnet(design, network, site)
                 own[place] = PlannedSubnet(entered or _propose_subnet(design, network, site, used), entered is None)
                 used.append(own[place].subnet)
@@ -192,7 +199,7 @@ def _subnets(design: Design) -> Iterator[tuple[tuple[str, str], PlannedSubnet]]:
 def _entered_subnet(design: Design, network: Network, site: str) -> Subnet | None:
     """A second subnet in the first field stands for the secondary site's, as it did before that had a field."""
     listed = subnets_in(network.subnet)
-    if network.stretched or design.site(site).role is SiteRole.PRIMARY:
+    if network.stretched or moves_at_failover(design, network) or design.site(site).role is SiteRole.PRIMARY:
         return next(iter(listed), None)
     is_secondary = design.site(site).role is SiteRole.SECONDARY
     return next(iter((*subnets_in(network.secondary_subnet), *listed[1:]) if is_secondary else listed[2:]), None)

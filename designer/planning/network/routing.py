@@ -32,9 +32,8 @@ class Router(StrEnum):
 
 
 def router_of(design: Design, network: Network) -> Router:
-    if design.replica and not any(
-        link.switches for link in design.network_links
-    ):  # the client's WAN joins the two clusters
+    # The client's WAN joins the two clusters.
+    if design.replica and not any(link.switches for link in design.network_links):
         is_listed = any(network.id in link.networks for link in design.network_links)
         return Router.CORE if network.gateway or network.is_for_vms or is_listed else Router.NONE
     if network.id == TRANSIT or network.is_for_vms or (network.gateway and network.stretched):
@@ -42,6 +41,11 @@ def router_of(design: Design, network: Network) -> Router:
     if network.is_routed and design.switches and transits_of(design, network):
         return Router.SWITCHES
     return Router.CORE if network.gateway or (network.is_routed and not design.switches) else Router.NONE
+
+
+def moves_at_failover(design: Design, network: Network) -> bool:
+    """Whether the network's subnet follows replicas that keep their addresses to the standby site."""
+    return design.replica is not None and not design.replica.changes_addresses and network.is_for_vms
 
 
 def transits_of(design: Design, network: Network) -> tuple[str, ...]:

@@ -5,6 +5,8 @@ from math import inf
 import pytest
 
 from designer.model.replica import ReplicaSettings
+from designer.model.switch import NetworkLayout
+from designer.planning.network.addresses import address_plan
 from designer.replica.sizing import ReplicaLoad, replica_load
 from tests.support.unstretched import replicated
 
@@ -55,3 +57,11 @@ def test_only_replicated_vms_load_the_link():
     load = replica_load(design.evolve(vms=vms))
 
     assert (load.data_gb, load.change_percent) == (pytest.approx(400 * 1.073741824), 10)
+
+
+@pytest.mark.parametrize(("changes_addresses", "count"), [(True, 2), (False, 1)])
+def test_guests_that_keep_their_addresses_have_one_subnet(changes_addresses, count):
+    settings = ReplicaSettings(changes_addresses=changes_addresses)
+    subnets = address_plan(replicated(settings=settings, network=NetworkLayout.CONVERGED)).subnets
+
+    assert len({planned for (network, _), planned in subnets.items() if network == "net-vms"}) == count

@@ -23,8 +23,8 @@ from designer.storage.selection import has_racks
 from designer.topology.carriers import carriers_of
 
 _WAN = msg(
-    "Each site has its own subnets. Replication and management are routed over the WAN, and no cluster traffic crosses "
-    "it. If it is cut, the VMs keep running and their replicas fall behind."
+    "The hosts of each site have their own subnets. Replication and management are routed over the WAN, and no cluster "
+    "traffic crosses it. If it is cut, the VMs keep running and their replicas fall behind."
 )
 
 

@@ -35,7 +35,7 @@ class CriteriaPanel(QWidget):
     def show_comparison(self, comparison: Comparison) -> None:
         self._comparison = comparison
         designs = [column.design for column in comparison.columns]
-        rows = [self._row(criterion, designs) for criterion in comparison.criteria]
+        rows = [self._row(criterion, designs) for criterion in comparison.shown_criteria]
         self.table.show_columns(self._context.text(msg("Criterion")), designs, rows)
         self._room.fit()
 
