@@ -163,7 +163,7 @@ def protection_note(design: Design, verdict: Verdict) -> Message | None:
         return None
     if design.replica is not None:
         if verdict.resync_due:
-            return msg("unprotected until resynchronized")
+            return msg("replicas need a resync")
         return None if changes_site(design, verdict) else msg("replicas fall behind")
     return msg("replication stops") if any(kind.has_replica for kind in kinds_of(design)) else msg("redundancy reduced")
 

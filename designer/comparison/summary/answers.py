@@ -65,6 +65,8 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         text = worded_for(SiteText(on_site, in_rack), design)
     elif effect.stopped_count:
         count = msg_n("{n} VM", "{n} VMs", effect.stopped_count)
+    if not design.is_stretched and effect.down_count == len(design.vms) and worst.off_count in {0, len(design.vms)}:
+        count = None  # all VMs fare alike, and the note needs the room
     time = time_text(worst.rto_s) if 0 < worst.rto_s < inf else None
     if time is not None and effect.is_race:
         time = msg("{time} at worst", time=time)
