@@ -10,10 +10,11 @@ from designer.model.array import ConsistencyGroup, PairState, ReplicationMode, R
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Movement, Scenario
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.clusters import varied
 from tests.support.product_designs import offered_designs
+from tests.support.unstretched import WITHIN_A_CLUSTER
 
 SHAPES = ((1, 1), (2, 2), (2, 1))
 WITNESSES = tuple(place for place in WitnessPlace if place is not WitnessPlace.CLOUD)
@@ -115,7 +116,7 @@ def runs(draw: st.DrawFn) -> tuple[Design, Scenario]:
     )
     movement = st.builds(
         Movement,
-        kind=st.sampled_from(MovementKind),
+        kind=st.sampled_from(WITHIN_A_CLUSTER),
         vm=st.sampled_from([vm.id for vm in design.vms]),
         to=st.sampled_from([node.id for node in design.nodes]),
         node=st.sampled_from([node.id for node in design.nodes]),

@@ -14,10 +14,11 @@ from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Movement, Scenario
 from designer.model.workload import MemoryKind, StartPriority, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.clusters import varied
+from tests.support.unstretched import WITHIN_A_CLUSTER
 
 MEMORIES = (
     VmMemory(startup_mib=4096),
@@ -107,7 +108,7 @@ def scripts(draw: st.DrawFn, design: Design, *, mended: bool = False) -> Scenari
     nodes = st.sampled_from([node.id for node in design.nodes])
     vm = st.sampled_from([vm.id for vm in design.vms])
     lun = st.sampled_from([lun.id for lun in design.luns])
-    movement = st.builds(Movement, kind=st.sampled_from(MovementKind), vm=vm, to=nodes, node=nodes, lun=lun)
+    movement = st.builds(Movement, kind=st.sampled_from(WITHIN_A_CLUSTER), vm=vm, to=nodes, node=nodes, lun=lun)
     return Scenario(id="drawn", name="Drawn", movement=draw(st.none() | movement), actions=tuple(actions))
 
 

@@ -10,6 +10,10 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
 
 PLANNED = Movement(kind=MovementKind.PLANNED_FAILOVER)
+from designer.model.scenario import MovementKind
+
+WITHIN_A_CLUSTER = tuple(kind for kind in MovementKind if kind is not MovementKind.PLANNED_FAILOVER)
+"""The movements that need no Hyper-V Replica."""
 
 
 def _built(primary, secondary, product, vms, witness, **options):

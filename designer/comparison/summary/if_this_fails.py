@@ -8,6 +8,7 @@ from designer.base.texts import Message, msg
 from designer.comparison.summary.answers import Answer, failure_answer
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
+from designer.planning.storage_choice import is_unstretched
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.outcome import AUTOMATIC
 
@@ -26,7 +27,7 @@ def if_this_fails(design: Design) -> tuple[Answer, ...]:
         return _unrated(msg("No VM can run yet"), msg("The VMs need storage and a cluster with quorum."))
     singles = single_effects(design)
     answers = {kind: failure_answer(design, kind, singles.worst_case(kind)) for kind in _KINDS}
-    if not design.network_links and not (design.is_single_site and (design.switches or not missing_steps(design))):
+    if not design.network_links and not (design.is_single_site and is_unstretched(design)):
         answers[FailureKind.LINK] = Answer(msg("No link yet"), msg("Link two sites to see what a link failure does."))
     missing = next((step for step in missing_steps(design) if step.id != "witness"), None)
     if missing is None:

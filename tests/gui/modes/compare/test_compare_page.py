@@ -77,7 +77,7 @@ def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling
     assert table.isVisible()
     assert overview_row(page, "node") == ["A node fails", "Manual failover", *["3 VMs restart on site"] * 3]
     assert [row.key for row in table.facts.rows] == [
-        topic for topic in Topic if topic not in {Topic.COST, Topic.WARNINGS}
+        topic for topic in Topic if topic not in {Topic.COST, Topic.WARNINGS, Topic.SITE_SWITCH, Topic.LINK_NEED}
     ]
     assert table.verticalScrollBar().maximum() == 0
     assert [design.label for design in table.heads.designs] == ["1+1", "2+2", "2+1"]

@@ -13,7 +13,15 @@ from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
-UNKNOWN_AT_FIRST = [topic for topic in Topic if topic not in {Topic.HARDWARE, Topic.COST, Topic.WARNINGS}]
+UNKNOWN_AT_FIRST = [
+    Topic.TARGETS,
+    Topic.NODE,
+    Topic.SITE,
+    Topic.LINK,
+    Topic.SITE_THEN_NODE,
+    Topic.HEADROOM,
+    Topic.DOWNTIME,
+]
 
 
 class Held(Executor):

@@ -80,7 +80,12 @@ def test_the_key_rows_of_the_article():
     assert answers("article", Topic.LINK) == ["Manual restart", "Manual restart", "No impact"]
     assert answers("article", Topic.SITE_THEN_NODE) == ["6 VMs stay off", "All VMs run again", "6 VMs stay off"]
     assert answers("article", Topic.HARDWARE)[1:] == ["4 × 12 cores, 96 GiB", "3 × 12 cores, 64–96 GiB"]
-    assert set(Topic) - {key.topic for key in key_rows(compared("article"))} == {Topic.COST, Topic.WARNINGS}
+    assert set(Topic) - {key.topic for key in key_rows(compared("article"))} == {
+        Topic.COST,
+        Topic.WARNINGS,
+        Topic.SITE_SWITCH,
+        Topic.LINK_NEED,
+    }
     assert ["MirrorView/CE" in str(caveat) for caveat in key_caveats(compared("article"))] == [True]
 
 
