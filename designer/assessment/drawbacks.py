@@ -6,6 +6,7 @@ from math import inf
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
+from designer.assessment.outcome_words import left_out_note
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.target_texts import target_name
 from designer.assessment.targets import exceeds_rto, rpo_text, rto_text
@@ -13,7 +14,6 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import percent_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
-from designer.replica.clusters import clusters_of
 from designer.resilience.evaluation.reasons import never_running_text
 
 _ANY: dict[FailureCase, Message | SiteText] = {
@@ -72,8 +72,6 @@ def _case_clause(variant: Assessment, case: FailureCase) -> Message | None:
 
 
 def _unstretched_loss(design: Design, *, has_array: bool) -> Message:
-    if design.replica is not None and clusters_of(design).standby.vms:
-        return msg("If a site or an array is lost")
     if design.is_single_site:
         return msg("If the site or its array is lost") if has_array else msg("If the site is lost")
     return msg("If the primary site or its array is lost") if has_array else msg("If the primary site is lost")
@@ -88,6 +86,8 @@ def _harms(design: Design, worst: WorstCase) -> Iterator[Message]:
         yield msg("recovery needs an administrator (about {time})", time=rto_text(worst.slowest))
     elif exceeds_rto(design, worst.slowest):
         yield msg("recovery takes longer than the RTO (about {time})", time=rto_text(worst.slowest))
+    if worst.gravest.left_out:
+        yield left_out_note(len(worst.gravest.left_out))
     if worst.rpo_s == inf:
         yield msg("data can be lost")
     elif worst.rpo_s:

@@ -33,7 +33,7 @@ class Effect:
     Of the ``stopped_count`` VMs, ``down_count`` do not recover automatically. Of those, ``left_off`` stay off whatever
     an administrator does, and of those, ``not_started`` lack memory. ``harmed_count`` is ``down_count``, or else the
     number that lose writes. ``is_idle`` means that no VM ran before, and ``can_end_well`` that a race has an ending
-    without harm.
+    without harm. ``left_out`` are VMs without a replica that stay off too, but that the design does not mean to cover.
     """
 
     event: str
@@ -53,6 +53,7 @@ class Effect:
     harmed_count: int = 0
     left_off: tuple[str, ...] = ()
     not_started: tuple[str, ...] = ()
+    left_out: tuple[str, ...] = ()
     protection_note: Message | None = None
     is_race: bool = False
     can_end_well: bool = False

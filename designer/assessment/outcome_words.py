@@ -126,7 +126,7 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
 
 
 def fails_over_in_part(design: Design, verdict: Verdict) -> bool:
-    """Whether replicas start, although VMs without one stay off."""
+    """Whether replicas start, although roles that cannot have one stay off."""
     return design.replica is not None and verdict.outcome is Outcome.O and changes_site(design, verdict)
 
 
@@ -168,6 +168,10 @@ def protection_note(design: Design, verdict: Verdict) -> Message | None:
     return msg("replication stops") if any(kind.has_replica for kind in kinds_of(design)) else msg("redundancy reduced")
 
 
+def left_out_note(count: int) -> Message:
+    return msg_n("{n} VM without a replica stays off", "{n} VMs without a replica stay off", count)
+
+
 def lost_data_note(rpo_s: float) -> Message:
     """Say how much Hyper-V Replica has not sent when the primary fails."""
     if rpo_s == inf:
@@ -206,9 +210,9 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
             if has_only_vms(design)
             else msg_n("{n} role stays off", "{n} roles stay off", off)
         )
-    if fails_over_in_part(design, verdict):
-        off = sum(vm.outcome is Outcome.O and not vm.never_ran for vm in verdict.vms)
-        found.append(msg_n("{n} VM without a replica stays off", "{n} VMs without a replica stay off", off))
+    stranded = affected(verdict.vms) if fails_over_in_part(design, verdict) else ()
+    if off := len(verdict.left_out) + sum(vm.outcome is Outcome.O and not vm.never_ran for vm in stranded):
+        found.append(left_out_note(off))
     if verdict.data_loss is DataLoss.INTERVAL:
         found.append(lost_data_note(replica_load(design).rpo_s))
     elif verdict.data_loss is not DataLoss.NONE:

@@ -6,8 +6,9 @@ from designer.analysis.figures.replication_link import independent_paths
 from designer.analysis.lookups import links_between, oldest_era, pairs_by_arrays
 from designer.analysis.outage_causes import Cause, remedy_for
 from designer.analysis.rule import eras_before
-from designer.assessment.effect import Recovery, WorstCase
+from designer.assessment.effect import Effect, Recovery, WorstCase
 from designer.assessment.failure_classes import FailureClass
+from designer.assessment.outcome_words import left_out_note
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
@@ -67,7 +68,9 @@ def what_happens(design: Design, failure: FailureClass) -> Message:
     if failure.cause is not None:
         is_some = 0 < worst.off_count < len(design.vms)
         mechanisms = _REPLICA_MECHANISMS if design.replica else _MECHANISMS
-        harm = sentences(mechanisms[failure.cause], _off_and_waiting(design, worst) if is_some else None)
+        harm = sentences(
+            mechanisms[failure.cause], _off_and_waiting(design, worst) if is_some else None, left_out_text(effect)
+        )
         return _with_race(design, worst, harm)
     count = effect.stopped_count
     if effect.is_only_pause or (effect.is_only_migration and count):
@@ -101,7 +104,11 @@ def consequence(design: Design, worst: WorstCase) -> Message:
         outage = msg("VMs are unreachable until the repair.")
     elif waiting := max(effect.down_count for effect in worst.effects):
         outage = _wait(design, waiting, rto_text(worst.slowest))
-    return _with_race(design, worst, sentences(outage, _data_loss(worst)))
+    return _with_race(design, worst, sentences(outage, _data_loss(worst), left_out_text(worst.gravest)))
+
+
+def left_out_text(effect: Effect) -> Message | None:
+    return msg("{title}.", title=left_out_note(len(effect.left_out))) if effect.left_out else None
 
 
 def _with_race(design: Design, worst: WorstCase, harm: Message) -> Message:

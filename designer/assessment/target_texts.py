@@ -70,7 +70,10 @@ def _recovery_parts(design: Design) -> Iterator[Message]:
     nodes_first = on_site and not component.is_automatic
     if nodes_first:
         yield worded_for(_NODE_ON_SITE, design)
-    if component == site:
+    if not design.cluster.targets.covers_site_loss:
+        yield _recovery_text(component, worded_for(_AFTER[FailureCase.COMPONENT], design))
+        yield worded_for(SiteText(msg("no target for a lost site"), msg("no target for a lost rack")), design)
+    elif component == site:
         yield _recovery_text(site, msg("after any other failure") if nodes_first else worded_for(_AFTER_BOTH, design))
     else:
         after = msg("after another component") if nodes_first else worded_for(_AFTER[FailureCase.COMPONENT], design)

@@ -76,7 +76,7 @@ def check_targets(
 
 def recovery_checks(design: Design, singles: SingleEffects) -> Iterator[TargetCheck]:
     """Check the recovery, RTO and RPO of both cases; nothing for a design without VMs."""
-    for case in FailureCase if design.vms else ():
+    for case in design.cluster.targeted_cases if design.vms else ():
         if worst := worst_case(singles.in_case(case)):
             must_be_automatic = design.cluster.recovery_targets(case).is_automatic
             yield _recovery(design, case, worst, must_be_automatic=must_be_automatic)
@@ -121,9 +121,11 @@ def _recovery(design: Design, case: FailureCase, worst: WorstCase, *, must_be_au
     """Where manual recovery is accepted, an administrator must still be able to start every VM."""
     is_manual_accepted = not design.cluster.recovery_targets(case).is_automatic
     effect = worst.gravest if must_be_automatic or worst.rto_s < inf else worst.slowest
+    is_partial = any(each.left_out for each in worst.effects)
+    recovery = msg("Recovery of the replicated VMs") if is_partial else msg("Recovery of all VMs")
     return TargetCheck(
         "automatic-recovery" if must_be_automatic else "recovery",
-        msg("Automatic recovery") if must_be_automatic else msg("Recovery of all VMs"),
+        msg("Automatic recovery") if must_be_automatic else recovery,
         msg_in("requirement", "may be manual") if is_manual_accepted else msg_in("requirement", "required"),
         msg("no administrator needed") if effect.is_automatic else effect.impact.text,
         effect.is_automatic if must_be_automatic else effect.rto_s < inf,

@@ -75,6 +75,9 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         msg("The VMs must recover without an administrator when a node, switch, route, path or the witness fails."),
         standing=JUDGEMENT,
     ),
+    "Targets.covers_site_loss": Meaning(
+        msg("Clear this if the client accepts a restore from backup after the loss of a site or an array.")
+    ),
     "Targets.restart_on_site": Meaning(
         msg("The VMs of a failed node must restart at their own site, without a failover to the other one."),
         standing=JUDGEMENT,

@@ -290,6 +290,7 @@ _LABELS: dict[str, Message] = {
     "resiliency": msg("VM resiliency"),
     "restart_action": msg("Response to failure"),
     "restart_delay_ms": msg("Restart delay"),
+    "covers_site_loss": msg("The VMs must survive a lost site"),
     "restart_on_site": msg("A failed node's VMs restart on site"),
     "restart_period_ms": msg("Restart period"),
     "restart_threshold": msg("Restart threshold"),

@@ -231,6 +231,7 @@ class Targets(Frozen):
     ``data_loss_s`` is the RPO (0: no data loss) and ``recovery_s`` the RTO of a VM after any single failure, unless
     ``site_targets_differ``: then a lost site has those that start with ``site_``. ``automatic_recovery`` is for a
     failed component; ``QuorumSettings.automatic_failover_wanted`` is the same for a lost site.
+    Without ``covers_site_loss``, a lost site has no target at all.
     ``restart_on_site`` means that a failed node's VMs must restart at their own site.
     ``blackout_ms`` is the longest pause of a planned migration, and ``write_ms`` the highest acceptable write latency.
     ``headroom_percent`` is the share of the surviving nodes' memory that must stay free after the worst failure.
@@ -245,6 +246,7 @@ class Targets(Frozen):
     availability_percent: float | None = Field(default=None, ge=0, le=100)
     automatic_recovery: bool = True
     restart_on_site: bool = True
+    covers_site_loss: bool = True
     site_targets_differ: bool = False
     site_data_loss_s: int | None = Field(default=None, ge=0, le=31_536_000)
     site_recovery_s: int | None = Field(default=None, ge=0, le=31_536_000)
@@ -314,10 +316,16 @@ class ClusterSettings(Frozen):
     def has_default_targets(self) -> bool:
         return self.targets == Targets() and self.quorum.automatic_failover_wanted
 
+    @property
+    def targeted_cases(self) -> tuple[FailureCase, ...]:
+        return tuple(FailureCase) if self.targets.covers_site_loss else (FailureCase.COMPONENT,)
+
     def recovery_targets(self, case: FailureCase) -> RecoveryTargets:
         targets = self.targets
         if case is FailureCase.COMPONENT:
             return RecoveryTargets(targets.recovery_s, targets.data_loss_s, targets.automatic_recovery)
+        if not targets.covers_site_loss:
+            return RecoveryTargets(None, None, is_automatic=False)
         if targets.site_targets_differ:
             rto_s, rpo_s = targets.site_recovery_s, targets.site_data_loss_s
         else:

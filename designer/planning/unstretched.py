@@ -61,14 +61,17 @@ def with_replica(design: Design, settings: ReplicaSettings) -> Design:
 
 
 def with_reachable_targets(designs: Sequence[Design]) -> Sequence[Design]:
-    """Accept manual recovery in default targets where none of the variants of a Replica project can do without it."""
-    if any(design.is_stretched for design in designs) or not any(design.replica for design in designs):
+    """Drop from default targets what none of the variants of a new project is built for."""
+    if any(design.is_stretched for design in designs):
         return designs
     has_cluster = any(len(each_cluster(design)[0].nodes) > 1 for design in designs)
+    has_standby = any(design.replica for design in designs)
 
     def relaxed(cluster: ClusterSettings) -> ClusterSettings:
-        targets = cluster.targets.evolve(automatic_recovery=has_cluster, restart_on_site=has_cluster)
-        return cluster.evolve(targets=targets, quorum=cluster.quorum.evolve(automatic_failover_wanted=False))
+        targets = cluster.targets.evolve(
+            automatic_recovery=has_cluster, restart_on_site=has_cluster, covers_site_loss=has_standby
+        )
+        return cluster.evolve(targets=targets, quorum=cluster.quorum.evolve(automatic_failover_wanted=not has_standby))
 
     return [one.evolve(cluster=relaxed(one.cluster)) if one.cluster.has_default_targets else one for one in designs]
 

@@ -10,8 +10,6 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
 
 PLANNED = Movement(kind=MovementKind.PLANNED_FAILOVER)
-from designer.model.scenario import MovementKind
-
 WITHIN_A_CLUSTER = tuple(kind for kind in MovementKind if kind is not MovementKind.PLANNED_FAILOVER)
 """The movements that need no Hyper-V Replica."""
 

@@ -101,7 +101,9 @@ class _FailureRow:
 
     def off(self) -> Measure:
         return self._measure(
-            attrgetter("off_count"), lambda when, _: msg("leaves fewer VMs off {when}", when=when), _number
+            lambda worst: worst.off_count + len(worst.gravest.left_out),
+            lambda when, _: msg("leaves fewer VMs off {when}", when=when),
+            _number,
         )
 
     def in_kind(self) -> tuple[Measure, ...]:

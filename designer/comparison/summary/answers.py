@@ -12,7 +12,7 @@ from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
 from designer.assessment.memory_left import Fit
-from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, lost_data_note
+from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.target_texts import target_name
 from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto
@@ -74,7 +74,14 @@ def failure_answer(design: Design, kind: FailureKind, worst: WorstCase | None) -
         text, time = msg("No restart"), msg("I/O pauses for {time}", time=time_text(worst.io_pause_s))
     is_late = any(exceeds_rto(design, each) for each in worst.effects)
     loss = _loss_note(design, worst)
-    note = joined(count, time, loss, msg("misses the RTO") if is_late else None)
+    left_out = left_out_note(len(effect.left_out)) if effect.left_out else None
+    note = joined(
+        None if left_out and not worst.off_count else count,
+        time,
+        loss,
+        left_out,
+        msg("misses the RTO") if is_late else None,
+    )
     return Answer(text, effect.explanation, note, _tone(design, kind, worst), effect.event)
 
 
@@ -142,9 +149,9 @@ def site_then_node(variant: Assessment) -> Answer:
     effect = variant.site_then_node
     if effect is None:
         return _blank(metrics.NOT_APPLICABLE.reason)
-    if effect.left_off:
+    if off := len(effect.left_off) + len(effect.left_out):
         by_hand = msg("the others are started by hand") if effect.down_count > len(effect.left_off) else None
-        return Answer(_off_text(len(effect.left_off)), effect.explanation, by_hand, Judgement.DOUBTFUL, effect.event)
+        return Answer(_off_text(off), effect.explanation, by_hand, Judgement.DOUBTFUL, effect.event)
     note = None if effect.is_automatic else msg("manual intervention")
     return Answer(msg("All VMs run again"), effect.explanation, note, None, effect.event)
 

@@ -52,6 +52,9 @@ class VmVerdict:
 
     ``disconnected`` means that its virtual switch has lost all links. It keeps running, but is unreachable until it has
     been live migrated (``L``), or until the repair (``O``).
+
+    ``uncovered`` means that a design with Hyper-V Replica leaves the VM out of its recovery on purpose: it runs at the
+    standby, or it has no replica while others fail over. It does not count towards the outcome of all VMs.
     """
 
     vm: str
@@ -73,6 +76,7 @@ class VmVerdict:
     paused: bool = False
     io_pause_us: int = 0
     disconnected: bool = False
+    uncovered: bool = False
 
     @property
     def has_no_room(self) -> bool:
@@ -85,9 +89,9 @@ grounds_of = attrgetter(*(field.name for field in fields(VmVerdict) if field.nam
 
 
 def affected(vms: Iterable[VmVerdict]) -> tuple[VmVerdict, ...]:
-    """Return the verdicts of the VMs that do not simply keep running."""
+    """Return the verdicts of the VMs that do not simply keep running, and that recovery covers."""
     unaffected = Outcome.N
-    return tuple([vm for vm in vms if vm.outcome is not unaffected])
+    return tuple([vm for vm in vms if vm.outcome is not unaffected and not vm.uncovered])
 
 
 def worst_outcome(vms: Sequence[VmVerdict]) -> Outcome:

@@ -35,7 +35,7 @@ def left_down(verdict: Verdict) -> tuple[VmVerdict, ...]:
 
 def losing_writes(verdict: Verdict) -> tuple[VmVerdict, ...]:
     """Return the VMs that can lose acknowledged writes."""
-    return tuple(vm for vm in verdict.vms if vm.data_loss is not DataLoss.NONE)
+    return tuple(vm for vm in verdict.vms if vm.data_loss is not DataLoss.NONE and not vm.uncovered)
 
 
 def does_harm(ending: Verdict) -> bool:

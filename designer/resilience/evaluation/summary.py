@@ -47,6 +47,11 @@ class Verdict:
         return max(((vm.rto_us or 0, vm.held_us) for vm in self.vms if vm.started), default=(0, 0))[1]
 
     @property
+    def left_out(self) -> tuple[str, ...]:
+        """The VMs without a replica that stay off, although the outcome does not count them."""
+        return tuple(vm.vm for vm in self.vms if vm.uncovered and not vm.started and not vm.never_ran)
+
+    @property
     def outage_us(self) -> int | None:
         """The downtime, which equals ``rto_us``."""
         return self.rto_us

@@ -13,6 +13,7 @@ from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.resilience.cluster.condition import Condition, joined_condition
 from designer.resilience.cluster.fault_syntax import Instant, newly_down
 from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected
+from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.summary import Verdict, summed_up, worst_of
 from designer.resilience.failover.replica_failover import failover_starts, in_cluster, protected_vms, replica_hosts
@@ -41,6 +42,9 @@ def join_verdicts(
     vms = tuple(local[vm.id] for vm in design.vms)
     vms = tuple(moved.get(vm.vm, vm) for vm in (map(worst_of, earlier, vms) if earlier else vms))
 
+    uncovered = _uncovered(clusters, local, fails_over=any(vm.started for vm in moved.values()))
+    vms = tuple(replace(vm, uncovered=True) if vm.vm in uncovered else vm for vm in vms)
+
     crashed = {vm.id for vm in clusters.replicated if _restarts_after_crash(local[vm.id], before, primary.after)}
     crashed -= moved.keys()
     after = joined_condition(design, down, (primary.after, standby.after))
@@ -55,6 +59,7 @@ def join_verdicts(
     why = sentences(
         _cluster_text(clusters.primary, primary, moved, is_struck=bool(in_cluster(clusters.primary, instant))),
         _cluster_text(clusters.standby, standby, {}, is_struck=bool(in_cluster(clusters.standby, instant))),
+        _own_vms_text(design, standby),
         *_failover_texts(clusters, moved, local),
         _protection_text(len(behind), len(resync_due)),
         msg("Replication continues.") if running and not (after.stale or moved) else None,
@@ -85,6 +90,13 @@ def _failed_over(clusters: Clusters, before: Condition, primary: Verdict, standb
     }
 
 
+def _uncovered(clusters: Clusters, local: Mapping[str, VmVerdict], *, fails_over: bool) -> set[str]:
+    """Return the standby's own VMs that are disturbed, and in a failover the VMs that were not to be replicated."""
+    own = {vm.id for vm in clusters.standby.vms if local[vm.id].outcome is not Outcome.N}
+    bare = (vm.id for vm in clusters.primary.vms if fails_over and vm.is_vm and not vm.replicated)
+    return own.union(vm_id for vm_id in bare if local[vm_id].outcome is Outcome.O)
+
+
 def _stays_down(vm: VmVerdict) -> bool:
     return not vm.never_ran and (vm.outcome is Outcome.O or vm.has_no_room)
 
@@ -99,7 +111,7 @@ def _cluster_text(
     cluster: Design, verdict: Verdict, moved: Mapping[str, VmVerdict], *, is_struck: bool
 ) -> Message | None:
     """Say what happens within one cluster, apart from the VMs that are failed over."""
-    vms = tuple(vm for vm in verdict.vms if vm.vm not in moved)
+    vms = tuple(vm for vm in verdict.vms if vm.vm not in moved and not (moved and vm.outcome is Outcome.O))
     if not is_struck or not cluster.sites:
         return None
     site = cluster.sites[0].name
@@ -113,6 +125,13 @@ def _cluster_text(
     return msg("The cluster at {site} loses quorum.", site=site)
 
 
+def _own_vms_text(design: Design, standby: Verdict) -> Message | None:
+    own = [vm.vm for vm in affected(standby.vms) if not vm.never_ran]
+    if not own:
+        return None
+    return msg("This concerns {vms} at the standby site, which the targets do not cover.", vms=named(design, own))
+
+
 def _failover_texts(
     clusters: Clusters, moved: Mapping[str, VmVerdict], local: Mapping[str, VmVerdict]
 ) -> tuple[Message | None, ...]:
@@ -120,7 +139,7 @@ def _failover_texts(
     off, replicated = len(moved) - len(started), {vm.id for vm in clusters.replicated}
     left = [vm for vm in clusters.primary.vms if vm.id not in moved and local[vm.id].outcome is Outcome.O]
     left = [vm for vm in left if not local[vm.id].never_ran]
-    bare = sum(vm.id not in replicated for vm in left)
+    bare = [vm.id for vm in left if vm.id not in replicated]
     return (
         msg("Quorum must first be forced at the standby site.")
         if any(vm.outcome is Outcome.QT for vm in started)
@@ -134,8 +153,15 @@ def _failover_texts(
         if started
         else None,
         msg_n("{n} replica finds no memory there.", "{n} replicas find no memory there.", off) if off else None,
-        msg_n("{n} VM has no replica.", "{n} VMs have no replica.", bare) if bare else None,
-        msg("The replicas cannot be started.") if len(left) > bare else None,
+        msg_n(
+            "{vms} has no replica, and stays off.",
+            "{vms} have no replica, and stay off.",
+            len(bare),
+            vms=named(clusters.design, bare),
+        )
+        if bare
+        else None,
+        msg("The replicas cannot be started.") if len(left) > len(bare) else None,
     )
 
 

@@ -94,4 +94,19 @@ def test_a_new_project_demands_automatic_failover_only_if_a_variant_can_have_it(
 
     assert meets_targets(replicated(3, 2), single_site(3))
     assert meets_targets(replicated(1, 1))
+    assert meets_targets(single_site(3))
+    assert not meets_targets(single_site(3), replicated(3, 2))
     assert not meets_targets(replicated(3, 2), stretched())
+
+
+def test_vms_without_a_replica_stand_beside_the_failover_and_do_not_hide_it():
+    design = replicated(3, 2)
+    vms = (design.vms[0].evolve(node="s1", luns=()), design.vms[1].evolve(replicated=False), *design.vms[2:])
+    design = design.evolve(vms=vms, cluster=design.cluster.with_recovery_targets(COMPONENT, RELAXED))
+    comparison = compare(Project(designs=(design,)))
+    (site,), (node,) = cells(comparison, Topic.SITE), cells(comparison, Topic.NODE)
+
+    assert comparison.assessments[0].meets_targets
+    assert (str(site.text), str(node.text)) == ("Manual failover", "4 VMs restart on site")
+    assert str(site.note).startswith("38\u00a0min")  # 30 min, 10 VMs of 10 s, a boot and 5 min for the addresses
+    assert str(site.note).endswith("1 VM without a replica stays off")

@@ -129,8 +129,15 @@ def test_a_vm_without_a_replica_is_absent_after_the_failover():
     design = DESIGN.evolve(vms=tuple(vm.evolve(replicated=vm.id != "vm-02") for vm in DESIGN.vms))
     lost = effect("site:site-p", design)
 
-    assert (lost.left_off, lost.rto_s, lost.rpo_s) == (("vm-02",), inf, inf)
+    assert (lost.left_out, lost.outcome, lost.rto_s) == (("vm-02",), Outcome.M_T, MANUAL_S - 10)
+    assert "VM-02 has no replica" in str(lost.reason)
     assert str(lost.impact.text).startswith("Manual failover (1 VM without a replica stays off")
+
+
+def test_a_site_loss_without_any_replica_is_an_outage():
+    design = DESIGN.evolve(vms=tuple(vm.evolve(replicated=False) for vm in DESIGN.vms))
+
+    assert (effect("site:site-p", design).outcome, effect("site:site-p", design).rpo_s) == (Outcome.O, inf)
 
 
 def test_nothing_is_left_after_both_sites():
@@ -141,7 +148,10 @@ def test_a_vm_of_the_standby_fails_with_it_alone():
     last = DESIGN.vms[-1].evolve(node="s1", luns=())
     design = DESIGN.evolve(vms=(*DESIGN.vms[:-1], last))
 
-    assert effect("site:site-s", design).left_off == (last.id,)
+    lost = effect("site:site-s", design)
+
+    assert (lost.outcome, lost.left_out, lost.rpo_s) == (Outcome.N, (last.id,), 0)
+    assert last.name in str(lost.reason)
     assert verdict("site:site-p", design).vms[-1].outcome is Outcome.N
 
 

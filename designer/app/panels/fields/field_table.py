@@ -690,6 +690,7 @@ _CLUSTER: tuple[SectionSpec, ...] = (
         (
             _amount("targets.recovery_s", q.SECONDS, optional=True),
             _amount("targets.data_loss_s", q.SECONDS, optional=True),
+            _flag("targets.covers_site_loss"),
             _flag("targets.site_targets_differ"),
             _amount("targets.site_recovery_s", q.SECONDS, optional=True),
             _amount("targets.site_data_loss_s", q.SECONDS, optional=True),

@@ -118,11 +118,13 @@ def _targets(design: Design) -> Iterator[Message]:
     """Yield every target that Compare checks, including the default ones."""
     targets = design.cluster.targets
     component, site = map(design.cluster.recovery_targets, FailureCase)
-    if component == site:
+    if component == site or not targets.covers_site_loss:
         yield from _recovery(component)
     else:
         yield from (msg("Component: {target}", target=target) for target in _recovery(component, is_brief=True))
         yield from (msg("Site: {target}", target=target) for target in _recovery(site, is_brief=True))
+    if not targets.covers_site_loss:
+        yield msg("Site: {target}", target=msg("not set"))
     if targets.restart_on_site:
         yield msg("Restart on site")
     if targets.headroom_percent is not None:

@@ -23,7 +23,7 @@ _BY_CASE = (
     (msg("Recovery must be automatic"), "targets.automatic_recovery", "quorum.automatic_failover_wanted"),
 )
 _GROUPS = (
-    ("targets.restart_on_site", "targets.headroom_percent"),
+    ("targets.covers_site_loss", "targets.restart_on_site", "targets.headroom_percent"),
     ("targets.availability_percent", "targets.blackout_ms", "targets.write_ms"),
 )
 _FIELD_WIDTH = 170
@@ -93,7 +93,7 @@ class TargetsDialog(Dialog):
         return field
 
     def _show(self, cluster: ClusterSettings) -> None:
-        site = cluster.recovery_targets(FailureCase.SITE)
+        site = cluster.evolve(targets=cluster.targets.evolve(covers_site_loss=True)).recovery_targets(FailureCase.SITE)
         stated = cluster.evolve(targets=cluster.targets.evolve(site_recovery_s=site.rto_s, site_data_loss_s=site.rpo_s))
         for path, field in self.fields.items():
             value = value_at(stated, path)
@@ -119,6 +119,8 @@ class TargetsDialog(Dialog):
         self.state.setText(self._context.text(scope if is_default else msg("OK sets these targets for all variants.")))
         self.restore.setEnabled(not is_default)
         self.error.clear()
+        for *_, of_site in _BY_CASE:
+            self.fields[of_site].setEnabled(bool(self._value("targets.covers_site_loss")))
 
     def _value(self, path: str) -> float | None:
         """Raises ``ValueError`` for text that is no quantity."""

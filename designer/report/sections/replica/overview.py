@@ -5,6 +5,7 @@ from math import inf
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
+from designer.assessment.risk_texts import left_out_text
 from designer.assessment.targets import rpo_text
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
@@ -34,11 +35,12 @@ def failover_text(assessment: Assessment, *, with_figures: bool) -> Message:
     loss = _loss_of(assessment, SiteRole.PRIMARY)
     if not with_figures or loss is None or not loss.changes_site or not loss.outage_us or loss.rpo_s == inf:
         return msg("Failover to the standby is manual.")
-    return msg(
+    figures = msg(
         "Failover to the standby is manual: it takes about {rto} and loses up to {rpo} of data.",
         rto=duration_text(loss.outage_us),
         rpo=rpo_text(loss),
     )
+    return sentences(figures, left_out_text(loss))
 
 
 def extent_text(design: Design) -> Message:
