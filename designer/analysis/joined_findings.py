@@ -12,7 +12,7 @@ from designer.replica.clusters import clusters_of, is_single_host
 _OF_WHOLE_DESIGN = ("HR", "SF", "CL21", "CL22", "ME11", "NE03", "NE05", "ST51")
 """Rule ids or their beginnings: what is compared across both sites, or depends on a failover between them."""
 
-_OF_CLUSTERS = ("QU", "MG", "CL01", "CL03", "CL05", "CL06", "CL16", "CL19", "CL24", "NE02")
+_OF_CLUSTERS = ("QU", "MG", "CL01", "CL03", "CL04", "CL05", "CL06", "CL16", "CL19", "CL24", "NE02", "ST09")
 """What a single host is not checked for."""
 
 _NOT_OF_STANDBY = ("ME02", "ME03", "ME04", "ME07", "MG10", "ST49")

@@ -89,7 +89,7 @@ def network_items(
         rate = rate_text_of(procedure.rate_bps) if is_sending and procedure else rate_text(path.rate_mbit)
     style = label_style(stroke.role)
     room = layout.gap.width - label_width(lettering, msg("{name} · {state}", name="", state=rate))
-    name = elided(lettering.ruler, lettering.shown(network.name), room, size=style.size, face=style.face)
+    name = elided(lettering.ruler, lettering.shown(network.name), room, size=style.size, face=style.face, is_name=True)
     words = msg("{name} · {state}", name=name, state=rate)
     pill = list(label(lettering, words, Point(middle, y - 22), role=stroke.role).marks)
     if path and path.line:

@@ -113,6 +113,11 @@ def is_single_host(cluster: Design) -> bool:
     return len(cluster.nodes) == 1
 
 
+def has_only_single_hosts(design: Design) -> bool:
+    """Whether the design is one host, or two with Hyper-V Replica, and so has no cluster."""
+    return not design.is_stretched and all(len(cluster.nodes) <= 1 for cluster in each_cluster(design))
+
+
 def voting_clusters(design: Design) -> tuple[Design, ...]:
     """Return the clusters that have a quorum to count: those with nodes, except single hosts."""
     least = 1 if design.replica is None else 2

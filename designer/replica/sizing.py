@@ -26,7 +26,7 @@ LOG_LIMIT_PERCENT = 50
 
 GB_PER_GIB = 2**30 / 1e9
 _MBIT_PER_GB = 8000
-_DAY_S = 86_400
+DAY_S = 86_400
 
 
 @record
@@ -40,7 +40,7 @@ class ReplicaLoad:
 
     @property
     def mean_mbit(self) -> float:
-        return self.data_gb * self.change_percent / 100 * _MBIT_PER_GB / _DAY_S
+        return self.data_gb * self.change_percent / 100 * _MBIT_PER_GB / DAY_S
 
     @property
     def peak_mbit(self) -> float:
@@ -74,7 +74,7 @@ class ReplicaLoad:
     @property
     def log_limit_s(self) -> float:
         """How long the link can be down before the VMs must be resynchronized."""
-        return LOG_LIMIT_PERCENT / self.change_percent * _DAY_S
+        return LOG_LIMIT_PERCENT / self.change_percent * DAY_S
 
     @property
     def log_space_gb(self) -> float:

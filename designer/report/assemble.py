@@ -90,7 +90,7 @@ def assemble(
         cover=control.cover(evidence, profile, date),
         blocks=numbered(pruned((*front, *body))),
         marks=PageMarks(
-            title=control.title_of(project),
+            title=control.title_of(project, design),
             classification=details.classification,
             document_id=number_for(profile, details.document_id),
             version=msg("version {version}", version=details.version) if details.version else "",

@@ -1,6 +1,7 @@
 """For each HR rule, a design that breaks it and the nearest one that does not."""
 
 from designer.model.era import Era
+from designer.model.link import Network, NetworkRole
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.model.workload import ServiceRole, VirtualMachine
 from tests.support.designs import changed, changed_all, with_settings
@@ -53,6 +54,18 @@ def _far_path():
     return design.evolve(san_links=(*design.san_links, design.san_links[0].evolve(id="far", array="array-s")))
 
 
+def host_adapters(rate_mbit):
+    """One standby host receives all 10,000 GB, which need 226 Mbit/s."""
+    design = changed_all(replicated(3, 1, vms=10), "vms", disk_gib=931)
+    return changed(design, "nodes", "s1", nics=tuple(nic.evolve(rate_mbit=rate_mbit) for nic in design.node("s1").nics))
+
+
+def with_replication_network():
+    design = replicated()
+    network = Network(id="net-rep", name="Dedicated", roles=(NetworkRole.REPLICATION,), vlan=40, stretched=False)
+    return design.evolve(networks=(*design.networks, network))
+
+
 REPLICA_CASES = {
     "HR01": (lambda: replicated().evolve(network_links=()), replicated),
     "HR02": (lambda: ten_terabytes(57), lambda: ten_terabytes(58)),
@@ -74,4 +87,6 @@ REPLICA_CASES = {
         lambda: replicated(settings=ReplicaSettings(authentication=ReplicaAuthentication.CERTIFICATE)),
     ),
     "HR14": (_controller, lambda: with_own_vm(_controller(), service_role=ServiceRole.DOMAIN_CONTROLLER)),
+    "HR15": (lambda: host_adapters(225), lambda: host_adapters(226)),
+    "HR16": (with_replication_network, replicated),
 }

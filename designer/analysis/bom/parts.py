@@ -21,7 +21,7 @@ from designer.model.witness import Witness, WitnessKind
 from designer.planning.network.fabrics import fabric_switches
 from designer.replica.clusters import each_cluster
 
-FABRIC, MEDIATOR, OTHER = "fabric", "mediator", "other"
+FABRIC, MEDIATOR, OTHER, OWN_DISKS = "fabric", "mediator", "other", "own-disks"
 
 
 class PartGroup(StrEnum):
@@ -152,7 +152,7 @@ def _arrays(design: Design) -> Iterator[Part]:
         kind = spelled_kind("array", model_name(array), array.storage_processors, array.usable_gib)
         yield Part(kind, PartGroup.ARRAYS, _array_text(array), len(lot.parts), lot.ids, Price(once=array.cost))
     for node_id, gib in own_disks_gib(design).items():
-        yield Part(spelled_kind("own-disks", gib), PartGroup.ARRAYS, own_disks_text(gib), 1, (node_id,))
+        yield Part(spelled_kind(OWN_DISKS, gib), PartGroup.ARRAYS, own_disks_text(gib), 1, (node_id,))
 
 
 def own_disks_text(gib: int) -> Message:

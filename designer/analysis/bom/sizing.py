@@ -16,12 +16,13 @@ from designer.analysis.figures.replication_link import (
 )
 from designer.analysis.lookups import ids
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, msg_n
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import duration_text, microseconds, percent_text, rate_text, two_digits
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.project_data.prices import NO_PRICES, PriceList
 from designer.model.reference import limits
+from designer.replica.logs import filling_text
 from designer.replica.sizing import GROWTH_PERCENT, PEAK_FACTOR, USABLE_PERCENT, replica_links, replica_load
 from designer.resilience.evaluation.name_lists import named
 
@@ -74,6 +75,7 @@ def replica_sizes(design: Design) -> tuple[SizingRow, ...]:
         "At most half the size of the disks. After {time} without the link, the VMs must be resynchronized.",
         time=duration_text(microseconds(load.log_limit_s)),
     )
+    logs = sentences(logs, filling_text(design))
     rate = rate_text(int(load.link_mbit))
     return (
         SizingRow(msg("Link needed"), rate_text(load.needed_mbit), need, links, load.link_mbit < load.needed_mbit),

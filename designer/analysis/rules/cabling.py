@@ -17,6 +17,7 @@ from designer.model.reference.limits import Standing
 from designer.model.switch import Port
 from designer.planning.network.cables import ports_used
 from designer.planning.network.routing import Router, router_of
+from designer.replica.clusters import has_only_single_hosts
 from designer.resilience.evaluation.name_lists import named
 from designer.storage.lookup import spans_racks
 
@@ -36,7 +37,7 @@ def no_switches(design: Design) -> Iterator[Observation]:
 def single_switch_or_card(design: Design) -> Iterator[Observation]:
     """NE06: the network between the nodes should have no single point of failure. Cluster validation only warns."""
     by_switch: defaultdict[str, list[str]] = defaultdict(list)
-    on_one_card = []
+    on_one_card, is_host = [], has_only_single_hosts(design)
     for node in design.nodes:
         ports = cluster_ports(design, node)
         if (switch := only_switch(ports)) is not None:
@@ -46,7 +47,9 @@ def single_switch_or_card(design: Design) -> Iterator[Observation]:
     for switch, nodes in by_switch.items():
         yield Observation(
             (*nodes, switch),
-            msg(
+            msg("{host} is unreachable if {switch} fails.", host=named(design, nodes), switch=design.name_of(switch))
+            if is_host
+            else msg(
                 "All cluster networks of {nodes} run through {switch}. Its failure cuts them off from the cluster.",
                 nodes=named(design, nodes),
                 switch=design.name_of(switch),
@@ -56,7 +59,9 @@ def single_switch_or_card(design: Design) -> Iterator[Observation]:
     if on_one_card:
         yield Observation(
             tuple(on_one_card),
-            msg(
+            msg("{host} is unreachable if one network card fails.", host=named(design, on_one_card))
+            if is_host
+            else msg(
                 "One network card carries all cluster networks of {nodes}. Its failure cuts the node off from the "
                 "cluster.",
                 nodes=named(design, on_one_card),

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from functools import wraps
 from math import ceil
 
@@ -19,11 +20,12 @@ from designer.model.reference.limits import Standing
 from designer.model.replica import ReplicaAuthentication
 from designer.model.site import SiteRole
 from designer.model.workload import ServiceRole
+from designer.planning.network.routing import carried_roles, management_network
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
-from designer.replica.sizing import change_percent, disks_gib, production_vms, replica_links, replica_load
+from designer.replica.logs import seconds_until_full
+from designer.replica.sizing import DAY_S, GB_PER_GIB, disks_gib, production_vms, replica_links, replica_load
 from designer.resilience.cluster.admission import needed_mib
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.capacity.usage import volume_usage
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 
@@ -147,15 +149,9 @@ def standby_lacks_storage(design: Design, clusters: Clusters) -> Iterator[Observ
 
 
 @_with_replica
-def little_log_space(design: Design, clusters: Clusters) -> Iterator[Observation]:
+def little_log_space(design: Design, _clusters: Clusters) -> Iterator[Observation]:
     """HR06: the logs lie beside the VMs' disks and grow while the link is down. A volume should hold those of a day."""
-    disks, daily = disks_gib(design), Counter[str]()
-    for vm in clusters.replicated:
-        for lun_id in vm.luns:
-            daily[lun_id] += ceil(disks[vm.id] / len(vm.luns))
-    share = change_percent(clusters.settings) / 100
-    usage = volume_usage(clusters.primary).items()
-    if short := tuple(key for key, use in usage if 0 <= use.size_gib - use.used_gib < daily[key] * share):
+    if short := tuple(key for key, time_s in seconds_until_full(design).items() if time_s < DAY_S):
         yield Observation(
             short,
             msg(
@@ -303,6 +299,44 @@ def no_standby_controller(design: Design, clusters: Clusters) -> Iterator[Observ
         )
 
 
+@_with_replica
+def slow_host_ports(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR15: a host sends or receives the changes of its own VMs or replicas through its management adapter."""
+    load, disks, network = replica_load(design), disks_gib(design), management_network(design)
+    replicated, held, needs = set(ids(clusters.replicated)), Counter[str](), {}
+    for vm in (*clusters.primary.vms, *clusters.failed_over.vms):
+        held[vm.node] += round(disks[vm.id]) if vm.id in replicated else 0
+    for node in design.nodes:
+        rates = [node.rate_of(nic) for nic in node.nics if network and nic.network == network.id]
+        if rates and (needed := replace(load, data_gb=held[node.id] * GB_PER_GIB).needed_mbit) > max(rates):
+            needs[node.id] = needed
+    if needs:
+        yield Observation(
+            tuple(needs),
+            msg(
+                "The management adapter of {nodes} is too slow for replication, which needs up to {needed} a host.",
+                nodes=named(design, tuple(needs)),
+                needed=rate_text(max(needs.values())),
+            ),
+            msg("Use faster ports, replicate fewer VMs, or enter a measured change rate."),
+        )
+
+
+@_with_replica
+def unused_replication_network(design: Design, _clusters: Clusters) -> Iterator[Observation]:
+    """HR16: replication goes to the name of the host or the broker, which is on the management network."""
+    if unused := ids(network for network in design.networks if carried_roles(design, network) != network.roles):
+        yield Observation(
+            unused,
+            msg(
+                "Hyper-V Replica does not use these networks: {networks}. It follows the name of the host or the "
+                "broker, over the management network.",
+                networks=named(design, unused),
+            ),
+            msg("Remove the network or its Replication role, and size the management network for replication."),
+        )
+
+
 _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 _OURS, _UNCONFIRMED = Standing.JUDGEMENT, Standing.TO_VERIFY
 RULES: tuple[Rule, ...] = (
@@ -320,4 +354,6 @@ RULES: tuple[Rule, ...] = (
     Rule("HR12", _W, msg("Replica misses the RPO target"), rpo_missed, ("S270",), _OURS),
     Rule("HR13", _I, msg("Replication unencrypted"), unencrypted, ("S272",)),
     Rule("HR14", _I, msg("No domain controller at the standby site"), no_standby_controller, (), _OURS),
+    Rule("HR15", _W, msg("Host ports too slow for replication"), slow_host_ports, (), _OURS, heeds=MEMORY),
+    Rule("HR16", _W, msg("Replication network not used"), unused_replication_network, (), _OURS),
 )

@@ -9,6 +9,7 @@ from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.node import Node, computer_name
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import has_only_single_hosts
 from designer.resilience.evaluation.name_lists import named
 
 
@@ -17,7 +18,9 @@ def duplicate_node_names(design: Design) -> Iterator[Observation]:
     for alike in _duplicates((computer_name(node.name), node) for node in design.nodes):
         yield Observation(
             ids(alike),
-            msg(
+            msg("{nodes} have the same computer name in Windows.", nodes=named(design, ids(alike)))
+            if has_only_single_hosts(design)
+            else msg(
                 "These nodes have the same computer name: {nodes}. Windows ignores case and uses the first 15 "
                 "characters. Only one of them can join the domain and the cluster.",
                 nodes=named(design, ids(alike)),
@@ -31,7 +34,9 @@ def duplicate_vm_names(design: Design) -> Iterator[Observation]:
     for alike in _duplicates((vm.name.strip().casefold(), vm) for vm in design.vms):
         yield Observation(
             ids(alike),
-            msg(
+            msg("A command meant for one of {vms} can affect the other.", vms=named(design, ids(alike)))
+            if has_only_single_hosts(design)
+            else msg(
                 "Windows treats these VM names as identical: {vms}. Cluster group names must be unique, and a command "
                 "meant for one VM can affect the other.",
                 vms=named(design, ids(alike)),

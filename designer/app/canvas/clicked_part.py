@@ -20,7 +20,8 @@ class ClickedPart:
 
     def is_name(self, name: str) -> bool:
         """Whether the text is this name, whole or elided."""
-        return name.startswith(self.text[:-1]) if self.text.endswith("…") else self.text in name.split(_SEPARATOR)
+        head, cut, tail = self.text.partition("…")
+        return name.startswith(head) and name.endswith(tail) if cut else self.text in name.split(_SEPARATOR)
 
 
 def part_at(item: SceneItem, point: Point) -> ClickedPart:

@@ -238,7 +238,9 @@ class NewClusterDialog(PreviewDialog):
             (self.migration, rate_text(advice.migration_mbit)),
             (self.rtt, milliseconds_text(advice.rtt_us)),
         ):
-            field.setSpecialValueText(self._context.text(msg("automatic: {value}", value=value)))
+            text = self._context.text(msg("automatic: {value}", value=value))
+            if not field.value() and text != field.specialValueText():  # setting it rewrites what is being typed
+                field.setSpecialValueText(text)
         self.show_result(self.names.applied_to(designs[0]), map(variant_facts, designs))
 
 

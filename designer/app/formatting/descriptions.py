@@ -32,8 +32,10 @@ ROLE_ICONS = {
 SITE_ROLES = {SiteRole.PRIMARY: Role.PRIMARY, SiteRole.SECONDARY: Role.SECONDARY, SiteRole.THIRD: Role.THIRD}
 
 
-def kind_of(element: Element) -> Message:
-    """Return the name of the element's type."""
+def kind_of(element: Element, design: Design | None = None) -> Message:
+    """Return the name of the element's type, which for a link depends on its ``design``."""
+    if isinstance(element, NetworkLink) and design is not None and design.replica is not None:
+        return msg_in("kind", "WAN link")
     if isinstance(element, VirtualMachine):
         return role_kind_name(element.kind)
     if isinstance(element, LunPair) and (element.csv or element.r2 is None):
@@ -169,7 +171,7 @@ def _description_lines(
 ) -> tuple[tuple[Message | str, ...], ...]:
     return (
         (title_of(design, element.id),),
-        tuple(filter(None, (kind_of(element), place_of(design, element)))),
+        tuple(filter(None, (kind_of(element, design), place_of(design, element)))),
         key_facts(design, element),
         (msg_n("{n} problem", "{n} problems", _open_problems(element, judgement)),),
     )

@@ -120,12 +120,12 @@ class SearchIndex(QObject):
         for element in () if design is None else design.elements():
             assert design is not None
             name = self._context.text(title_of(design, element.id))
-            kind, place = self._context.text(kind_of(element)), self._context.text(place_of(design, element))
+            kind, place = self._context.text(kind_of(element, design)), self._context.text(place_of(design, element))
             note = f"{kind} · {place}" if place else kind
             icon = self._context.icon(icon_of(element))
             item = self._canvas.picture.symbol_of(element.id)
             facts = "" if item is None or item.hint is None else self._context.text(item.hint)
-            search = folded(f"{name} {element.id} {note} {kind_of(element).text} {facts}")
+            search = folded(f"{name} {element.id} {note} {kind_of(element, design).text} {facts}")
             yield Entry(name, search, partial(self._go_to, (element.id,)), note, icon, element=element.id)
 
     def _elsewhere_entries(self) -> Iterator[Entry]:
@@ -140,7 +140,10 @@ class SearchIndex(QObject):
                 if element.id in known or not hasattr(element, "name"):
                     continue
                 known.add(element.id)
-                name, kind = self._context.text(title_of(design, element.id)), self._context.text(kind_of(element))
+                name, kind = (
+                    self._context.text(title_of(design, element.id)),
+                    self._context.text(kind_of(element, design)),
+                )
                 go = partial(self._go_to, (element.id,), design.id)
                 icon = self._context.icon(icon_of(element))
                 yield Entry(name, folded(f"{name} {element.id} {kind} {place}"), go, f"{kind} · {place}", icon)

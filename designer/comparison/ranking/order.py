@@ -4,7 +4,8 @@ from collections import Counter
 from collections.abc import Sequence
 from functools import cmp_to_key, partial
 
-from designer.analysis.bom.parts import PartGroup
+from designer.analysis.bom.materials import own_disks_gib
+from designer.analysis.bom.parts import OWN_DISKS, PartGroup
 from designer.assessment.assess import Assessment
 from designer.assessment.purchase import UnpricedPart
 from designer.assessment.targets import TargetCheck
@@ -55,7 +56,8 @@ def deciding_measure(first: Assessment, rival: Assessment, variants: Sequence[As
 def missing_prices(first: Assessment, rival: Assessment) -> set[UnpricedPart]:
     """Return the parts whose prices could put an equal rival first.
 
-    Fewer licences on no more servers and memory are taken to cost no more.
+    Fewer licences on no more servers and memory are taken to cost no more, and so are a host's own disks against the
+    shared storage that replaces them.
     """
     mine, theirs = first.purchase, rival.purchase
     if standing(first) != standing(rival) or mine.is_comparable(theirs) or mine.is_cheaper(theirs):
@@ -64,6 +66,8 @@ def missing_prices(first: Assessment, rival: Assessment) -> set[UnpricedPart]:
         measure.is_ahead(rival, first) for measure in (MEMORY, SERVERS)
     )
     surplus = [part for part in mine.surplus(theirs) if not (is_smaller and _goes_with_servers(part))]
+    if len(own_disks_gib(rival.design)) < len(own_disks_gib(first.design)):
+        surplus = [part for part in surplus if not part.kind.startswith(OWN_DISKS)]
     return mine.surplus(theirs) | theirs.surplus(mine) if surplus or mine.total > theirs.total else set()
 
 

@@ -61,7 +61,7 @@ def far_marks(item: SceneItem, marks: tuple[Mark, ...], scale: float, ruler: Tex
     forms = _leading_words(item.title) if item.z == SITE_Z else _short_forms(item.title)
     text = next((form for form in forms if ruler.width(form, size, face) <= width + 1e-6), "")
     if not text and not is_small:
-        text = elided(ruler, item.title, width, size=size, face=face)
+        text = elided(ruler, item.title, width, size=size, face=face, is_name=True)
     left = box.centre.x - ruler.width(text, size, face) / 2 if is_small else box.x + inset
     baseline = Point(left, box.y + room / 2 + size * 0.36)
     shape = _without_text(marks) if item.z == SITE_Z else _below(_without_text(marks), box, room)

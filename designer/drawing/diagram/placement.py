@@ -72,7 +72,10 @@ def places_of(design: Design) -> Placing:
         if (home := home_of_witness(cluster)) not in {None, home_of_witness(design)} and design.witness and home:
             key, own, site = standby_key(design.witness.id), cards[design.witness.id], sites[home]
             top = min(max(own.y, site.y + SITE_HEAD), site.bottom)
-            cards[key] = _free(Rect(site.centre.x - own.width / 2, top, own.width, own.height), tuple(cards.values()))
+            framed = (around(cards[node.id] for node in cluster.nodes),) if cluster.nodes else ()
+            cards[key] = _free(
+                Rect(site.centre.x - own.width / 2, top, own.width, own.height), (*cards.values(), *framed)
+            )
             sites[home] = site.united(cards[key].grown(SITE_PADDING))
     for pool in design.pools:
         cards[pool.id] = _free(_pool_band(design, pool, sites, cards), tuple(cards.values()))

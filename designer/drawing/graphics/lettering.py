@@ -62,10 +62,11 @@ class Lettering:
     def line(
         self, text: Message | str, at: Point, style: Style, *, anchor: Anchor = "start", room: float | None = None
     ) -> Text:
-        """One line with its baseline at ``at``; elided when ``room`` is too small."""
+        """One line with its baseline at ``at``; elided when ``room`` is too small. A name keeps both its ends."""
         shown, size = self.shown(text, style.face), self.size(style)
         if room is not None:
-            shown = elided(self.ruler, shown, room, size=size, face=style.face)
+            is_name = " · " not in shown if isinstance(text, str) else " " not in shown
+            shown = elided(self.ruler, shown, room, size=size, face=style.face, is_name=is_name)
         width = self.ruler.width(shown, size, style.face)
         shift = {"start": 0.0, "middle": width / 2, "end": width}[anchor]
         return Text(Point(at.x - shift, at.y), shown, width, size, style.face, style.role)

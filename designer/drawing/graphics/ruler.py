@@ -5,6 +5,7 @@ backend draws them.
 """
 
 import io
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cache, lru_cache
@@ -79,19 +80,31 @@ def printable(ruler: TextRuler, text: str, face: Face = Face.REGULAR) -> str:
     return "".join(SUBSTITUTE if character in missing else character for character in line) if missing else line
 
 
-def elided(ruler: TextRuler, text: str, width: float, *, size: float, face: Face = Face.REGULAR) -> str:
-    """Elide the text on the right to fit ``width``; empty if not even the ellipsis fits."""
+def elided(
+    ruler: TextRuler, text: str, width: float, *, size: float, face: Face = Face.REGULAR, is_name: bool = False
+) -> str:
+    """Elide the text on the right, or a name in the middle, to fit ``width``; empty if not even the ellipsis fits."""
     if ruler.width(text, size, face) <= width:
         return text
+
+    def cut(kept: int) -> str:
+        tail = _tail_length(text, kept) if is_name else 0
+        return text[: kept - tail].rstrip() + ELLIPSIS + text[len(text) - tail :].lstrip()
+
     low, high = 0, len(text)
     while low < high:
         middle = (low + high + 1) // 2
-        if ruler.width(text[:middle].rstrip() + ELLIPSIS, size, face) <= width:
+        if ruler.width(cut(middle), size, face) <= width:
             low = middle
         else:
             high = middle - 1
-    shown = text[:low].rstrip() + ELLIPSIS
-    return shown if ruler.width(shown, size, face) <= width else ""
+    return cut(low) if ruler.width(cut(low), size, face) <= width else ""
+
+
+def _tail_length(name: str, kept: int) -> int:
+    """Names differ at either end or in their last number, so keep half, or enough to show that number."""
+    numbered = len(found[0]) if (found := re.search(r"\d+\D*$", name)) else 0
+    return max((kept + 1) // 2, numbered if numbered < kept - 1 else 0)
 
 
 def wrapped(

@@ -36,7 +36,7 @@ _GUESTS = {
     GuestCondition.PAUSED_CRITICAL: VmStatus.PAUSED,
     GuestCondition.STALLED: VmStatus.PAUSED,
     GuestCondition.STARTING: VmStatus.PENDING,
-    GuestCondition.STOPPING: VmStatus.PAUSED,
+    GuestCondition.STOPPING: VmStatus.OFFLINE,
     GuestCondition.SAVING: VmStatus.PAUSED,
     GuestCondition.SAVED: VmStatus.OFFLINE,
     GuestCondition.OFF: VmStatus.OFFLINE,

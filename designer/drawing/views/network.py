@@ -170,5 +170,5 @@ class _Layout:
 
     def _text(self, link: _Span, facts: Message) -> Message:
         lettering, style = self.frame.lettering, label_style(Role.TEXT)
-        name = elided(lettering.ruler, link.name, _WIDEST_NAME, size=style.size, face=style.face)
+        name = elided(lettering.ruler, link.name, _WIDEST_NAME, size=style.size, face=style.face, is_name=True)
         return msg("{name} · {facts}", name=name, facts=facts)

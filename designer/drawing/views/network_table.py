@@ -16,7 +16,14 @@ from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.link import Network, Rdma
 from designer.planning.network.addresses import AddressPlan, address_plan
-from designer.planning.network.routing import TRANSITS, Router, moves_at_failover, planned_networks, router_of
+from designer.planning.network.routing import (
+    TRANSITS,
+    Router,
+    carried_roles,
+    moves_at_failover,
+    planned_networks,
+    router_of,
+)
 
 _ROW, _GAP = 21.0, 14.0
 _HEAD = Style(11, Face.SEMIBOLD, Role.FAINT)
@@ -70,7 +77,7 @@ def _spots(row: Rect, widths: Sequence[float], fields: Sequence[str]) -> Iterato
 def _cells(design: Design, network: Network, plan: AddressPlan) -> _Cells:
     planned = dict.fromkeys(subnet for (owner, _), subnet in plan.subnets.items() if owner == network.id)
     subnets = ", ".join(f"{one.subnet}{_PROPOSED * one.is_proposed}" for one in planned)
-    carried = msg("{items}", items=tuple(map(name_of_choice, network.roles)))
+    carried = msg("{items}", items=tuple(map(name_of_choice, carried_roles(design, network))) or _NONE)
     if network.id in TRANSITS:
         carried = msg("Routed traffic")
     if network.rdma is not Rdma.NONE:

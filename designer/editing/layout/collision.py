@@ -13,6 +13,7 @@ from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.model.design import Design
 from designer.model.note import Note
+from designer.model.witness import Witness
 from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP, SITE_HEAD, SITE_PADDING
 
 _DEPTH_COST = 3
@@ -150,7 +151,8 @@ def free_space_for(
     """Build the collision model for symbols that are moved or ``copied``, optionally into a site.
 
     A member of a site avoids the other members and symbols outside all sites; whole sites are pushed apart separately.
-    A witness outside all sites also avoids the site frames, and a note avoids their headers.
+    A witness outside all sites also avoids the site frames, and a note avoids their headers. With Hyper-V Replica,
+    a witness stays out of the frame round the nodes.
     """
     boxes, requested = bounds.boxes(design), tuple(element_ids)
     if not copied:
@@ -175,6 +177,10 @@ def free_space_for(
             standing = [
                 boxes[member] for member in (*loose, *(member for member in members[home] if member not in gone))
             ]
+            nodes = [boxes[node.id] for node in design.nodes_in(home) if node.id not in gone]
+            standing += (
+                [_bounding_box(nodes)] if design.replica and nodes and isinstance(design.by_id[key], Witness) else []
+            )
         else:
             standing = [boxes[card] for card in cards]
             standing += [_site_header(boxes[site]) if is_note else boxes[site] for site in members]

@@ -1,6 +1,6 @@
 """Step explanations for Hyper-V Replica. A step about many VMs is told once for all of them."""
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, two_digits
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
@@ -34,12 +34,15 @@ def lost_text(lost_us: int | None) -> Message:
     return msg("Up to {time} of changes are lost.", time=duration_text(lost_us))
 
 
-def explain_backlog_begins(count: int, limit_us: int) -> Narration:
+def explain_backlog_begins(count: int, limit_us: int, filling: Message | None) -> Narration:
     return Narration(
         msg_n("Replication of {n} VM stops", "Replication of {n} VMs stops", count),
-        msg(
-            "The VMs keep running and log their changes. After about {limit}, they would need a resynchronization.",
-            limit=duration_text(limit_us),
+        sentences(
+            msg(
+                "The VMs keep running and log their changes. After about {limit}, they would need a resynchronization.",
+                limit=duration_text(limit_us),
+            ),
+            filling,
         ),
         msg("The replicas would stay within one interval of the VMs."),
         f"{_RESYNC}; assumed",
@@ -61,12 +64,12 @@ def explain_backlog(passed_us: int, gb: float) -> Narration:
     )
 
 
-def explain_log_limit(passed_us: int, gb: float) -> Narration:
+def explain_log_limit(passed_us: int, gb: float, filling: Message | None) -> Narration:
     return Narration(
         msg(
             "After {time}, the logs are at their limit of {size}", time=duration_text(passed_us), size=backlog_text(gb)
         ),
-        msg("Beyond half the size of its disks, a VM stops logging and must be resynchronized."),
+        sentences(msg("Beyond half the size of its disks, a VM stops logging and must be resynchronized."), filling),
         msg("The logs would fill the primary's volumes."),
         _RESYNC,
         StepKind.REPLICA_LOG_FULL,

@@ -23,6 +23,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Story
+from designer.replica.logs import filling_text
 from designer.replica.sizing import GB_PER_GIB, ReplicaLoad, disks_gib, replica_load
 from designer.resilience.cluster.condition import joined_condition
 from designer.resilience.failover.durations import AWAY_MS
@@ -134,13 +135,15 @@ class Protection:
         limit_us = microseconds(load.log_limit_s)
         end_us = max(run.now_us + AWAY_MS * US_PER_MS, self._last_action_us + 1) - since_us
         marks = sorted({mark for mark in (US_PER_H, limit_us, end_us) if run.now_us - since_us < mark <= end_us})
-        told, passed_us = narration.explain_backlog_begins(len(self._logging), limit_us), run.now_us - since_us
+        filling, passed_us = filling_text(run.design, map(run.design.vm, self._logging)), run.now_us - since_us
+        told = narration.explain_backlog_begins(len(self._logging), limit_us, filling)
         for mark_us in marks:
             before_gb, after_gb = (load.backlog_gb(seconds(min(at, limit_us))) for at in (passed_us, mark_us))
             yield self._tell(told, mark_us - passed_us, before_gb, after_gb)
             passed_us = mark_us
-            explain = narration.explain_log_limit if mark_us >= limit_us else narration.explain_backlog
-            told = explain(mark_us, after_gb)
+            told = narration.explain_backlog(mark_us, after_gb)
+            if mark_us >= limit_us:
+                told = narration.explain_log_limit(mark_us, after_gb, filling)
         self._tell(told, 0, after_gb, after_gb)
 
     def _catch_up(self) -> Story:

@@ -21,9 +21,11 @@ from designer.planning.network.routing import (
     router_of,
     trunked,
 )
+from designer.replica.sizing import replica_links
 from designer.topology.carriers import carriers_of, switch_ends
 
 PEER_CABLES = 2
+_ETHERNET_MBIT = (1000, 10_000, 25_000, 100_000, 400_000)
 
 
 class CableUse(StrEnum):
@@ -150,7 +152,13 @@ def _switch_cables(design: Design) -> Iterator[Cable]:
     for switch in design.switches:
         path = next((path.id for path in design.witness_paths if path.site == switch.site), None)
         core = CableEnd(core_id(switch.site), "")
-        yield Cable(CableUse.UPLINK, take(switch.id), core, fastest, outside, path)
+        yield Cable(CableUse.UPLINK, take(switch.id), core, max(fastest, _wan_port_mbit(design)), outside, path)
+
+
+def _wan_port_mbit(design: Design) -> int:
+    """Return the standard speed at which one uplink fills the WAN of Hyper-V Replica; 0 if none is behind the core."""
+    wan = max((link.rate_mbit for link in replica_links(design) if design.replica and not link.switches), default=0)
+    return wan and next((rate for rate in _ETHERNET_MBIT if rate >= wan), _ETHERNET_MBIT[-1])
 
 
 def _on_route(design: Design, link: NetworkLink) -> tuple[str, ...]:

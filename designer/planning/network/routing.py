@@ -78,6 +78,13 @@ def management_network(design: Design) -> Network | None:
     return next((network for role in roles for network in design.networks if role in network.roles), None)
 
 
+def carried_roles(design: Design, network: Network) -> tuple[NetworkRole, ...]:
+    """Return the roles that are in use. Hyper-V Replica runs over the management network, whatever the roles say."""
+    if design.replica is None or network == management_network(design):
+        return network.roles
+    return tuple(role for role in network.roles if role is not NetworkRole.REPLICATION)
+
+
 def array_replication_networks(design: Design) -> tuple[Network, ...]:
     """Return the networks on which arrays replicate over Ethernet."""
     networks = planned_networks(design) if _replicate_over_ethernet(design) else ()

@@ -79,7 +79,12 @@ def _set_up_page(sheet: Worksheet, project: Project, translator: Translator) -> 
     sheet.sheet_properties.pageSetUpPr.fitToPage = True
     sheet.print_title_rows = "1:1"
     version = msg("version {version}", version=details.version) if details.version else ""
-    marks: tuple[Text, ...] = (details.classification, watermark(details), version, title_of(project))
+    marks: tuple[Text, ...] = (
+        details.classification,
+        watermark(details),
+        version,
+        title_of(project, project.main_design()),
+    )
     footer = xml_safe(" · ".join(filter(None, map(translator.render, marks))))
     sheet.oddFooter.left.text = footer[:_LONGEST_FOOTER].replace("&", "&&")
 
@@ -164,7 +169,7 @@ def _put_text(target: Worksheet, text: str) -> Worksheet:
 def _properties(book: Workbook, project: Project, translator: Translator, *, reproducible: bool) -> bytes:
     """Serialise the properties after saving, because openpyxl stamps them with the current time."""
     properties = book.properties
-    properties.title = xml_safe(translator.render(title_of(project)))
+    properties.title = xml_safe(translator.render(title_of(project, project.main_design())))
     properties.creator = xml_safe(project.document.author) or None
     properties.language = translator.language
     properties.created = properties.modified = time_stamp(project.document.date, reproducible=reproducible).replace(

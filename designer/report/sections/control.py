@@ -1,9 +1,13 @@
 """Cover, document control and contents."""
 
 from designer.analysis.finding import Severity
+from designer.assets.translations import others_than
 from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
+from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
+from designer.replica.clusters import each_cluster, is_single_host
 from designer.report.content import (
     Callout,
     Column,
@@ -19,6 +23,15 @@ from designer.report.content import (
 from designer.report.evidence import Evidence
 from designer.report.profile import Profile, number_for
 from designer.report.terms import STATUS, date_text
+
+_TITLES: dict[tuple[bool, ...], Message] = {
+    (True,): msg_in("title", "Hyper-V host"),
+    (True, True): msg("Two hosts with Hyper-V Replica"),
+    (False, False): msg("Two clusters with Hyper-V Replica"),
+    (False, True): msg("Hyper-V cluster with a standby host"),
+    (True, False): msg("Hyper-V host with a standby cluster"),
+}
+"""By whether each site is a single host."""
 
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"
 
@@ -36,7 +49,7 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
     )
     return Cover(
         kind=profile.heading,
-        title=title_of(evidence.project),
+        title=title_of(evidence.project, evidence.chosen.design),
         customer=details.customer,
         picture=evidence.chosen.diagram_in(*_COVER_PICTURE) if evidence.chosen.scene.items else None,
         picture_caption=caption,
@@ -80,11 +93,19 @@ def contents_section(profile: Profile = Profile.HLD) -> Section:
     return Section(msg("Contents"), (Contents(1 if profile is Profile.HLD else 2), PageBreak()), plain=True)
 
 
-def title_of(project: Project) -> Text:
-    """Return the document title, falling back to the project title and then to a generic one."""
+def title_of(project: Project, subject: Design | None) -> Text:
+    """Return the document title, falling back to the project title and then to a generic one.
+
+    A new project's title says "cluster", so it gives way to one that is true of the ``subject``.
+    """
+    entered = project.document.title or project.title
+    defaults = (names.document_title for names in (ENGLISH_NAMES, *map(default_names_in, others_than("en"))))
+    shape = () if subject is None or subject.is_stretched else tuple(map(is_single_host, each_cluster(subject)))
+    if shape in _TITLES and entered in {"", *defaults}:
+        return _TITLES[shape]
     is_stretched = all(design.is_stretched for design in project.designs)
     usual = msg("Two-site failover cluster") if is_stretched else msg("Hyper-V failover cluster")
-    return project.document.title or project.title or usual
+    return entered or usual
 
 
 def watermark(details: DocumentDetails) -> Message | str:

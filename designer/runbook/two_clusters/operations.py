@@ -10,6 +10,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, is_single_host
+from designer.replica.logs import filling_text
 from designer.replica.sizing import replica_load
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.runbook.procedures.branch import only_if
@@ -110,7 +111,10 @@ def _link_failure(clusters: Clusters) -> Procedure:
             looks=(show(primary),),
             seen=_RUNNING,
             points=(msg("Watch the free space of the VMs' volumes until the repair."),),
-            notes=(msg("Do not fail over: both copies would run, and the writes to one would be lost."), limit),
+            notes=(
+                msg("Do not fail over: both copies would run, and the writes to one would be lost."),
+                sentences(limit, filling_text(clusters.design)),
+            ),
         ),
         Step(
             msg("Wait for replication after the repair"),

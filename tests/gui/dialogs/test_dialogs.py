@@ -1,5 +1,6 @@
 """Preferences take effect at once; About tells version and licences."""
 
+import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QAbstractSpinBox, QLineEdit
 
@@ -84,3 +85,28 @@ def test_the_wizards_network_layout_suits_the_product_until_another_is_chosen(co
     choose(dialog.storage.product, "storage-replica")
     assert dialog.project().designs[0].switches == ()
     assert "not part of the design" in dialog.network.meaning.text()
+
+
+@pytest.mark.parametrize(
+    ("name", "typed", "value"),
+    [
+        ("link", "5 Gbit/s", 5000),
+        ("link", "2.5G", 2500),
+        ("link", "300 Mbit/s", 300),
+        ("link", "1200", 1200),
+        ("migration", "0.5 Gbps", 500),
+        ("node_memory", "1.5 TiB", 1536),
+        ("vm_memory", "512 MiB", 0.5),
+        ("rtt", "1500 us", 1.5),
+    ],
+)
+def test_the_wizard_honours_a_typed_unit(context, qtbot, name, typed, value) -> None:
+    dialog = NewClusterDialog(context)
+    qtbot.addWidget(dialog)
+    field = getattr(dialog, name)
+
+    field.selectAll()
+    qtbot.keyClicks(field, typed)
+    field.interpretText()
+
+    assert field.value() == value

@@ -4,6 +4,7 @@ from functools import cache
 
 from designer.assessment.assess import Assessment
 from designer.comparison.compare import compare
+from designer.comparison.ranking.order import missing_prices, standing
 from designer.comparison.summary.key_rows import Topic, key_rows
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.era import Era
@@ -110,3 +111,12 @@ def test_vms_without_a_replica_stand_beside_the_failover_and_do_not_hide_it():
     assert (str(site.text), str(node.text)) == ("Manual failover", "4 VMs restart on site")
     assert str(site.note).startswith("38\u00a0min")  # 30 min, 10 VMs of 10 s, a boot and 5 min for the addresses
     assert str(site.note).endswith("1 VM without a replica stays off")
+
+
+def test_an_array_is_not_taken_to_be_cheaper_than_the_own_disks_that_it_replaces():
+    designs = (replicated(1, 1, vms=4), replicated(2, 1, vms=4))
+    relaxed = (design.evolve(cluster=design.cluster.with_recovery_targets(RELAXED, RELAXED)) for design in designs)
+    small, large = compare(Project(designs=tuple(relaxed))).assessments
+
+    assert standing(small) == standing(large)
+    assert missing_prices(small, large) == set()

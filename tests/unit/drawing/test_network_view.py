@@ -39,7 +39,7 @@ def assert_clean(scene):
     texts = [(item, text.text, box) for item in scene.items for text, box in texts_in(item)]
     for item, text, box in texts:
         assert text
-        assert not text.endswith("…")
+        assert "…" not in text.replace(" … ", "")
         assert item.bounds.contains(box), text
     for (_, first, box), (_, second, other) in combinations(texts, 2):
         assert not box.overlaps(other), (first, second)

@@ -9,9 +9,10 @@ import pytest
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.project import Project
+from designer.model.project import Project, new_project
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -22,6 +23,7 @@ from designer.report.document import DOCUMENT_KINDS, report
 from designer.report.evidence import gather
 from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
+from designer.report.sections.control import title_of
 from tests.support.shipped import sample_project
 from tests.support.unstretched import replicated, single_site
 
@@ -216,3 +218,22 @@ def test_the_lld_of_two_clusters_has_45_pages_at_most():
 @pytest.mark.parametrize("kind", DOCUMENT_KINDS)
 def test_two_clusters_are_written_in_every_format(kind):
     assert report(Project(designs=(DESIGNS["3+1"](),)), profile=Profile.AS_BUILT, translator=ENGLISH, kind=kind)
+
+
+@pytest.mark.parametrize(
+    ("name", "title"),
+    [
+        ("3+0", "Hyper-V failover cluster"),
+        ("1+0", "Hyper-V host"),
+        ("3+2", "Two clusters with Hyper-V Replica"),
+        ("3+1", "Hyper-V cluster with a standby host"),
+        ("1+1", "Two hosts with Hyper-V Replica"),
+    ],
+)
+def test_the_default_title_is_true_of_the_subject_and_an_entered_one_stays(name, title):
+    design = DESIGNS[name]()
+    new = new_project("Work", ENGLISH_NAMES, (design,))
+
+    for project in (new, Project(designs=(design,))):
+        assert ENGLISH.render(title_of(project, design)) == title
+    assert title_of(new.evolve(document=new.document.evolve(title="Malin")), design) == "Malin"

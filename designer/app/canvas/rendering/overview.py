@@ -125,7 +125,9 @@ def paint_site_names(
         box = site.outline.bounds()
         if box.overlaps(view) and box.y - size < view.y and box.bottom + size > view.bottom:
             at = QPointF(max(box.x, view.x) + _INSET / scale, max(box.y, view.y) + 1.3 * size)
-            text = elided(_RULER, site.title, min(box.right, view.right) - at.x(), size=size, face=Face.BOLD)
+            text = elided(
+                _RULER, site.title, min(box.right, view.right) - at.x(), size=size, face=Face.BOLD, is_name=True
+            )
             _draw_text(painter, text, at, size, Face.BOLD, colour(palette, _role_of(site.marks)))
 
 

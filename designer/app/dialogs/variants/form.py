@@ -20,6 +20,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import PADDING, pad_spin_box, plain_label, section_head
 from designer.app.widgets.preview import ScenePreview
+from designer.app.widgets.unit_fields import UnitDoubleSpinBox, UnitSpinBox
 from designer.base.errors import DesignerError
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Role
@@ -71,7 +72,7 @@ class Form(QWidget):
         self._rows.setRowVisible(field, applies)
 
     def number(self, label: Message, least: int, most: int, unit: str = "") -> QSpinBox:
-        field = QSpinBox()
+        field = UnitSpinBox()
         pad_spin_box(field)
         field.setRange(least, most)
         field.setSuffix(unit and f"\u00a0{unit}")
@@ -81,7 +82,7 @@ class Form(QWidget):
         return field
 
     def decimal(self, label: Message, least: float, most: float, unit: str, *, digits: int = 1) -> QDoubleSpinBox:
-        field = QDoubleSpinBox()
+        field = UnitDoubleSpinBox()
         pad_spin_box(field)
         field.setDecimals(digits)
         field.setRange(least, most)

@@ -262,7 +262,7 @@ class InspectorForm(QScrollArea):
             name, note = design.cluster.name, text(msg("cluster settings"))
         elif len(elements) == 1:
             name = text(title_of(design, elements[0].id))
-            note = text(kind_of(elements[0]))
+            note = text(kind_of(elements[0], design))
             place = text(place_of(design, elements[0]))
             note = f"{note} · {place}" if place else note
         else:

@@ -73,7 +73,7 @@ def _connections(design: Design) -> Iterator[_Connection]:
         if isinstance(link, SanLink):
             yield (link.id,), kind_of(link), link.node, link.array
         elif isinstance(link, ReplicationLink | NetworkLink):
-            yield (link.id,), kind_of(link), link.a, link.b
+            yield (link.id,), kind_of(link, design), link.a, link.b
         elif (end := design.witness or design.mediator) is not None:
             yield (link.id,), kind_of(link), link.site, end.id
     for vm in design.vms:

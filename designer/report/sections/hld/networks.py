@@ -9,6 +9,7 @@ from designer.base.units import US_PER_MS, exact_duration_text
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
 from designer.model.products import products_of
+from designer.planning.network.routing import carried_roles
 from designer.report.by_kind import texts_for
 from designer.report.content import Block, Cell, Column, Paragraph, Section, Table
 from designer.report.sections.hld.core_network import core_network_blocks, core_network_topics
@@ -23,8 +24,8 @@ from designer.storage.selection import has_racks
 from designer.topology.carriers import carriers_of
 
 _WAN = msg(
-    "The hosts of each site have their own subnets. Replication and management are routed over the WAN, and no cluster "
-    "traffic crosses it. If it is cut, the VMs keep running and their replicas fall behind."
+    "The hosts of each site have their own subnets. Replication uses the management network, which is routed over the "
+    "WAN. No cluster traffic crosses the WAN. If it is cut, the VMs keep running and their replicas fall behind."
 )
 
 
@@ -63,7 +64,7 @@ def _traffic_table(design: Design) -> Table:
     rows = tuple(
         (
             Cell(network.name, strong=True),
-            msg("{roles}", roles=tuple(NETWORK_ROLE[role] for role in network.roles)),
+            msg("{roles}", roles=tuple(NETWORK_ROLE[role] for role in carried_roles(design, network)) or "–"),
             vlan_text(network),
             msg("yes") if network.stretched else msg("no"),
         )

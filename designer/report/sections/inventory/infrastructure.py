@@ -23,6 +23,7 @@ from designer.model.policy import AccessPoint, EnablerProduct
 from designer.model.reference.limits import PORTS
 from designer.model.site import SiteRole
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.planning.network.routing import carried_roles
 from designer.report.clusters import by_cluster, real_clusters
 from designer.report.content import Align, Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
@@ -340,7 +341,7 @@ def _networks(design: Design, *, with_subnets: bool) -> Table:
     rows = tuple(
         (
             Cell(network.name, strong=True),
-            msg("{roles}", roles=tuple(NETWORK_ROLE[role] for role in network.roles)),
+            msg("{roles}", roles=tuple(NETWORK_ROLE[role] for role in carried_roles(design, network)) or "–"),
             vlan_text(network),
             str(network.mtu),
             RDMA[network.rdma],

@@ -205,7 +205,9 @@ def test_long_names_are_cut_with_an_ellipsis_and_told_whole_in_the_hint():
 
     item = drawn(design.evolve(nodes=(node, design.nodes[1]))).by_key["p1"]
 
-    assert next(texts_in(item))[0].text.endswith("…")
+    head, tail = next(texts_in(item))[0].text.split("…")
+    assert head.startswith("A node")
+    assert tail.endswith("happens")
     assert name in str(item.hint)
 
 

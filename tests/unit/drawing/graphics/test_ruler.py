@@ -94,3 +94,12 @@ def test_a_subset_is_a_font_with_just_these_characters(face):
 
 def test_a_subset_is_the_same_whatever_the_order_of_its_characters():
     assert font_subset(Face.BOLD, frozenset("abc")) == font_subset(Face.BOLD, frozenset("cba▲"))
+
+
+@pytest.mark.parametrize("form", ["ESTLAB-HYPERV-HOST{}", "ESTLAB-HYPERV-{}-PROD", "H{}-ESTLAB-PRODUCTION"])
+def test_elided_names_stay_distinguishable(form):
+    names = [form.format(number) for number in range(10, 21)]
+    shown = {elided(RULER, name, 85, size=11, is_name=True) for name in names}
+
+    assert len(shown) == len(names)
+    assert all("…" in name and RULER.width(name, 11) <= 85 for name in shown)

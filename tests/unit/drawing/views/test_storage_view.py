@@ -55,7 +55,7 @@ def arrowheads(scene, lun_id):
 def assert_tidy(design, scene):
     texts = [(text.text, box) for item in scene.items for text, box in texts_in(item)]
     assert [(a, b) for (a, one), (b, other) in combinations(texts, 2) if one.overlaps(other)] == []
-    assert [text for text, _ in texts if text.endswith("…")] == []
+    assert [text for text, _ in texts if "…" in text.replace(" … ", "")] == []
     assert len(scene.by_key) == len(scene.items)
     assert {item.element_id for item in scene.items} <= {"", *design.by_id}
     assert all(scene.symbol_of(one.id) for one in (*design.nodes, *design.luns, *design.arrays, *design.pools))

@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QDoubleSpinBox, QHBoxLayout, QSlider, QWidget
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import pad_spin_box, plain_label
+from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import Decimal, Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.model.project_data.reliability import MOST_HOURS, Spread
@@ -37,7 +38,7 @@ class FigureSlider(QWidget):
         self.slider.setObjectName(f"{name}Slider")
         self.slider.setRange(0, _STEPS)
         self.slider.setPageStep(_STEPS // 10)
-        self.field = QDoubleSpinBox()
+        self.field = UnitDoubleSpinBox()
         self.field.setObjectName(f"{name}Field")
         self.field.setFixedWidth(_FIELD_WIDTH)
         self.field.setGroupSeparatorShown(True)

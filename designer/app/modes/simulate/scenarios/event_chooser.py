@@ -24,6 +24,7 @@ from designer.app.modes.simulate.scenarios.event_catalogue import (
 )
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import pad_spin_box, plain_label
+from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
@@ -165,7 +166,7 @@ class EventChooser(QWidget):
         return holder
 
     def _number(self, name: str, label: Message, *, most: float, unit: str) -> QDoubleSpinBox:
-        field = QDoubleSpinBox()
+        field = UnitDoubleSpinBox()
         pad_spin_box(field)
         field.setObjectName(name)
         field.setAccessibleName(self._context.text(label))

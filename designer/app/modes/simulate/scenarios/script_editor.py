@@ -7,7 +7,6 @@ from PySide6.QtGui import QKeyEvent, QStandardItemModel
 from PySide6.QtWidgets import (
     QAbstractItemView,
     QComboBox,
-    QDoubleSpinBox,
     QHBoxLayout,
     QHeaderView,
     QTableWidget,
@@ -20,6 +19,7 @@ from designer.app.modes.simulate.scenarios.event_catalogue import describe_actio
 from designer.app.modes.simulate.scenarios.event_chooser import EventChooser
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import pad_spin_box, plain_label, push_button
+from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
@@ -134,7 +134,7 @@ class ScriptEditor(QWidget):
         ):
             self.joint.addItem(self._context.text(text), joint.value)
         self.joint.currentIndexChanged.connect(self._update_controls)
-        self.at = QDoubleSpinBox()
+        self.at = UnitDoubleSpinBox()
         pad_spin_box(self.at)
         self.at.setObjectName("eventAt")
         self.at.setRange(0.0, _MAX_S)
@@ -184,7 +184,7 @@ class ScriptEditor(QWidget):
         self.lines.setRowCount(0)
         for row, action in enumerate(self._actions):
             self.lines.insertRow(row)
-            when = QDoubleSpinBox()
+            when = UnitDoubleSpinBox()
             when.setRange(0.0, _MAX_S)
             when.setDecimals(3)
             when.setValue(action.at_ms / 1000)

@@ -1,0 +1,58 @@
+"""What limits Hyper-V Replica besides the WAN: uplinks, the network that it takes, and the room for its logs."""
+
+import pytest
+
+from designer.analysis.bom.materials import local_cables
+from designer.analysis.bom.sizing import replica_sizes
+from designer.analysis.run import analyse
+from designer.base.texts import ENGLISH
+from designer.model.link import NetworkRole
+from designer.model.switch import NetworkLayout
+from designer.planning.network.cables import CableUse, cables_of
+from designer.planning.network.routing import carried_roles
+from designer.replica.logs import seconds_until_full
+from tests.support.designs import changed, changed_all
+from tests.support.replica_findings import free_space, with_replication_network
+from tests.support.unstretched import replicated, single_site
+
+
+def _with_ports(design, **fields):
+    nodes = (node.evolve(ports=tuple(port.evolve(**fields) for port in node.ports)) for node in design.nodes)
+    return design.evolve(nodes=tuple(nodes))
+
+
+@pytest.mark.parametrize(("wan", "uplink"), [(200, 1000), (1000, 1000), (5000, 10_000), (20_000, 25_000)])
+def test_an_uplink_has_the_standard_speed_that_fills_the_wan(wan, uplink):
+    design = _with_ports(replicated(network=NetworkLayout.CONVERGED), rate_mbit=1000)
+    design = changed(design, "network_links", "link-lan", rate_mbit=wan)
+
+    assert [cable.rate_mbit for cable in cables_of(design) if cable.use is CableUse.UPLINK] == [uplink] * 4
+    assert uplink in {lot.rate_mbit for lot in local_cables(design)}
+
+
+def test_only_the_management_network_carries_replication():
+    design = with_replication_network()
+    both = design.networks[0].evolve(roles=(NetworkRole.MANAGEMENT, NetworkRole.REPLICATION))
+
+    assert carried_roles(design, design.network("net-rep")) == ()
+    assert carried_roles(design.evolve(networks=(both, *design.networks[1:])), both) == both.roles
+
+
+def _log_row(design):
+    return ENGLISH.render(next(row.reason for row in replica_sizes(design) if "Log space" in str(row.title)))
+
+
+def test_the_log_space_says_when_a_volume_is_full_before_the_limit():
+    """1,000 GiB log 50 GiB a day, up to 500 GiB."""
+    assert list(seconds_until_full(free_space(200)).values()) == [4 * 86_400]
+    assert "after only about 96" in _log_row(free_space(200))
+    assert "fill" not in _log_row(free_space(500))
+
+
+@pytest.mark.parametrize("make", [lambda **more: replicated(1, 1, **more), lambda **more: single_site(1, **more)])
+def test_findings_about_single_hosts_name_no_cluster(make):
+    design = changed_all(_with_ports(make(network=NetworkLayout.CONVERGED), card=1), "vms", name="Same")
+    said = {finding.rule: ENGLISH.render(finding.message) for finding in analyse(design)}
+
+    assert {"NE06", "CL22"} <= said.keys()
+    assert [text for text in said.values() if "cluster" in text.lower()] == []
