@@ -22,10 +22,10 @@ from designer.model.site import SiteRole
 from designer.model.workload import ServiceRole
 from designer.planning.network.routing import carried_roles, management_network
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
-from designer.replica.logs import seconds_until_full
 from designer.replica.sizing import DAY_S, GB_PER_GIB, disks_gib, production_vms, replica_links, replica_load
 from designer.resilience.cluster.admission import needed_mib
 from designer.resilience.evaluation.name_lists import named
+from designer.resilience.failover.replica_logs import seconds_until_full
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 

@@ -23,11 +23,11 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Story
-from designer.replica.logs import filling_text
 from designer.replica.sizing import GB_PER_GIB, ReplicaLoad, disks_gib, replica_load
 from designer.resilience.cluster.condition import joined_condition
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.failover.replica_failover import protected_vms
+from designer.resilience.failover.replica_logs import filling_text
 
 _MB_PER_GB = 1000
 _SENDING = frozenset({ReplicaStatus.CATCHING_UP, ReplicaStatus.RESYNCHRONIZING})

@@ -10,9 +10,9 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, is_single_host
-from designer.replica.logs import filling_text
 from designer.replica.sizing import replica_load
 from designer.resilience.failover.replica_failover import planned_failovers
+from designer.resilience.failover.replica_logs import filling_text
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.steps import ANY_NODE, Procedure, Role, Step, name_of
 from designer.runbook.two_clusters import commands

@@ -14,6 +14,7 @@ from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.labels import distinguished
+from tests.support.designs import with_settings
 from tests.support.unstretched import replicated, single_site
 
 COMPONENT = RecoveryTargets(900, 0, is_automatic=True)
@@ -115,7 +116,7 @@ def test_vms_without_a_replica_stand_beside_the_failover_and_do_not_hide_it():
 
 def test_an_array_is_not_taken_to_be_cheaper_than_the_own_disks_that_it_replaces():
     designs = (replicated(1, 1, vms=4), replicated(2, 1, vms=4))
-    relaxed = (design.evolve(cluster=design.cluster.with_recovery_targets(RELAXED, RELAXED)) for design in designs)
+    relaxed = (with_settings(design, "targets", automatic_recovery=False, restart_on_site=False) for design in designs)
     small, large = compare(Project(designs=tuple(relaxed))).assessments
 
     assert standing(small) == standing(large)

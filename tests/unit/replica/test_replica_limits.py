@@ -10,7 +10,7 @@ from designer.model.link import NetworkRole
 from designer.model.switch import NetworkLayout
 from designer.planning.network.cables import CableUse, cables_of
 from designer.planning.network.routing import carried_roles
-from designer.replica.logs import seconds_until_full
+from designer.resilience.failover.replica_logs import seconds_until_full
 from tests.support.designs import changed, changed_all
 from tests.support.replica_findings import free_space, with_replication_network
 from tests.support.unstretched import replicated, single_site
