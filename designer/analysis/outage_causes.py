@@ -31,7 +31,7 @@ class Cause(Enum):
 
 def cause_of(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause:
     """Return the first obstacle, in the evaluator's order."""
-    if vm.data_loss is not DataLoss.NONE and design.replica is not None:
+    if vm.outcome in {Outcome.M_T, Outcome.QT} and design.replica is not None:
         return Cause.MANUAL_FAILOVER if vm.started else Cause.MEMORY
     if not design.is_stretched and (cause := _of_lost_site(design, verdict, vm)) is not None:
         return cause
@@ -41,7 +41,7 @@ def cause_of(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause:
         (vm.disconnected, Cause.DISCONNECTED),
         (not is_clustered, Cause.NOT_CLUSTERED),
         (not verdict.quorum.standings, Cause.NO_NODE),
-        (not verdict.quorum.winners, Cause.QUORUM),
+        (not verdict.quorum.winners and (design.is_stretched or vm.outcome is not Outcome.O), Cause.QUORUM),
         (vm.tied, Cause.NO_OWNER),
         (vm.broken, Cause.TIMEOUT),
         (vm.halted, Cause.DOMINO),

@@ -8,6 +8,7 @@ from designer.analysis.outage_causes import Cause, remedy_for
 from designer.analysis.rule import eras_before
 from designer.assessment.effect import Effect, Recovery, WorstCase
 from designer.assessment.failure_classes import FailureClass
+from designer.assessment.failure_names import Part
 from designer.assessment.outcome_words import left_out_note
 from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.targets import rpo_text, rto_text
@@ -42,6 +43,7 @@ _MECHANISMS = {
     Cause.SPLIT_BRAIN: msg("Both sites write to their own copy for a moment."),
 }
 _REPLICA_MECHANISMS = _MECHANISMS | {
+    Cause.NO_NODE: msg("No server is left that can run the VMs."),
     Cause.STALE_COPY: msg("The VMs are failed over to replicas that have fallen behind."),
     Cause.MANUAL_FAILOVER: msg("The VMs are failed over to the standby site."),
 }
@@ -138,6 +140,8 @@ def remedy(design: Design, failure: FailureClass) -> Message:
 def _unstretched_remedy(design: Design, failure: FailureClass, cause: Cause) -> Message:
     """Votes and routes between sites are no remedy for one site or for two clusters."""
     effect = failure.worst.gravest
+    if failure.parts == ((Part.SWITCHES,),):
+        return msg("Keep a spare switch, and update one switch at a time.")
     if effect.outcome is Outcome.O and failure.worst.rpo_s:
         return msg("Keep backups at another location, and test the restore.")
     if effect.not_started:

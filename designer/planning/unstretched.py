@@ -14,9 +14,10 @@ from designer.model.era import facts
 from designer.model.layout import Layout
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.note import remaining_waivers
-from designer.model.policy import ClusterSettings, QuorumMode
+from designer.model.policy import ClusterSettings, QuorumMode, Targets
 from designer.model.replica import ReplicaSettings
 from designer.model.site import Site, SiteRole
+from designer.model.storage.product import StorageProduct
 from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup
 from designer.planning.network.host_ports import port_rate_mbit
@@ -66,14 +67,29 @@ def with_reachable_targets(designs: Sequence[Design]) -> Sequence[Design]:
         return designs
     has_cluster = any(len(each_cluster(design)[0].nodes) > 1 for design in designs)
     has_standby = any(design.replica for design in designs)
+    return [
+        design.evolve(cluster=_with_usual_targets(design.cluster, has_standby=has_standby, has_cluster=has_cluster))
+        if design.cluster.has_default_targets
+        else design
+        for design in designs
+    ]
 
-    def relaxed(cluster: ClusterSettings) -> ClusterSettings:
-        targets = cluster.targets.evolve(
-            automatic_recovery=has_cluster, restart_on_site=has_cluster, covers_site_loss=has_standby
-        )
-        return cluster.evolve(targets=targets, quorum=cluster.quorum.evolve(automatic_failover_wanted=not has_standby))
 
-    return [one.evolve(cluster=relaxed(one.cluster)) if one.cluster.has_default_targets else one for one in designs]
+def with_following_targets(design: Design, old: StorageProduct, new: StorageProduct) -> Design:
+    """Give a design that has the usual targets of the ``old`` product those of the ``new`` one."""
+
+    def usual(product: StorageProduct) -> ClusterSettings:
+        quorum = design.cluster.quorum.evolve(automatic_failover_wanted=True)
+        cluster = design.cluster.evolve(targets=Targets(), quorum=quorum)
+        is_stretched = not (product.replicates_vms or product.is_for_one_site)
+        return cluster if is_stretched else _with_usual_targets(cluster, has_standby=product.replicates_vms)
+
+    return design.evolve(cluster=usual(new)) if design.cluster == usual(old) != usual(new) else design
+
+
+def _with_usual_targets(cluster: ClusterSettings, *, has_standby: bool, has_cluster: bool = True) -> ClusterSettings:
+    targets = Targets(automatic_recovery=has_cluster, restart_on_site=has_cluster, covers_site_loss=has_standby)
+    return cluster.evolve(targets=targets, quorum=cluster.quorum.evolve(automatic_failover_wanted=not has_standby))
 
 
 def with_fitting_wan(before: Design | None, design: Design) -> Design:

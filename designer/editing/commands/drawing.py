@@ -14,6 +14,7 @@ from designer.model.design_platform import Platform
 from designer.model.project import Project
 from designer.planning.platforms import platform_of
 from designer.planning.storage_choice import is_unstretched, misfit, usual_choice
+from designer.planning.unstretched import with_following_targets
 
 
 @record
@@ -39,10 +40,14 @@ class SetPlatform:
         reason = misfit(usual_choice(self.platform.product, 1, 1), self.platform.era)
         if reason is not None:
             raise refusal("storage-misfit", reason, self.design_id)
-        return without_stale_scenarios(project, in_design(project, self.design_id, self._changed))
 
-    def _changed(self, design: Design) -> Design:
-        return with_platform(prepared(design), self.platform, self.wording)
+        def changed(design: Design) -> Design:
+            moved = with_platform(prepared(design), self.platform, self.wording)
+            if len(project.designs) > 1:  # variants are compared by the same targets
+                return moved
+            return with_following_targets(moved, platform_of(design).product, self.platform.product)
+
+        return without_stale_scenarios(project, in_design(project, self.design_id, changed))
 
 
 @record

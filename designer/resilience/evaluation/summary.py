@@ -49,7 +49,8 @@ class Verdict:
     @property
     def left_out(self) -> tuple[str, ...]:
         """The VMs without a replica that stay off, although the outcome does not count them."""
-        return tuple(vm.vm for vm in self.vms if vm.uncovered and not vm.started and not vm.never_ran)
+        uncovered = (vm for vm in self.vms if vm.uncovered and not vm.never_ran)
+        return tuple(vm.vm for vm in uncovered if vm.outcome is Outcome.O or not vm.started)
 
     @property
     def outage_us(self) -> int | None:
