@@ -144,9 +144,12 @@ def recovery_rights_text(design: Design) -> Message | None:
             "Disaster-recovery rights are stated, so standby hosts without VMs of their own have no Windows Server "
             "licence here. A licensing partner must confirm this."
         )
+    standby = clusters_of(design).standby
+    if all(standby.vms_on(node.id) for node in standby.nodes):
+        return msg("Both sites are licensed.")
     return msg(
-        "Both sites are licensed. Disaster-recovery rights may exempt the standby hosts; a licensing partner must "
-        "confirm this."
+        "Both sites are licensed. Disaster-recovery rights may exempt standby hosts without VMs of their own; a "
+        "licensing partner must confirm this."
     )
 
 

@@ -6,6 +6,7 @@ from functools import partial
 from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QGuiApplication
 
+from designer.app.canvas.clicked_part import ClickedPart
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
@@ -15,6 +16,7 @@ from designer.base.texts import msg, msg_n
 from designer.drawing.diagram.layers import elements_in_layers, layer_of
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.placement import AlignElements, ArrangeDesign, Axis, DistributeElements, Edge, SetLocked
+from designer.editing.commands.switches import RemovePort
 from designer.editing.copying import clipboard
 from designer.editing.copying.clipboard import Paste
 from designer.editing.copying.cut_restore import Cutting
@@ -22,6 +24,7 @@ from designer.editing.layout import bounds
 from designer.editing.layout.shifting import ends_of
 from designer.model.design import Design
 from designer.model.link import SanLink
+from designer.model.node import Node
 
 
 class EditHandlers(QObject):
@@ -39,6 +42,19 @@ class EditHandlers(QObject):
         self._canvas = canvas
         self._pasted: tuple[Paste, tuple[str, ...]] | None = None
         """The last paste and the selection it produced."""
+        self._port: str | None = None
+        """The name of the selected node's port that was clicked last; empty for its HBAs."""
+        canvas.host.part_opened.connect(self._note_port)
+        controller.selection_changed.connect(self._forget_port)
+
+    def _note_port(self, part: ClickedPart) -> None:
+        design, (field, _, rest) = self._controller.design, part.path.partition(".")
+        self._port = None
+        if design is not None and isinstance(node := design.by_id.get(part.element_id), Node):
+            self._port = node.ports[int(rest.split(".")[0])].name if field == "ports" else {"hbas": ""}.get(field)
+
+    def _forget_port(self) -> None:
+        self._port = None
 
     def bind(self, actions: ActionSet) -> None:
         actions.bind("edit.undo", self._controller.undo)
@@ -170,10 +186,17 @@ class EditHandlers(QObject):
             self._paste(Paste(design.id, clipboard.copy(design, chosen), is_duplicate=True))
 
     def delete(self) -> None:
-        """Remove the selection and the elements that depend on it."""
+        """Remove the selection and the elements that depend on it, or only the port that was clicked."""
         design, chosen = self._controller.design, self._controller.selection
-        if design is not None and chosen:
+        if design is None or not chosen:
+            return
+        node = design.by_id[chosen[0]]
+        if self._port is None or not isinstance(node, Node):
             self._controller.run(RemoveElements(design.id, chosen))
+        elif any(port.name == self._port for port in node.ports):
+            self._controller.run(RemovePort(design.id, node.id, self._port))
+        else:
+            self._controller.notify(Notice(msg("To delete the node, first click its name.")))
 
     def rename(self) -> None:
         """Start in-place renaming on the canvas."""

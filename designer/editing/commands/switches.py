@@ -1,5 +1,6 @@
-"""The commands for the peer link and the speed of switches, and for a further port of a node."""
+"""The commands for the peer link and the speed of switches, and for the ports of a node."""
 
+from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
@@ -62,3 +63,38 @@ def add_port(design: Design, node: Node) -> MacroCommand:
     """Add a port to a node that has some."""
     ports = (*node.ports, next_port(node, design.switches_in(node.site)))
     return MacroCommand((SetProperty(design.id, node.id, "ports", ports),), msg("Add port"))
+
+
+@record
+class RemovePort:
+    """Remove a port and its cable, unless an adapter has no other port. Adapters that preferred it stay on the team."""
+
+    design_id: str
+    node_id: str
+    name: str
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return None
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Remove port")
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        design = project.design(self.design_id)
+        node = design.node(self.node_id)
+        kept = tuple(port for port in node.ports if port.name != self.name)
+        bound = [nic.network for nic in node.nics if [port.name for port in node.ports_of(nic)] == [self.name]]
+        if bound:
+            networks = tuple(map(design.name_of, bound))
+            raise DesignerError(
+                "port-in-use",
+                msg("{port} is the only port for {networks}.", port=self.name, networks=networks),
+                hint=msg("First choose another port for each adapter, or delete its network."),
+            )
+        if not kept:
+            raise DesignerError("port-in-use", msg("A node's last port cannot be removed."))
+        nics = tuple(nic.evolve(port="") if nic.port == self.name else nic for nic in node.nics)
+        project = SetProperty(design.id, node.id, "nics", nics).apply(project)
+        return SetProperty(design.id, node.id, "ports", kept).apply(project)

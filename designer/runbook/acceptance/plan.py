@@ -18,6 +18,7 @@ from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.fault_syntax import LossKind, down_by, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row as FailureRow
+from designer.resilience.evaluation.name_lists import named
 from designer.runbook.acceptance.fault_injection import fault_method
 from designer.runbook.acceptance.migration import local_migration, try_migration, typical_migration
 from designer.storage.selection import has_racks
@@ -51,7 +52,7 @@ def rules_of(design: Design) -> Message:
     """Return the conditions that apply to every test of the design."""
     if design.is_stretched:
         return RULES
-    healthy = msg("Every VM's replication must also be healthy, from the primary to the standby site.")
+    healthy = msg("That VM has a replica, and replication from the primary to the standby site is healthy.")
     return sentences(_LOCAL_RULES, healthy if design.replica else None)
 
 
@@ -182,7 +183,8 @@ def _failure(design: Design, row: FailureRow) -> tuple[str, Message, Message, Me
     if design.replica is not None:
         method = sentences(method, _follow_up(effect, row))
     step = msg("{base}\n{range}", base=row.title, range=method)
-    return row.event, step, _expected(effect), _pass_limit(design, effect), method
+    others = [vm.vm for vm in row.verdict.vms if vm.uncovered and not vm.never_ran]
+    return row.event, step, _expected(effect), _pass_limit(design, effect, others), method
 
 
 def _follow_up(effect: Effect, row: FailureRow) -> Message | None:
@@ -202,16 +204,23 @@ def _expected(effect: Effect) -> Message:
     return msg("at worst: {outcome}", outcome=meaning) if effect.is_race else meaning
 
 
-def _pass_limit(design: Design, effect: Effect) -> Message:
-    """The targets apply to the failure of one element. Other tests may take longer, but are never held to less."""
+def _pass_limit(design: Design, effect: Effect, others: Sequence[str]) -> Message:
+    """The targets apply to the failure of one element. Other tests may take longer, but are never held to less.
+
+    ``others`` are the disturbed VMs without a replica, to which no limit applies.
+    """
     targets = design.cluster.recovery_targets(effect.case or FailureCase.SITE)
     rto_s, rpo_s = max(effect.rto_s * _TOLERANCE, targets.rto_s or 0), max(effect.rpo_s, targets.rpo_s or 0)
     if effect.case is not None:
         rto_s = rto_s if targets.rto_s is None else targets.rto_s
         rpo_s = rpo_s if targets.rpo_s is None else targets.rpo_s
+    outage_s, off = rto_s if effect.rto_s else 0, effect.left_out
+    interrupted = [vm_id for vm_id in others if vm_id not in off]
     return sentences(
-        _outage_limit(rto_s if effect.rto_s else 0),
-        _loss_limit(rpo_s),
+        _replicated_outage_limit(outage_s) if off or others else _outage_limit(outage_s),
+        _replicated_loss_limit(rpo_s) if off or others else _loss_limit(rpo_s),
+        msg("Off until the repair: {vms}.", vms=named(design, off)) if off else None,
+        msg("May be interrupted: {vms}.", vms=named(design, interrupted)) if interrupted else None,
         msg("The design is expected to miss this limit.") if effect.rto_s > rto_s or effect.rpo_s > rpo_s else None,
     )
 
@@ -222,6 +231,22 @@ def _outage_limit(limit_s: float) -> Message:
     if not limit_s:
         return msg("No VM restarts.")
     return msg("All VMs run within {time}.", time=duration_text(microseconds(limit_s)))
+
+
+def _replicated_outage_limit(limit_s: float) -> Message:
+    if limit_s == inf:
+        return _outage_limit(limit_s)
+    if not limit_s:
+        return msg("No replicated VM restarts.")
+    return msg("All replicated VMs run within {time}.", time=duration_text(microseconds(limit_s)))
+
+
+def _replicated_loss_limit(limit_s: float) -> Message:
+    if limit_s == inf:
+        return _loss_limit(limit_s)
+    if not limit_s:
+        return msg("No replicated VM loses a write.")
+    return msg("They lose at most {time} of writes.", time=duration_text(microseconds(limit_s)))
 
 
 def _loss_limit(limit_s: float) -> Message:

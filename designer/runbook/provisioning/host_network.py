@@ -10,6 +10,7 @@ from designer.model.era import Era
 from designer.model.switch import Port, Teaming
 from designer.planning.network.hosts import STANDARD_MTU, HostAdapter, HostNetwork, host_networks
 from designer.planning.network.qos import QOS_SOURCE, traffic_classes
+from designer.replica.clusters import has_only_single_hosts
 from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning import host_commands as lines
 from designer.runbook.provisioning.checklists import merged
@@ -57,7 +58,10 @@ def _port(design: Design, port: Port) -> Message:
 
 def _preparation(design: Design) -> Iterator[Message]:
     yield msg("Install the adapter vendor's driver and firmware, the same on every node.")
-    yield msg("Disable unused ports and the management controller's USB adapter; the cluster would use them.")
+    if has_only_single_hosts(design):
+        yield msg("Disable unused ports and the management controller's USB adapter.")
+    else:
+        yield msg("Disable unused ports and the management controller's USB adapter; the cluster would use them.")
     if traffic_classes(design):
         yield msg("If the driver has a DCBX mode, set it so that the host is in charge.")
 

@@ -151,7 +151,7 @@ def _planned(clusters: Clusters, heading: Procedure, source: Design, target: Des
         moved_us += stages.shutdown_us + stages.last_changes_us + stages.reversal_us
     steps = (
         Step(
-            msg("Check that every VM replicates"),
+            msg("Check the health of replication"),
             looks=(show(source),),
             seen=EVERY_VM_REPLICATES,
             points=(msg("The users have agreed to the downtime, and no test failover is running."),),

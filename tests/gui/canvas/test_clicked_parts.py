@@ -116,6 +116,42 @@ def test_a_port_opens_under_the_title_and_another_can_be_added(window: MainWindo
     assert not inspector.row(f"ports.{len(before)}.switch").editor.visibleRegion().isEmpty()
 
 
+def test_delete_removes_a_clicked_port_and_never_its_node(window: MainWindow) -> None:
+    window.actions_set.trigger("view.network")
+    before = window.canvas.design
+
+    click(window, "p1", "NIC2")
+    for _ in range(2):
+        window.actions_set.trigger("edit.delete")
+        assert [port.name for port in window.canvas.design.node("p1").ports] == ["NIC1"]
+
+    click(window, "p1", "NIC1")
+    window.actions_set.trigger("edit.delete")
+    assert len(window.canvas.design.node("p1").ports) == 1
+
+    window.actions_set.trigger("edit.undo")
+    assert window.canvas.design == before
+
+    click(window, "p1", "P1")
+    window.actions_set.trigger("edit.delete")
+    assert "p1" not in window.canvas.design.by_id
+
+
+def test_the_inspector_removes_the_chosen_port(window: MainWindow) -> None:
+    window.actions_set.trigger("view.network")
+    inspector = window.each.inspector
+    click(window, "p1", "NIC2")
+    before = window.canvas.design.node("p1").ports
+    inspector.form.findChild(QPushButton, "addPort").click()
+
+    menu = inspector.form.findChild(QPushButton, "removePort").menu()
+    menu.aboutToShow.emit()
+    assert [action.text() for action in menu.actions()] == ["NIC1", "NIC2", "NIC3"]
+    menu.actions()[-1].trigger()
+
+    assert window.canvas.design.node("p1").ports == before
+
+
 def test_the_speed_of_a_switch_is_that_of_its_cables_and_its_model_is_priced(window: MainWindow) -> None:
     window.actions_set.trigger("view.network")
     switch, inspector = window.canvas.design.switches[0], window.each.inspector

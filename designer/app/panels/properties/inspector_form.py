@@ -7,8 +7,18 @@ from textwrap import fill
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QApplication, QFrame, QLabel, QLineEdit, QPushButton, QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtGui import QAction, QKeyEvent, QResizeEvent
+from PySide6.QtWidgets import (
+    QApplication,
+    QFrame,
+    QLabel,
+    QLineEdit,
+    QMenu,
+    QPushButton,
+    QScrollArea,
+    QVBoxLayout,
+    QWidget,
+)
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.descriptions import count_of, kind_of, place_of, title_of, titles_of
@@ -35,6 +45,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.network import SetReplicationCarrier
+from designer.editing.commands.switches import RemovePort
 from designer.editing.support.replication_carrier import with_carrier
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
@@ -365,12 +376,33 @@ class InspectorForm(QScrollArea):
         add_rows(column, rows)
         self._built += rows
         if any(spec.path == "teaming" for spec in fields) and len(self._controller.selection) == 1:
-            button = QPushButton(self._context.text(msg("Add port")))
-            button.setObjectName("addPort")
-            button.clicked.connect(self.port_asked)
-            column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+            self._add_port_buttons(column)
         if design is not None:
             self._show_rows(rows, design, selected(self._controller))
+
+    def _add_port_buttons(self, column: QVBoxLayout) -> None:
+        add, remove = (QPushButton(self._context.text(text)) for text in (msg("Add port"), msg("Remove port")))
+        add.setObjectName("addPort")
+        add.clicked.connect(self.port_asked)
+        remove.setObjectName("removePort")
+        menu = QMenu(remove)
+        menu.aboutToShow.connect(self._list_ports)
+        menu.triggered.connect(self._remove_port)
+        remove.setMenu(menu)
+        for button in (add, remove):
+            column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+
+    def _list_ports(self) -> None:
+        menu, node = self.sender(), selected(self._controller)[0]
+        assert isinstance(menu, QMenu)
+        assert isinstance(node, Node)
+        menu.clear()
+        for port in node.ports:
+            menu.addAction(port.name.replace("&", "&&")).setData(port.name)
+
+    def _remove_port(self, action: QAction) -> None:
+        if (design := self._controller.design) is not None:
+            self._controller.run(RemovePort(design.id, self._controller.selection[0], action.data()))
 
     def _names_of(self, design: Design, elements: tuple[Element, ...]) -> str:
         """List the first names of the selection and count the rest."""

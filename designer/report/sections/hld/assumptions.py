@@ -14,6 +14,7 @@ from designer.model.design import Design
 from designer.model.products import products_of
 from designer.model.project_data.reliability import PartKind
 from designer.model.reference.limits import Standing
+from designer.replica.clusters import has_only_single_hosts
 from designer.report.by_kind import texts_for
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import real_clusters
@@ -33,6 +34,8 @@ def assumptions_section(assessment: Assessment) -> Section | None:
         return None
     rows = (*_times(design), *replica_assumptions(design), *_reliability(assessment), *_writes(assessment))
     note = msg("The figures rest mainly on these values, which were not measured on this cluster.")
+    if has_only_single_hosts(design):
+        note = msg("The figures rest mainly on these values, which were not measured on this hardware.")
     return Section(
         HLD_TITLES[Chapter.ASSUMPTIONS],
         (

@@ -17,6 +17,7 @@ from designer.planning.network.routing import Router, has_ring, planned_networks
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.replica.sizing import replica_load
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
+from designer.report.sections.hld.operations import standby_name_services
 from designer.report.terms import medium_text
 from designer.storage.selection import has_racks
 
@@ -212,6 +213,8 @@ def _circuits(design: Design) -> Iterator[_Row]:
 def _name_services(design: Design) -> Message:
     if design.is_single_site:
         return msg("A domain controller and a DNS server that do not depend on these servers.")
+    if (standby := standby_name_services(design)) is not None:
+        return sentences(msg("The domain, with a controller and DNS that the primary site reaches."), standby)
     if has_racks(design):
         return msg("A domain controller and a DNS server that each rack reaches when the other is lost.")
     return msg("A domain controller and a DNS server that each site reaches when the other is lost.")

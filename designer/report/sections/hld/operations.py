@@ -18,7 +18,7 @@ from designer.model.reference import limits
 from designer.model.replica import ReplicaAuthentication
 from designer.model.witness import WitnessKind
 from designer.model.workload import ServiceRole
-from designer.replica.clusters import broker_name
+from designer.replica.clusters import broker_name, clusters_of
 from designer.report.by_kind import texts_for
 from designer.report.clusters import real_clusters
 from designer.report.content import Bullets, Paragraph, Section
@@ -99,10 +99,24 @@ def _accounts(design: Design) -> Iterator[Message]:
         yield msg("The cluster can start without a domain controller, but live migration and administration need one.")
 
 
+def standby_name_services(design: Design) -> Message | None:
+    """Name the standby's own domain controllers; None if it has none."""
+    own = clusters_of(design).standby.vms if design.replica else ()
+    if not (controllers := [vm.id for vm in own if vm.service_role in _CONTROLLERS]):
+        return None
+    has_dns = any(vm.service_role in {ServiceRole.DNS, ServiceRole.DOMAIN_CONTROLLER_AND_DNS} for vm in own)
+    return sentences(
+        msg("The standby site has its own domain controller: {vms}.", vms=named(design, controllers)),
+        None if has_dns else msg("It also needs a DNS server."),
+    )
+
+
 def _name_services(design: Design) -> Iterator[Message]:
     yield from _accounts(design)
     if design.replica is not None:
-        yield msg("The standby site needs a domain controller and DNS that run before the first failover.")
+        yield standby_name_services(design) or msg(
+            "The standby site needs a domain controller and DNS that run before the first failover."
+        )
     if controllers := [vm.id for vm in design.vms if vm.service_role in _CONTROLLERS]:
         yield msg("Domain controllers on these nodes: {vms}.", vms=named(design, controllers))
     if not design.cluster.name_services_outside and real_clusters(design):
