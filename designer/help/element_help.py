@@ -307,6 +307,13 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "VirtualMachine.replicated": Meaning(
         msg("The VM has a replica at the standby site. Without one, it must be restored from a backup."), ("S273",)
     ),
+    "VirtualMachine.replica_interval_s": Meaning(
+        msg("How often this VM's changes are sent. The longest interval of all VMs sets the design's RPO."), ("S270",)
+    ),
+    "VirtualMachine.replica_history_h": Meaning(
+        msg("Hourly recovery points kept for this VM besides the latest one. They take space at the standby site."),
+        ("S270",),
+    ),
     "VirtualMachine.kind": Meaning(
         msg("What the group makes highly available. Only a VM can be live-migrated; other roles are moved offline.")
     ),

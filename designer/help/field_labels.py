@@ -284,6 +284,8 @@ _LABELS: dict[str, Message] = {
     "reliability": msg("Reliability"),
     "repair_mib_s": msg("Repair rate"),
     "replica": msg("Hyper-V Replica"),
+    "replica_history_h": msg("Recovery history"),
+    "replica_interval_s": msg("Replication interval"),
     "replicated": msg("Replicated"),
     "replication_links": msg("Replication links"),
     "reserve_mib": msg("Host reserve"),

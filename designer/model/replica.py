@@ -24,7 +24,9 @@ class ReplicaAuthentication(StrEnum):
 
 
 class ReplicaSettings(Frozen):
-    """How the VMs of the primary site are replicated to the standby site. Each VM says whether it takes part.
+    """How the VMs of the primary site are replicated to the standby site.
+
+    Each VM says whether it takes part, and may have an interval and a history of its own.
 
     ``history_h`` is the number of hourly recovery points besides the latest. ``change_percent`` is the share of the
     VMs' disks that changes in a day; None assumes a usual value. ``changes_addresses`` means that the guests get other

@@ -15,6 +15,7 @@ from designer.base.ids import IdText
 from designer.base.texts import msg
 from designer.model.addresses import AddressText
 from designer.model.policy import FailoverPolicy
+from designer.model.replica import Interval
 
 VOLUME_FILL_PERCENT = 80
 """How full a new volume is."""
@@ -130,6 +131,9 @@ class VirtualMachine(Frozen):
     start_ms: int | None = Field(default=None, ge=0, le=3_600_000)
     replicated: bool = True
     """Whether it has a replica, in a design with Hyper-V Replica."""
+    replica_interval_s: Interval | None = None
+    replica_history_h: int | None = Field(default=None, ge=0, le=24)
+    """Its own interval and recovery history; None follows the design."""
 
     @property
     def is_vm(self) -> bool:

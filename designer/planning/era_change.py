@@ -56,11 +56,15 @@ def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
         known = [candidate for candidate in ENABLER_RELEASES if era in candidate.eras]
         enabler = enabler.evolve(version=known[0].text)
         notes.append(msg("Cluster Enabler {version}", version=enabler.version))
-    if era is Era.W2012 and settings.replica and settings.replica.interval_s != USUAL_INTERVAL_S:
+    vms = design.vms
+    intervals_s = {vm.replica_interval_s or USUAL_INTERVAL_S for vm in vms}
+    if era is Era.W2012 and settings.replica and {settings.replica.interval_s, *intervals_s} != {USUAL_INTERVAL_S}:
+        vms = tuple(vm.evolve(replica_interval_s=None) for vm in vms)
         settings = settings.evolve(replica=settings.replica.evolve(interval_s=USUAL_INTERVAL_S))
         notes.append(msg("replication every 5 minutes"))
     moved = design.evolve(
         nodes=nodes,
+        vms=vms,
         cluster=settings.evolve(quorum=quorum, heartbeat=heartbeat, enabler=enabler),
     )
     return with_following_network(design, moved), tuple(notes)

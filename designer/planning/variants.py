@@ -31,7 +31,7 @@ from designer.replica.clusters import clusters_of
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.lookup import kind_for, kind_of, kinds_of
 
-_OWN = ("node", "luns", "replicated")
+_OWN = ("node", "luns", "replicated", "replica_interval_s", "replica_history_h")
 """What a VM keeps when it follows another design's."""
 
 

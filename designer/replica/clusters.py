@@ -4,7 +4,7 @@ The design's witness stands for one of its kind in each cluster. A site with one
 roles or a witness. The standby's volumes follow from the replicated VMs, and are not stored.
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
@@ -73,14 +73,15 @@ class Clusters:
         """Return the standby's volume for each volume of the primary; the empty key stands for a host's own disks."""
         if not standby.arrays:
             return {}
-        disks, used = disks_gib(self.design), Counter[str]()
+        disks, used = disks_gib(self.design), defaultdict[str, Counter[float]](Counter)
         for vm in self.replicated:
+            factor = (1 + history_share(self.settings, vm)) * 100 / VOLUME_FILL_PERCENT
             for key in vm.luns or ("",):
-                used[key] += ceil(disks[vm.id] / max(len(vm.luns), 1))
-        factor = (1 + history_share(self.settings)) * 100 / VOLUME_FILL_PERCENT
+                used[key][factor] += ceil(disks[vm.id] / max(len(vm.luns), 1))
         volumes, taken = {}, set(self.design.by_id)
         for key in (key for key in (*(lun.id for lun in self.design.luns), "") if key in used):
-            size_gib = min(max(ceil(used[key] * factor / 10), 1) * 10, 1 << 30)
+            needed_gib = sum(gib * factor for factor, gib in used[key].items())
+            size_gib = min(max(ceil(needed_gib / 10), 1) * 10, 1 << 30)
             wanted = f"{key[:50] or 'lun'}-replica"
             taken.add(lun_id := next_id(f"{wanted}-", taken) if wanted in taken else wanted)
             volumes[key] = LunPair(

@@ -5,6 +5,7 @@ no ratio is published.
 """
 
 from collections import Counter
+from collections.abc import Callable
 from math import ceil, inf
 
 from designer.base.record import record
@@ -95,24 +96,68 @@ class ReplicaLoad:
 
 
 def replica_load(design: Design) -> ReplicaLoad:
-    """Return the load of a design with Hyper-V Replica on its fastest link between the two sites."""
+    """Return the load of a design with Hyper-V Replica on its fastest link between the two sites.
+
+    Its interval, and so its RPO, is the longest among the replicated VMs.
+    """
     settings = design.replica or ReplicaSettings()
     disks = disks_gib(design)
     return ReplicaLoad(
         sum(disks[vm.id] for vm in replicated_vms(design)) * GB_PER_GIB,
         change_percent(settings),
         max((link.rate_mbit for link in replica_links(design)), default=0),
-        settings.interval_s,
+        max(vms_by_interval(design)),
     )
+
+
+@record
+class Schedule:
+    """How often a VM's changes are sent, and how many hourly recovery points are kept."""
+
+    interval_s: int
+    history_h: int
+
+
+def schedule_of(settings: ReplicaSettings, vm: VirtualMachine | None = None) -> Schedule:
+    """Return the VM's own values where it has them, and otherwise the design's."""
+    interval_s, history_h = (vm.replica_interval_s, vm.replica_history_h) if vm else (None, None)
+    return Schedule(interval_s or settings.interval_s, settings.history_h if history_h is None else history_h)
+
+
+def schedules(design: Design) -> dict[Schedule, list[VirtualMachine]]:
+    """Group the replicated VMs, shortest interval first. If there is none, the design's schedule has no VMs."""
+    settings = design.replica or ReplicaSettings()
+    groups: dict[Schedule, list[VirtualMachine]] = {}
+    for vm in replicated_vms(design):
+        groups.setdefault(schedule_of(settings, vm), []).append(vm)
+    ordered = sorted(groups, key=lambda schedule: (schedule.interval_s, schedule.history_h))
+    return {schedule: groups[schedule] for schedule in ordered} or {schedule_of(settings): []}
+
+
+def vms_by_interval(design: Design) -> dict[int, int]:
+    """Count the replicated VMs by interval, shortest first. Never empty."""
+    return _counted(design, lambda schedule: schedule.interval_s)
+
+
+def vms_by_history(design: Design) -> dict[int, int]:
+    """Count the replicated VMs by their hourly recovery points, fewest first. Never empty."""
+    return _counted(design, lambda schedule: schedule.history_h)
+
+
+def _counted(design: Design, value_of: Callable[[Schedule], int]) -> dict[int, int]:
+    counts = Counter[int]()
+    for schedule, vms in schedules(design).items():
+        counts[value_of(schedule)] += len(vms)
+    return dict(sorted(counts.items()))
 
 
 def change_percent(settings: ReplicaSettings) -> float:
     return settings.change_percent or USUAL_CHANGE_PERCENT
 
 
-def history_share(settings: ReplicaSettings) -> float:
-    """Return the space of the recovery points as a share of the disks: the changes of their hours, by assumption."""
-    return settings.history_h / 24 * change_percent(settings) / 100
+def history_share(settings: ReplicaSettings, vm: VirtualMachine) -> float:
+    """Return the space of a VM's recovery points as a share of its disks: the changes of their hours, by assumption."""
+    return schedule_of(settings, vm).history_h / 24 * change_percent(settings) / 100
 
 
 def production_vms(design: Design) -> tuple[VirtualMachine, ...]:

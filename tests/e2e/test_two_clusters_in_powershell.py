@@ -120,6 +120,18 @@ def test_replicas_are_placed_before_the_first_copy() -> None:
     assert done(story("3+1")["set up"], "VM-01")[0] == "enabled Certificate/443/30/4 at P"
 
 
+def test_each_vm_is_enabled_with_its_own_interval_and_history(tmp_path: Path) -> None:
+    design = changed(design_of("3+1"), "vms", "vm-02", replica_interval_s=900)
+    design = changed(design, "vms", "vm-03", replica_history_h=0)
+
+    result = perform(design, {"set up": {"Run": "BuildReplication", "On": "P1"}}, tmp_path)["set up"]
+
+    assert not result.error
+    assert [done(result, vm)[0] for vm in ("VM-01", ODD, "VM-03")] == [
+        f"enabled Certificate/443/{values} at P" for values in ("30/4", "900/4", "30/0")
+    ]
+
+
 def test_a_test_failover_leaves_nothing_behind(acts: dict[str, Result]) -> None:
     assert done(acts["test"], "VM-01 - Test") == ["started at S"]
     assert acts["test"].vms == acts["set up"].vms

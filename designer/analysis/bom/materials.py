@@ -150,10 +150,10 @@ def own_disks_gib(design: Design) -> dict[str, int]:
     if design.is_stretched:
         return {}
     disks, found = disks_gib(design), {}
-    history = history_share(design.replica) if design.replica else 0
+    history = {vm.id: history_share(design.replica, vm) if design.replica else 0 for vm in design.vms}
     for host in (clusters_of(design).primary, clusters_of(design).failed_over) if design.replica else (design,):
         local = (vm for vm in host.vms if not vm.luns) if is_single_host(host) else ()
-        used = sum(disks[vm.id] * (1 if design.vm(vm.id).node == vm.node else 1 + history) for vm in local)
+        used = sum(disks[vm.id] * (1 if design.vm(vm.id).node == vm.node else 1 + history[vm.id]) for vm in local)
         if used:
             found[host.nodes[0].id] = ceil(used * 100 / VOLUME_FILL_PERCENT / 10) * 10
     return found

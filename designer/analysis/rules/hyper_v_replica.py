@@ -22,7 +22,15 @@ from designer.model.site import SiteRole
 from designer.model.workload import ServiceRole
 from designer.planning.network.routing import carried_roles, management_network
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
-from designer.replica.sizing import DAY_S, GB_PER_GIB, disks_gib, production_vms, replica_links, replica_load
+from designer.replica.sizing import (
+    DAY_S,
+    GB_PER_GIB,
+    disks_gib,
+    production_vms,
+    replica_links,
+    replica_load,
+    vms_by_interval,
+)
 from designer.resilience.cluster.admission import needed_mib
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.replica_logs import seconds_until_full
@@ -206,7 +214,7 @@ def _own_luns(clusters: Clusters, node_id: str, vm_id: str) -> tuple[str, ...]:
 
 
 @_with_replica
-def version_too_old(design: Design, clusters: Clusters) -> Iterator[Observation]:
+def version_too_old(design: Design, _clusters: Clusters) -> Iterator[Observation]:
     """HR09: Hyper-V Replica exists from Windows Server 2012 on, and the choice of interval from 2012 R2 on."""
     if old := [node for node in design.nodes if node.os in eras_before(Era.W2012)]:
         yield Observation(
@@ -215,7 +223,7 @@ def version_too_old(design: Design, clusters: Clusters) -> Iterator[Observation]
             msg("Use Windows Server 2012 or later."),
         )
     fixed = ids(node for node in design.nodes if node.os is Era.W2012)
-    if fixed and clusters.settings.interval_s != _ONLY_INTERVAL_2012_S:
+    if fixed and set(vms_by_interval(design)) != {_ONLY_INTERVAL_2012_S}:
         yield Observation(
             fixed,
             msg("Windows Server 2012 on {nodes} replicates only every 5 minutes.", nodes=named(design, fixed)),

@@ -44,7 +44,7 @@ class PartOpener(QObject):
         tables.table.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def list_replicas(self) -> None:
-        """Show the table of VMs at its last column, which says whether each is replicated."""
+        """Show the table of VMs at its last columns, which say whether and how each is replicated."""
         self.list_vms()
         table, model = self._panels.each.tables.table, self._panels.each.tables.model
         table.scrollTo(model.index(0, model.columnCount() - 1))

@@ -19,7 +19,7 @@ from designer.model.link import NetworkLink
 from designer.model.site import SiteRole
 from designer.planning.platforms import platform_of
 from designer.replica.clusters import clusters_of
-from designer.replica.sizing import replica_links, replica_load
+from designer.replica.sizing import replica_links, replica_load, vms_by_interval
 
 _LEADING, _CLEARANCE, _NARROWEST = 1.3, 12.0, 160.0
 
@@ -30,8 +30,9 @@ def carrying_link(design: Design) -> NetworkLink | None:
 
 
 def interval_texts(design: Design) -> tuple[Message, Message]:
-    """``every 5 min`` and ``5 min``."""
-    time = exact_duration_text(microseconds(clusters_of(design).settings.interval_s))
+    """``every 5 min`` and ``5 min``, or ``30 s to 15 min`` if the VMs differ."""
+    first, *others = (exact_duration_text(microseconds(interval_s)) for interval_s in vms_by_interval(design))
+    time = msg("{shortest} to {longest}", shortest=first, longest=others[-1]) if others else first
     return msg("every {time}", time=time), time
 
 

@@ -10,7 +10,7 @@ from designer.base.units import US_PER_MS, microseconds
 from designer.model.design import Design
 from designer.model.replica import ReplicaSettings
 from designer.replica.clusters import Clusters
-from designer.replica.sizing import GB_PER_GIB, disks_gib, replica_load
+from designer.replica.sizing import GB_PER_GIB, disks_gib, replica_load, schedule_of
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
@@ -51,10 +51,11 @@ def planned_failovers(clusters: Clusters) -> dict[str, PlannedFailover]:
     if not load.keeps_up:
         return {}
     disks = disks_gib(design)
+    sending_s = {vm.id: load.catch_up_s(schedule_of(settings, vm).interval_s) for vm in clusters.replicated}
     return {
         vm.id: PlannedFailover(
             stop_us(design, vm),
-            microseconds(load.catch_up_s(settings.interval_s) * disks[vm.id] * GB_PER_GIB / (load.data_gb or 1)),
+            microseconds(sending_s[vm.id] * disks[vm.id] * GB_PER_GIB / (load.data_gb or 1)),
             settings.failover_ms * US_PER_MS,
             start_ms(design, vm) * US_PER_MS,
             _readdress_us(settings),

@@ -10,7 +10,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, is_single_host
-from designer.replica.sizing import replica_load
+from designer.replica.sizing import replica_load, vms_by_history
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.replica_logs import filling_text
 from designer.runbook.procedures.branch import only_if
@@ -220,7 +220,7 @@ def _unplanned(clusters: Clusters) -> Procedure:
             ),
         ),
         *_address_step(clusters),
-        *only_if(msg("Check the data"), show(standby), question, (earlier,) if clusters.settings.history_h else ()),
+        *only_if(msg("Check the data"), show(standby), question, (earlier,) if any(vms_by_history(design)) else ()),
         Step(
             msg("Complete the failover"),
             (commands.complete_failover(standby),),

@@ -12,9 +12,9 @@ from designer.planning.network.addresses import address_plan, addressed_clusters
 from designer.planning.network.hosts import vm_vlans
 from designer.planning.network.routing import management_network
 from designer.replica.clusters import Clusters, broker_name, each_cluster, is_single_host
-from designer.replica.sizing import replica_links, replica_load
+from designer.replica.sizing import Schedule, replica_links, replica_load, schedules
 from designer.runbook.dialect import Dialect
-from designer.runbook.loops import repeated, unless_found, when
+from designer.runbook.loops import array_lines, repeated, unless_found, when
 from designer.runbook.procedures.building import build
 from designer.runbook.provisioning.disks import CSV_PATH
 from designer.runbook.provisioning.single_host import FOLDER, host_path
@@ -207,23 +207,33 @@ def _link_step(clusters: Clusters) -> Step:
 
 def _enabling_step(clusters: Clusters, dialect: Dialect) -> Step:
     """Windows Server 2012 has no parameter for the interval, which is 300 seconds there."""
-    settings = clusters.settings
-    options = commands.connection(clusters, clusters.primary, clusters.standby)
-    if dialect is Dialect.W2016 or settings.interval_s != 300:
-        options += f" -ReplicationFrequencySec {settings.interval_s}"
-    enabling = f"Enable-VMReplication -VM $VM {options} -RecoveryHistory {settings.history_h}"
-    left_out = len(clusters.primary.vms) - len(clusters.replicated)
-    plan = sentences(
-        msg("Changes are sent every {time}.", time=exact_duration_text(settings.interval_s * US_PER_S)),
-        msg_n("{n} hourly recovery point is kept.", "{n} hourly recovery points are kept.", settings.history_h)
-        if settings.history_h
-        else msg("Only the latest recovery point is kept."),
-        msg_n("{n} VM has no replica.", "{n} VMs have no replica.", left_out) if left_out else None,
-    )
+    groups, lines, notes = schedules(clusters.design), list(find_vms(clusters.primary)), []
+    for schedule, vms in groups.items():
+        options = commands.connection(clusters, clusters.primary, clusters.standby)
+        if dialect is Dialect.W2016 or schedule.interval_s != 300:
+            options += f" -ReplicationFrequencySec {schedule.interval_s}"
+        condition, plan = "$_.ReplicationMode -eq 'None'", _schedule_text(schedule)
+        if len(groups) > 1:
+            lines.append(f"$Names = {array_lines(quoted(vm.name) for vm in vms)}")
+            condition += " -and $Names -contains $_.Name"
+            plan = msg("{name}: {value}", name=msg_n("{n} VM", "{n} VMs", len(vms)), value=plan)
+        lines += for_vms(condition, f"Enable-VMReplication -VM $VM {options} -RecoveryHistory {schedule.history_h}")
+        notes.append(plan)
+    if left_out := len(clusters.primary.vms) - len(clusters.replicated):
+        notes[-1] = sentences(notes[-1], msg_n("{n} VM has no replica.", "{n} VMs have no replica.", left_out))
     return Step(
         msg_n("Enable replication for {n} VM", "Enable replication for {n} VMs", len(clusters.replicated)),
-        (command(*find_vms(clusters.primary), *for_vms("$_.ReplicationMode -eq 'None'", enabling), source="S273"),),
-        notes=(plan,),
+        (command(*lines, source="S273"),),
+        notes=tuple(notes),
+    )
+
+
+def _schedule_text(schedule: Schedule) -> Message:
+    return sentences(
+        msg("Changes are sent every {time}.", time=exact_duration_text(schedule.interval_s * US_PER_S)),
+        msg_n("{n} hourly recovery point is kept.", "{n} hourly recovery points are kept.", schedule.history_h)
+        if schedule.history_h
+        else msg("Only the latest recovery point is kept."),
     )
 
 

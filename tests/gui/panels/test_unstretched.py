@@ -85,9 +85,19 @@ def test_the_guide_edits_the_settings_in_place(open_window, workspace, qtbot):
 
     summary.buttons["replicated"].click()
     model = window.each.tables.model
-    assert model.setData(model.index(0, model.columnCount() - 1), "no")
+    assert model.setData(model.index(0, model.columnCount() - 3), "no")
     controller.select(())
     qtbot.waitUntil(lambda: summary.buttons["replicated"].text() == "11 of 12 VMs")
+
+    assert summary.replica.exceptions.isHidden()
+    own_interval, own_history = (model.index(1, model.columnCount() - back) for back in (2, 1))
+    assert model.setData(own_interval, "15 min")
+    assert model.setData(own_history, "4")
+    qtbot.waitUntil(lambda: summary.replica.exceptions.text() == "1 VM has another interval or history.")
+    assert (model.data(own_interval), model.data(own_history)) == ("15\u00a0min", "4 hourly points")
+    model.setData(own_history, "25")
+    assert model.setData(own_interval, "")
+    assert (controller.design.vms[1].replica_interval_s, controller.design.vms[1].replica_history_h) == (None, 4)
 
 
 @pytest.mark.parametrize(("secondary", "kind"), [(2, MovementKind.PLANNED_FAILOVER), (0, MovementKind.LIVE)])

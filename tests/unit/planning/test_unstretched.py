@@ -6,7 +6,9 @@ from itertools import product
 import pytest
 
 from designer.analysis.run import analyse
+from designer.assets.translations import translator
 from designer.base.errors import DesignerError
+from designer.drawing.diagram.replica_arrow import interval_texts
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
 from designer.model.era import Era
@@ -16,7 +18,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.replica import ReplicaSettings
 from designer.model.switch import NetworkLayout
-from designer.model.workload import MemoryKind, VmMemory
+from designer.model.workload import VOLUME_FILL_PERCENT, MemoryKind, VmMemory
 from designer.planning.advice import advised, usual_choice, usual_witness_of
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.era_change import in_era
@@ -27,7 +29,10 @@ from designer.planning.sizing.vm_mix import GENERAL
 from designer.planning.storage_choice import storage_choice_of
 from designer.planning.variants import with_workload_of
 from designer.replica.clusters import clusters_of, is_single_host
-from designer.replica.sizing import replica_load
+from designer.replica.sizing import replica_load, vms_by_history, vms_by_interval
+from designer.resilience.failover.replica_failover import planned_failovers
+from tests.support.designs import changed_all
+from tests.support.unstretched import replicated
 
 REPLICA = "hyper-v-replica"
 KINDS = [(3, 3, "activecluster"), (2, 2, "storage-replica"), (3, 2, REPLICA), (3, 1, REPLICA), (1, 2, REPLICA)]
@@ -171,14 +176,14 @@ def test_only_a_stretched_cluster_is_swept(kind):
 
 
 def test_microsofts_two_clusters_with_470_vms():
-    """Five and six nodes of 96 to 256 GiB on iSCSI, 2012 R2, Dynamic Memory, every 15 minutes."""
+    """Five and six nodes of 96 to 256 GiB on iSCSI, 2012 R2, Dynamic Memory, three intervals, some history."""
     design = made(5, 6, REPLICA, Era.W2012R2, vms=470, vm_memory_mib=1024, san=SanProtocol.ISCSI)
     sizes = (128, 128, 128, 128, 256, 96, 96, 128, 128, 256, 256)
     memory = VmMemory(kind=MemoryKind.DYNAMIC, startup_mib=512, maximum_mib=2048, demand_mib=700)
+    own = [{"replica_interval_s": 30, "replica_history_h": 24}] * 20 + [{"replica_interval_s": 900}] * 50 + [{}] * 400
     design = design.evolve(
         nodes=tuple(node.evolve(memory_mib=gib * 1024) for node, gib in zip(design.nodes, sizes, strict=True)),
-        vms=tuple(vm.evolve(memory=memory) for vm in design.vms),
-        cluster=design.cluster.evolve(replica=ReplicaSettings(interval_s=900)),
+        vms=tuple(vm.evolve(memory=memory, **values) for vm, values in zip(design.vms, own, strict=True)),
     )
     clusters = clusters_of(design)
 
@@ -187,6 +192,24 @@ def test_microsofts_two_clusters_with_470_vms():
     assert {node.votes for node in design.nodes} == {1}
     assert (design.replication_links, {lun.r2 for lun in design.luns}) == ((), {None})
     assert errors(design) == []
+
+    assert (vms_by_interval(design), vms_by_history(design)) == ({30: 20, 300: 400, 900: 50}, {0: 450, 24: 20})
+    assert 900 < replica_load(design).rpo_s < 1800
+    assert translator("en").render(interval_texts(design)[1]) == "30\u00a0s to 15\u00a0min"
+    old = design.evolve(nodes=tuple(node.evolve(os=Era.W2012) for node in design.nodes))
+    assert "only every 5 minutes" in str(errors(old))
+    assert vms_by_interval(in_era(design, Era.W2012)[0]) == {300: 470}
+
+
+def test_a_vms_own_interval_and_history_set_its_last_log_and_its_space():
+    design = changed_all(replicated(vms=2, settings=ReplicaSettings(change_percent=50)), "vms", disk_gib=800)
+    own = design.evolve(vms=(design.vms[0].evolve(replica_interval_s=900, replica_history_h=24), design.vms[1]))
+    first, second = (each.last_changes_us for each in planned_failovers(clusters_of(own)).values())
+    before, after = (sum(lun.r1.size_gib for lun in clusters_of(each).standby.luns) for each in (design, own))
+
+    assert first == pytest.approx(3 * second)
+    assert after - before == pytest.approx(400 * 100 / VOLUME_FILL_PERCENT, abs=10)
+    assert replica_load(own.evolve(vms=(own.vms[0].evolve(replicated=False), own.vms[1]))).interval_s == 300
 
 
 def test_two_single_hosts_200_miles_apart():

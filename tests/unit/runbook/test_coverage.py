@@ -132,7 +132,7 @@ def other_site(value: str | None) -> str:
 COMMANDS: dict[str, Change] = {
     **_on(two_clusters, "ReplicaSettings", interval_s=30, history_h=more, authentication="certificate"),
     **_on(two_clusters, "ReplicaSettings", standby_name=renamed, changes_addresses=other),
-    **_on(two_clusters, "VirtualMachine", replicated=other),
+    **_on(two_clusters, "VirtualMachine", replicated=other, replica_interval_s=30, replica_history_h=4),
     **_on(plain, "Site", name=renamed, place="Brno", role=lambda role: "third" if role == "secondary" else role),
     **_on(plain, "Node", name=renamed, site=other_site, os="2012", votes=0, virtual_switch=renamed),
     **_on(plain, "Node", processor_compatibility=other),

@@ -544,7 +544,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
                 _amount("vcpus"),
             ),
         ),
-        SectionSpec(_STORAGE, (_references("luns", _luns), _DISK_SIZE, replica_fields.REPLICATED)),
+        SectionSpec(_STORAGE, (_references("luns", _luns), _DISK_SIZE, *replica_fields.VM_FIELDS)),
         SectionSpec(
             msg("Migration"),
             (

@@ -14,24 +14,22 @@ from designer.planning.storage_choice import is_unstretched
 from designer.replica.clusters import clusters_of, is_single_host
 from designer.replica.sizing import USUAL_CHANGE_PERCENT
 
-REPLICATED = FieldSpec("replicated", EditorKind.YES_NO)
+_INTERVALS = tuple((interval_s, duration_text(microseconds(interval_s))) for interval_s in INTERVALS_S)
+_HISTORIES = (
+    (0, msg("latest point only")),
+    *((hours, msg_n("{n} hourly point", "{n} hourly points", hours)) for hours in range(1, 25)),
+)
+_FOLLOWS = msg("as in the design")
+
+VM_FIELDS = (
+    FieldSpec("replicated", EditorKind.YES_NO),
+    FieldSpec("replica_interval_s", EditorKind.CHOICE, q.SECONDS, is_optional=True, entries=_INTERVALS, unset=_FOLLOWS),
+    FieldSpec("replica_history_h", EditorKind.CHOICE, is_optional=True, entries=_HISTORIES, unset=_FOLLOWS),
+)
+VM_PATHS = tuple(spec.path for spec in VM_FIELDS)
 MAIN_SETTINGS = (
-    FieldSpec(
-        "replica.interval_s",
-        EditorKind.CHOICE,
-        q.SECONDS,
-        brief=msg("Interval"),
-        entries=tuple((interval_s, duration_text(microseconds(interval_s))) for interval_s in INTERVALS_S),
-    ),
-    FieldSpec(
-        "replica.history_h",
-        EditorKind.CHOICE,
-        brief=msg("History"),
-        entries=(
-            (0, msg("latest point only")),
-            *((hours, msg_n("{n} hourly point", "{n} hourly points", hours)) for hours in range(1, 25)),
-        ),
-    ),
+    FieldSpec("replica.interval_s", EditorKind.CHOICE, q.SECONDS, brief=msg("Interval"), entries=_INTERVALS),
+    FieldSpec("replica.history_h", EditorKind.CHOICE, brief=msg("History"), entries=_HISTORIES),
     FieldSpec(
         "replica.change_percent",
         EditorKind.QUANTITY,
@@ -79,7 +77,7 @@ def unused_fields(design: Design, element: Element) -> frozenset[str]:
     match element:
         case VirtualMachine():
             may_have_replica = design.replica and element.node not in clusters_of(design).standby.node_ids
-            return frozenset() if may_have_replica else frozenset({REPLICATED.path})
+            return frozenset() if may_have_replica else frozenset(VM_PATHS)
         case Node() if design.replica and is_single_host(clusters_of(design).cluster_of(element.id)):
             return frozenset({"votes", "in_force"})
         case Network() if design.is_single_site and is_unstretched(design):

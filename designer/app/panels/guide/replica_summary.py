@@ -10,10 +10,15 @@ from designer.app.panels.properties.field_rows import ROWS
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import UNIT, plain_label
 from designer.base.errors import DesignerError
+from designer.base.texts import msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import SetClusterSetting
 from designer.help.cluster_help import CLUSTER_MEANINGS
 from designer.model.design import Design
+from designer.replica.sizing import schedule_of, schedules
+
+_SCHEDULE_ROWS = 2
+"""The interval and the history come first."""
 
 
 class ReplicaRows(QObject):
@@ -34,8 +39,17 @@ class ReplicaRows(QObject):
             row.label.hide()
             row.committed.connect(self._commit)
             form.addRow(title, row)
+        self._context = context
+        self.exceptions = plain_label(context, "", role=Role.DIM)
+        self.exceptions.setWordWrap(True)
+        form.insertRow(form.rowCount() - len(MAIN_SETTINGS) + _SCHEDULE_ROWS, self.exceptions)
 
     def show_design(self, design: Design) -> None:
+        usual = schedule_of(design.replica) if design.replica else None
+        others = sum(len(vms) for schedule, vms in schedules(design).items() if schedule != usual)
+        note = msg_n("{n} VM has another interval or history.", "{n} VMs have another interval or history.", others)
+        self.exceptions.setText(self._context.text(note) if others else "")
+        self._form.setRowVisible(self.exceptions, others > 0)
         for path, row in self.rows.items():
             self._form.setRowVisible(row, design.replica is not None)
             if design.replica is None:

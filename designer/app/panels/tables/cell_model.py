@@ -100,6 +100,8 @@ class CellModel(QAbstractTableModel):
             return names
         if spec.look is EditorKind.CHOICE and spec.choices is not None:
             return tuple(self._context.text(name_of_choice(choice)) for choice in spec.choices)
+        if spec.entries:
+            return tuple(map(self._context.text, (spec.unset or "", *(name for _, name in spec.entries))))
         if spec.look is EditorKind.YES_NO:
             return (self._context.text(msg("yes")), self._context.text(msg("no")))
         if spec.look is EditorKind.REFERENCE and spec.options is not None and self._design is not None:

@@ -10,7 +10,7 @@ from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
 from designer.app.panels.fields.field_table import command_for, sections_of, value_at
 from designer.app.panels.fields.network_fields import port_fields, switch_options
 from designer.app.panels.fields.product_fields import has_r1_and_r2, state_entries
-from designer.app.panels.fields.replica_fields import REPLICATED
+from designer.app.panels.fields.replica_fields import VM_FIELDS, VM_PATHS
 from designer.app.search.command_palette import folded
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Language, Message, Translator, msg
@@ -84,13 +84,13 @@ _PATHS: dict[Rows, tuple[str, ...]] = {
         "kind",
         "network_name",
         "disk_gib",
-        REPLICATED.path,
+        *VM_PATHS,
     ),
     Rows.LUNS: ("name", "r1.array", "r1.size_gib", "r2.array", "r2.size_gib", "mode", "state", "disk_type", "csv"),
     Rows.NETWORKS: ("name", "vlan", "subnet", "mtu", "rdma", "roles", "gateway", "stretched", "secondary_subnet"),
     Rows.PORTS: ("name", *(spec.path for port in _PORT_COLUMNS for spec in port)),
 }
-_VM_ONLY = frozenset({"dirty_mib_s", "guest_os", "vcpus", REPLICATED.path})
+_VM_ONLY = frozenset({"dirty_mib_s", "guest_os", "vcpus", *VM_PATHS})
 """Columns that stay empty for other roles."""
 
 
@@ -123,7 +123,7 @@ def used_columns(design: Design, rows: Rows) -> tuple[FieldSpec, ...]:
 def _unused_paths(design: Design) -> set[str]:
     unused = {"hbas"} if design.uses_iscsi else set()
     if design.replica is None:
-        unused.add(REPLICATED.path)
+        unused.update(VM_PATHS)
     if is_unstretched(design):
         unused |= {"r2.array", "r2.size_gib", "mode", "state"}
         unused |= {"stretched", "secondary_subnet"} if design.is_single_site else set()
@@ -159,8 +159,8 @@ def shown(design: Design, element: Element, spec: FieldSpec, words: Translator) 
         return ""
     if isinstance(element, LunPair) and isinstance(value, PairState):
         return words.render(dict(words_of(design, element).states).get(value) or name_of_choice(value))
-    if spec.look is EditorKind.CHOICE and isinstance(value, Enum):
-        return words.render(name_of_choice(value))
+    if spec.look is EditorKind.CHOICE:
+        return words.render(name_of_choice(value) if isinstance(value, Enum) else dict(spec.entries)[value])
     if spec.look is EditorKind.SEVERAL and isinstance(value, tuple):
         return ", ".join(words.render(name_of_choice(member)) for member in value)
     if spec.look in {EditorKind.REFERENCE, EditorKind.SEVERAL_REFERENCES}:
@@ -212,8 +212,8 @@ def parsed(design: Design, spec: FieldSpec, text: str, language: Language = "en"
             return spec.quantity.parse(typed, language)
         except ValueError:
             raise ValueError(spec.quantity.refusal()) from None
-    if spec.look is EditorKind.CHOICE and spec.choices is not None:
-        return _member(spec.choices, typed)
+    if spec.look is EditorKind.CHOICE:
+        return _entry(spec, typed) if spec.choices is None else _member(spec.choices, typed)
     if spec.look is EditorKind.YES_NO:
         return _yes_or_no(typed)
     if spec.look is EditorKind.REFERENCE:
@@ -260,7 +260,17 @@ def _specs(rows: Rows) -> dict[str, FieldSpec]:
     elif isinstance(element, Network):
         samples = (element.evolve(stretched=False),)
     sections = (section for sample in samples for section in sections_of(design, sample))
-    return {spec.path: spec for section in sections for spec in section.fields} | {REPLICATED.path: REPLICATED}
+    return {spec.path: spec for fields in (*(section.fields for section in sections), VM_FIELDS) for spec in fields}
+
+
+def _entry(spec: FieldSpec, text: str) -> object:
+    """Return the value of the entry that is typed by its name or its number; None for an empty cell."""
+    wanted = "".join(folded(text).split())
+    for value, name in ((None, ""), (None, spec.unset or ""), *spec.entries):
+        names = (str(value), *(translator(language).render(name) for language in LANGUAGES))
+        if wanted in {"".join(folded(each).split()) for each in names}:
+            return value
+    raise ValueError(msg("choose one of {names}", names=tuple(name for _, name in spec.entries)))
 
 
 def _member(choices: type[Enum], text: str) -> Enum:

@@ -9,7 +9,7 @@ from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.planning.network.addresses import address_plan
 from designer.replica.clusters import broker_name, clusters_of, each_cluster, is_single_host
-from designer.replica.sizing import change_percent, production_vms, replica_load
+from designer.replica.sizing import change_percent, production_vms, replica_load, vms_by_history, vms_by_interval
 from designer.report.citations import citations
 from designer.report.clusters import cluster_title
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text
@@ -87,19 +87,37 @@ def _topics(design: Design) -> Iterator[Topic]:
     )
     restored = msg("After a site loss, these must be restored from a backup: {vms}.", vms=named(design, bare))
     yield msg("VMs replicated"), sentences(count, restored if bare else None)
-    yield msg("Interval"), exact_duration_text(settings.interval_s * US_PER_S)
-    yield (
-        msg("History"),
-        msg_n("The latest point and {n} hourly one.", "The latest point and {n} hourly ones.", settings.history_h)
-        if settings.history_h
-        else msg("The latest point only, so damage in a guest reaches the replica within an interval."),
-    )
+    yield msg("Interval"), _interval_text(vms_by_interval(design))
+    yield msg("History"), _history_text(vms_by_history(design))
     yield msg("Change rate"), change_rate_text(settings)
     crash = msg(
         "Its VMs are unprotected until they have been resynchronized, which by default waits for an off-peak window."
     )
     yield msg("After a host crashes"), sentences(crash, *citations(("S274",)))
     yield msg("VM addresses"), addresses_text(settings)
+
+
+def _interval_text(counts: dict[int, int]) -> Message:
+    times = {exact_duration_text(interval_s * US_PER_S): n for interval_s, n in counts.items()}
+    if len(times) == 1:
+        return next(iter(times))
+    return sentences(*(_for_vms(n, time) for time, n in times.items()), msg("The longest sets the RPO."))
+
+
+def _history_text(counts: dict[int, int]) -> Message:
+    if len(counts) > 1:
+        return sentences(*(_for_vms(n, _points_text(hours)) for hours, n in counts.items()))
+    if hours := max(counts):
+        return msg_n("The latest point and {n} hourly one.", "The latest point and {n} hourly ones.", hours)
+    return msg("The latest point only, so damage in a guest reaches the replica within an interval.")
+
+
+def _points_text(hours: int) -> Message:
+    return msg_n("{n} hourly point", "{n} hourly points", hours) if hours else msg("latest point only")
+
+
+def _for_vms(count: int, value: Message) -> Message:
+    return msg_n("{n} VM: {value}.", "{n} VMs: {value}.", count, value=value)
 
 
 def _link_table(design: Design) -> Table:
