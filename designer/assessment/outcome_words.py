@@ -42,7 +42,7 @@ OUTCOME_WORDS: Mapping[Outcome, OutcomeWords] = {
     Outcome.L: OutcomeWords(msg_in("outcome", "Automatic restart"), Judgement.GOOD, msg("restart on the same storage")),
     Outcome.X: OutcomeWords(_AUTOMATIC_FAILOVER, Judgement.GOOD, msg("failover to the other site, replication up")),
     Outcome.T: OutcomeWords(
-        _AUTOMATIC_FAILOVER, Judgement.GOOD, msg("forced failover to the other site, partner array unreachable")
+        _AUTOMATIC_FAILOVER, Judgement.GOOD, msg("forced failover to the other site, the other copy unreachable")
     ),
     Outcome.T_SPLIT: OutcomeWords(
         msg_in("outcome", "Split-brain risk"),

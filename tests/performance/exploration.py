@@ -15,18 +15,19 @@ from designer.cli.executors import parallel_map, read_executor
 from designer.engine.verify.explore import Findings, Task, explore_task, tasks, with_first_vms
 from designer.model.design import Design
 from designer.persistence.files import load
+from designer.replica.clusters import each_cluster
 
 SAMPLES = Path(__file__).resolve().parents[2] / "samples"
 ROW = "{:<42}{:>10}{:>13}{:>9}{:>12}{:>11}{:>9}"
 
 
 def designs(only: str) -> Iterator[tuple[str, Design]]:
-    """Each design of each sample with its name; those alone whose name holds ``only``."""
+    """Each design of each sample, or its primary cluster, with its name; those alone whose name holds ``only``."""
     for path in sorted(SAMPLES.glob("*.geocluster")):
         for design in load(path).designs:
             name = f"{path.stem}/{design.id}"
             if only in name:
-                yield name, with_first_vms(design)
+                yield name, with_first_vms(each_cluster(design)[0])
 
 
 def told_apart(design: Design) -> str:

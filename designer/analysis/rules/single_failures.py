@@ -21,6 +21,7 @@ from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.node import Node
 from designer.model.reference.limits import Standing
+from designer.planning.storage_choice import is_unstretched
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.outcome import VmVerdict, affected
 from designer.resilience.evaluation.name_lists import named
@@ -68,11 +69,12 @@ class _Harm:
 def outage_after_node_failure(design: Design) -> Iterator[Observation]:
     """SF01: after the failure of any one node, every VM must restart without an administrator or a repair.
 
-    For a single host it is a warning, and only if it misses a target.
+    Where a single host is the chosen design, it is a warning. Either way it needs a target that is missed.
     """
     failures = (failure for failure in _failures(design) if isinstance(failure.element, Node))
     yield from _outages(design, failures, Severity.ERROR)
-    yield from missed_recovery(design, (element for element in unsurvivable(design) if isinstance(element, Node)))
+    hosts = (element for element in unsurvivable(design) if isinstance(element, Node))
+    yield from missed_recovery(design, hosts, Severity.WARNING if is_unstretched(design) else Severity.ERROR)
 
 
 def outage_after_other_failure(design: Design) -> Iterator[Observation]:

@@ -34,7 +34,9 @@ def unsurvivable(design: Design) -> tuple[Element, ...]:
     )
 
 
-def missed_recovery(design: Design, elements: Iterable[Element]) -> Iterator[Observation]:
+def missed_recovery(
+    design: Design, elements: Iterable[Element], severity: Severity = Severity.WARNING
+) -> Iterator[Observation]:
     """Report the failures whose recovery misses a target. A replica that cannot start is left to the HR rules."""
     failed, stopped = list[str](), set[str]()
     replicated = set(ids(clusters_of(design).replicated)) if design.replica else set()
@@ -45,9 +47,7 @@ def missed_recovery(design: Design, elements: Iterable[Element]) -> Iterator[Obs
             stopped |= vms
     if failed:
         vm_ids = ids(vm for vm in design.vms if vm.id in stopped)
-        yield Observation(
-            (*failed, *vm_ids), _outage_text(design, failed, vm_ids), _remedy(design), severity=Severity.WARNING
-        )
+        yield Observation((*failed, *vm_ids), _outage_text(design, failed, vm_ids), _remedy(design), severity=severity)
 
 
 def _misses_target(design: Design, element: Element) -> bool:

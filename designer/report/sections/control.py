@@ -93,7 +93,7 @@ def contents_section(profile: Profile = Profile.HLD) -> Section:
     return Section(msg("Contents"), (Contents(1 if profile is Profile.HLD else 2), PageBreak()), plain=True)
 
 
-def title_of(project: Project, subject: Design | None) -> Text:
+def title_of(project: Project, subject: Design | None = None) -> Text:
     """Return the document title, falling back to the project title and then to a generic one.
 
     A new project's title says "cluster", so it gives way to one that is true of the ``subject``.

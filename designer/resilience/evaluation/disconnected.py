@@ -23,7 +23,8 @@ def migrate_disconnected(recovery: Recovery) -> None:
     if not (cut := nodes_without_uplink(design, case.down)):
         return
     running = (verdicts[vm.id] for vm in design.vms if vm.is_vm)
-    outcomes = _RUNNING | {Outcome.Q} if design.is_single_site else _RUNNING  # forced quorum brings no network back
+    is_cut_off = design.is_single_site and design.node_ids.issubset(cut)
+    outcomes = _RUNNING | {Outcome.Q} if is_cut_off else _RUNNING  # forced quorum brings no network back
     struck = [verdict for verdict in running if verdict.node in cut and verdict.started and verdict.outcome in outcomes]
     held, idle_us = held_mib(design) if struck else {}, 0
     for verdict in sorted(struck, key=lambda verdict: verdict.rto_us or 0):

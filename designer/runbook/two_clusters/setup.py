@@ -24,7 +24,7 @@ from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.commands import command, find_vms, for_vms
 
 SET_UP = msg("Set up replication")
-EVERY_VM_REPLICATES = msg("Every VM is in the state Replicating, and its health is Normal.")
+EVERY_VM_REPLICATES = msg("Every replicated VM is in the state Replicating, and its health is Normal.")
 
 
 def build_procedures(clusters: Clusters, dialect: Dialect) -> Iterator[Procedure]:

@@ -11,6 +11,11 @@ from tests.support.powershell import code_of
 from tests.support.shipped import sample_designs
 
 DESIGNS = [pytest.param(design, id=name) for name, design in sample_designs().items()]
+STRETCHED = "Build Move Loss LossSecondary Cut Quorum Storage Return"
+ONE_SITE = "Build Maintain Node Quorum Storage"
+TWO_CLUSTERS = (
+    "Build BuildStandby BuildReplication Health Test Move Loss Protect Return Cut Resync Maintain Node Quorum Storage"
+)
 
 
 @pytest.mark.sweep(every=6)
@@ -18,16 +23,8 @@ DESIGNS = [pytest.param(design, id=name) for name, design in sample_designs().it
 def test_a_sample_has_a_runbook(design: Design) -> None:
     runbook = assemble(design)
 
-    assert [procedure.word for procedure in runbook.procedures] == [
-        "Build",
-        "Move",
-        "Loss",
-        "LossSecondary",
-        "Cut",
-        "Quorum",
-        "Storage",
-        "Return",
-    ]
+    expected = TWO_CLUSTERS if design.replica else ONE_SITE if design.is_single_site else STRETCHED
+    assert " ".join(procedure.word for procedure in runbook.procedures) == expected
     text, code = markdown(runbook, translator("cs")), code_of(script(runbook, translator("cs")))
     assert all(node.name in text for node in design.nodes)
     assert all(code.count(opened) == code.count(closed) for opened, closed in ("()", "{}"))

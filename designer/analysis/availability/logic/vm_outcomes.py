@@ -234,6 +234,8 @@ class ReplicationCase:
     def _level(self, vm: VirtualMachine) -> int:
         diagram, chances = self.diagram, self._start_conditions(vm)
         stopped = diagram.choose(chances.manually, Level.MANUAL, Level.OUT)
+        if vm.is_vm and self.design.is_single_site:  # forced quorum brings no network back
+            stopped = diagram.choose(diagram.some(self.shared.uplinks.values()), stopped, Level.OUT)
         moved = diagram.choose(chances.local, Level.LOCAL, diagram.choose(chances.away, Level.AWAY, stopped))
         stays = diagram.choose(self.storage.long_pause(vm), Level.LOCAL, Level.RUNS)
         if vm.is_vm and (home := self.before.node_of(vm.id)):
