@@ -53,7 +53,7 @@ from designer.editing.commands.reshape import AddDerivedDesign, AddShape, AddVar
 from designer.editing.commands.resources import AddResource, RemoveResource, ReplaceResource, SetDependencies
 from designer.editing.commands.site_roles import SwapSiteRoles
 from designer.editing.commands.storage_product import ChangeStorage
-from designer.editing.commands.switches import SetPeer
+from designer.editing.commands.switches import RemovePort, SetPeer
 from designer.editing.commands.variants import (
     AddDesign,
     AddEmptyDesign,
@@ -112,7 +112,7 @@ from designer.model.project_data.reliability import (
 )
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, S2D_CAMPUS, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, FurtherResource
@@ -422,6 +422,7 @@ DESIGN_COMMANDS = (
     "SetSan",
     "SetReplicationCarrier",
     "SetPeer",
+    "RemovePort",
     "SetPlatform",
     "LinkSites",
     "WireStorage",
@@ -617,13 +618,14 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "SetSan": st.builds(SetSan, this, st.sampled_from(SanProtocol)),
         "SetReplicationCarrier": st.builds(SetReplicationCarrier, this, mirrors, st.booleans()),
         "SetPeer": st.builds(SetPeer, this, switches, st.none() | switches),
+        "RemovePort": st.builds(RemovePort, this, nodes, st.sampled_from(["NIC1", "NIC2", "NIC3"])),
         "ChangeStorage": st.builds(
-            ChangeStorage, this, st.builds(StorageChoice, st.sampled_from(OFFERED), st.integers(0, 2))
+            ChangeStorage, this, st.builds(StorageChoice, st.sampled_from(CHOICES), st.integers(0, 2))
         ),
         "SetPlatform": st.builds(
             SetPlatform,
             this,
-            st.builds(Platform, era=st.sampled_from(Era), storage=st.sampled_from([product.id for product in OFFERED])),
+            st.builds(Platform, era=st.sampled_from(Era), storage=st.sampled_from([product.id for product in CHOICES])),
         ),
         "LinkSites": st.builds(LinkSites, this),
         "WireStorage": st.builds(WireStorage, this),

@@ -19,7 +19,7 @@ from designer.model.workload import VOLUME_FILL_PERCENT
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, Cable, CableUse, cables_of
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
-from designer.replica.sizing import disks_gib, history_share
+from designer.replica.sizing import LOG_LIMIT_PERCENT, disks_gib, history_share, replicated_vms
 from designer.topology.carriers import carriers_of
 
 _Part = TypeVar("_Part", Node, Array, Switch, ReplicationLink | NetworkLink)
@@ -146,14 +146,20 @@ def drives(design: Design) -> tuple[DriveLot, ...]:
 
 
 def own_disks_gib(design: Design) -> dict[str, int]:
-    """Return, by single host, the space that VMs and replicas without a LUN need on its own disks."""
+    """Return, by single host, the space that VMs and replicas without a LUN need on its own disks.
+
+    At the primary, that includes the replication logs at their limit.
+    """
     if design.is_stretched:
         return {}
     disks, found = disks_gib(design), {}
     history = {vm.id: history_share(design.replica, vm) if design.replica else 0 for vm in design.vms}
+    logs = {vm.id: LOG_LIMIT_PERCENT / 100 for vm in replicated_vms(design)}
     for host in (clusters_of(design).primary, clusters_of(design).failed_over) if design.replica else (design,):
         local = (vm for vm in host.vms if not vm.luns) if is_single_host(host) else ()
-        used = sum(disks[vm.id] * (1 if design.vm(vm.id).node == vm.node else 1 + history[vm.id]) for vm in local)
+        used = sum(
+            disks[vm.id] * (1 + (logs if design.vm(vm.id).node == vm.node else history).get(vm.id, 0)) for vm in local
+        )
         if used:
             found[host.nodes[0].id] = ceil(used * 100 / VOLUME_FILL_PERCENT / 10) * 10
     return found

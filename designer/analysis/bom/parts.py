@@ -156,7 +156,7 @@ def _arrays(design: Design) -> Iterator[Part]:
 
 
 def own_disks_text(gib: int) -> Message:
-    return msg("Local disks of a single host, {size} usable", size=memory_text(gib * MIB_PER_GIB))
+    return msg("Local disks of a single host, at least {size} usable", size=memory_text(gib * MIB_PER_GIB))
 
 
 def _array_text(array: Array) -> Message:

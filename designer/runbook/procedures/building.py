@@ -38,13 +38,14 @@ PRODUCT_NAMES = {EnablerProduct.SRDF_CE: "SRDF/CE", EnablerProduct.MIRRORVIEW_CE
 _AGENTS = {Tool.SRDF: "Solutions Enabler", Tool.MIRRORVIEW: "Navisphere Secure CLI"}
 
 
-def build(design: Design, dialect: Dialect) -> Procedure:
+def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Procedure:
+    """``whole`` is the design with Hyper-V Replica of which this is one cluster."""
     about = msg("Builds and validates the cluster {cluster} as designed.", cluster=design.cluster.name)
     # A node with ports reaches the domain through its virtual switch, which needs Hyper-V.
     networking = tuple(host_network_steps(design, dialect))
     features = (_features_step(design, dialect),)
     servers = (
-        *prerequisite_steps(design, dialect),
+        *prerequisite_steps(design, dialect, whole),
         *((*features, *networking) if networking else ()),
         *hosts.domain_steps(design),
         *iscsi_steps(design, dialect),

@@ -29,7 +29,7 @@ from designer.storage.selection import array_volumes
 from designer.topology.carriers import carriers_of, is_on_routes
 
 
-def prerequisite_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
+def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = None) -> Iterator[Step]:
     yield Step(
         msg("Install the servers"),
         points=tuple(merged((node.name, _server(design, node)) for node in design.nodes)),
@@ -39,7 +39,7 @@ def prerequisite_steps(design: Design, dialect: Dialect) -> Iterator[Step]:
     yield from proposal_step(design)
     if points := tuple(_network_points(design)):
         yield Step(msg("Prepare the networks"), points=points, owner=Role.NETWORK, runs_on=NETWORK_DEVICES)
-    yield from switch_steps(design)
+    yield from switch_steps(design, whole)
     yield from routing_step(design)
     yield from fabric_steps(design)
     if points := tuple(_storage_points(design)):

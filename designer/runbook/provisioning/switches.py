@@ -24,15 +24,18 @@ _USES = {
 }
 
 
-def switch_steps(design: Design) -> Iterator[Step]:
-    if not design.switches:
+def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[Step]:
+    """The ports of one of two clusters are those of the ``whole`` design, which alone knows the WAN."""
+    if not cluster.switches:
         return
+    design = whole or cluster
+    own = (ports for ports in switch_ports(design) if ports.switch in cluster.by_id)
     yield Step(
         msg("Configure the switch ports"),
         points=(
-            *merged((switch.name, _switch(design, switch)) for switch in design.switches),
+            *merged((switch.name, _switch(design, switch)) for switch in cluster.switches),
             *_loop_prevention(design),
-            *merged((design.name_of(ports.switch), _ports(design, ports)) for ports in switch_ports(design)),
+            *merged((design.name_of(ports.switch), _ports(design, ports)) for ports in own),
             *_traffic_classes(design),
         ),
         notes=(

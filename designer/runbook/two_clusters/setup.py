@@ -32,7 +32,7 @@ def build_procedures(clusters: Clusters, dialect: Dialect) -> Iterator[Procedure
     primary, standby = (addressed_clusters if clusters.design.switches else each_cluster)(clusters.design)
     for word, cluster, other in (("Build", primary, standby), ("BuildStandby", standby, primary)):
         if cluster.nodes:
-            own, nodes = build(cluster, dialect), tuple(node.name for node in cluster.nodes)
+            own, nodes = build(cluster, dialect, clusters.design), tuple(node.name for node in cluster.nodes)
             where = msg("These steps concern only {nodes}. Set the variables to this site's values.", nodes=nodes)
             steps = (*own.steps, *(_receiver_steps(clusters, cluster, other) if other.nodes else ()))
             yield Procedure(word, build_title(cluster), (*own.about, where), steps, computers=nodes)

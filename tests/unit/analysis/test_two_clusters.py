@@ -166,7 +166,7 @@ def test_a_standby_host_with_standard_edition_is_licensed_for_its_replicas():
 def test_single_hosts_buy_disks_and_no_witness():
     design = on_own_disks(replicated(1, 1, vms=4, settings=ReplicaSettings(history_h=24)))
 
-    assert own_disks_gib(design) == {"p1": 500, "s1": 530}  # 400 GiB, and 5 % more with the history, 80 % full
+    assert own_disks_gib(design) == {"p1": 750, "s1": 530}  # 400 GiB with 50 % of logs, or 5 % of history; 80 % full
     assert [part.subjects for part in parts_of(design) if part.group is PartGroup.ARRAYS] == [("p1",), ("s1",)]
     assert serious(manual(design)) == []
 

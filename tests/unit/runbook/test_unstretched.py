@@ -10,6 +10,7 @@ from designer.model.era import Era
 from designer.model.layout import Layout
 from designer.model.link import SanProtocol
 from designer.model.replica import ReplicaSettings
+from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.network.addresses import address_plan
 from designer.resilience.cluster.outcome import Outcome
@@ -147,3 +148,9 @@ def test_an_unusual_design_has_a_runbook_in_every_dialect(name: str) -> None:
 
     assert all(text_of(design, kind, dialect) for kind in ("md", "ps1") for dialect in Dialect)
     assert list(outline(design))
+
+
+def test_the_uplinks_are_configured_at_the_speed_that_the_wan_needs():
+    design = replicated(2, 2, era=Era.W2012R2, network=NetworkLayout.CONVERGED, link_mbit=20_000)
+
+    assert set(re.findall(r"to the core network, in one LACP[^.]*, (\d+).Gbit/s", text_of(design))) == {"25"}
