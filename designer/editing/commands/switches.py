@@ -1,11 +1,10 @@
 """The commands for the peer link and the speed of switches, and for the ports of a node."""
 
-from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
 from designer.editing.support.lookups import captions, design_for_label, in_design
-from designer.editing.undo.command import MergeKey, refusing
+from designer.editing.undo.command import MergeKey, refusal, refusing
 from designer.editing.undo.macro import MacroCommand
 from designer.help.field_labels import field_label
 from designer.model.design import Design
@@ -88,13 +87,13 @@ class RemovePort:
         bound = [nic.network for nic in node.nics if [port.name for port in node.ports_of(nic)] == [self.name]]
         if bound:
             networks = tuple(map(design.name_of, bound))
-            raise DesignerError(
+            raise refusal(
                 "port-in-use",
                 msg("{port} is the only port for {networks}.", port=self.name, networks=networks),
                 hint=msg("First choose another port for each adapter, or delete its network."),
             )
         if not kept:
-            raise DesignerError("port-in-use", msg("A node's last port cannot be removed."))
+            raise refusal("port-in-use", msg("A node's last port cannot be removed."))
         nics = tuple(nic.evolve(port="") if nic.port == self.name else nic for nic in node.nics)
         project = SetProperty(design.id, node.id, "nics", nics).apply(project)
         return SetProperty(design.id, node.id, "ports", kept).apply(project)

@@ -1,0 +1,22 @@
+"""Removing a node's port."""
+
+import pytest
+
+from designer.base.errors import EditRefused
+from designer.editing.commands.switches import RemovePort
+from designer.model.project import Project
+from designer.model.switch import NetworkLayout
+from designer.planning.blueprint import Blueprint, build
+from tests.support.networked import networked
+
+
+@pytest.mark.parametrize("layout", [None, NetworkLayout.CONVERGED])
+def test_a_node_keeps_a_port_for_each_adapter(layout):
+    design = networked(layout=layout) if layout else build(Blueprint(2, 1))
+    project = Project(designs=(design,))
+
+    with pytest.raises(EditRefused) as refused:
+        for name in [port.name for port in design.node("p1").ports] or ["NIC1"]:
+            project = RemovePort(design.id, "p1", name).apply(project)
+
+    assert refused.value.code == "port-in-use"
