@@ -87,8 +87,8 @@ def _merged(design: Design, was: Design, left: Design, cut: tuple[str, ...]) -> 
     for name in COLLECTIONS:
         members = []
         for now in getattr(design, name):
-            known = left.find(now.id)
-            members.append(owned.get(now.id, now) if known is None else _revert(was.by_id[now.id], known, now))
+            old, known = was.find(now.id), left.find(now.id)
+            members.append(owned.get(now.id, now) if old is None or known is None else _revert(old, known, now))
         changes[name] = _in_order([named(element) for element in getattr(was, name)], cut, members)
     back = was.witness is not None and was.witness.id in cut
     return design.evolve(

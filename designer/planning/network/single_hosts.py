@@ -19,6 +19,7 @@ def with_fitting_hosts(before: Design, design: Design) -> Design:
     """Strip single hosts, and equip the nodes of a site that has gained a cluster or an array since ``before``."""
     had, lacks = _lacks(before), _lacks(design)
     grown = {site for site, roles in had.items() if not roles <= lacks.get(site, frozenset())}
+    grown &= {node.site for node in design.nodes}
     if grown:
         design = _equipped(design, grown)
     return _stripped(design, lacks) if lacks else design

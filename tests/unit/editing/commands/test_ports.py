@@ -1,5 +1,7 @@
 """Removing a node's port."""
 
+from functools import reduce
+
 import pytest
 
 from designer.base.errors import EditRefused
@@ -15,8 +17,11 @@ def test_a_node_keeps_a_port_for_each_adapter(layout):
     design = networked(layout=layout) if layout else build(Blueprint(2, 1))
     project = Project(designs=(design,))
 
+    removals = [
+        RemovePort(design.id, "p1", name) for name in [port.name for port in design.node("p1").ports] or ["NIC1"]
+    ]
+
     with pytest.raises(EditRefused) as refused:
-        for name in [port.name for port in design.node("p1").ports] or ["NIC1"]:
-            project = RemovePort(design.id, "p1", name).apply(project)
+        reduce(lambda edited, removal: removal.apply(edited), removals, project)
 
     assert refused.value.code == "port-in-use"

@@ -6,6 +6,7 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.copying.clipboard import Paste, copy, cut, vms_cut_with
 from designer.editing.copying.cut_restore import Cutting
 from tests.support.builders import project_of, two_plus_one
+from tests.support.unstretched import single_site
 
 D = "two-plus-one"
 
@@ -35,6 +36,14 @@ def test_a_node_takes_the_machines_that_run_on_it_along_and_brings_them_back():
     before = two_plus_one(vms=4)
     project, paste = _cut("p1", project=project_of(before))
     assert [vm.id for vm in project.design(D).vms] == [vm.id for vm in before.vms if vm.node != "p1"]
+
+    assert paste.apply(project).design(D) == before
+
+
+def test_the_site_of_a_single_host_gains_no_cluster_networks_by_a_cut_and_comes_back():
+    before = single_site(1).evolve(id=D)
+    project, paste = _cut("site-p", project=project_of(before))
+    assert {network.id for network in project.design(D).networks} <= {network.id for network in before.networks}
 
     assert paste.apply(project).design(D) == before
 
