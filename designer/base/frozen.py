@@ -7,6 +7,9 @@ from typing import Any, Self
 
 from pydantic import BaseModel, ConfigDict
 
+INDIVIDUAL = "individual"
+"""Marks a field, in ``Annotated``, that identifies or locates its element, so that no other element takes it over."""
+
 _NOTHING_ELSE = {"__pydantic_extra__": None, "__pydantic_private__": None}
 
 

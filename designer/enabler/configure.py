@@ -2,10 +2,9 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.editing.support.lookups import in_design
+from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.naming import free_id
 from designer.editing.support.new_elements import new_group
-from designer.editing.undo.command import MergeKey, refusing
 from designer.enabler.services import EnablerChoices, default_choices, is_managed
 from designer.model.array import MIRRORVIEW_FAMILIES, SRDF_FAMILIES, Array
 from designer.model.design import Design
@@ -15,26 +14,20 @@ from designer.model.reference import limits
 
 
 @record
-class ConfigureEnabler:
+class ConfigureEnabler(DesignCommand):
     """Install the service on all nodes and configure the selected groups; ``choices`` None takes the defaults.
 
     Applying it again changes only what is new. It does not look for obstacles: ask ``discover`` first.
     """
 
-    design_id: str
     choices: EnablerChoices | None = None
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Configure Cluster Enabler")
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse choices that name unknown services, LUNs or nodes."""
-        return in_design(project, self.design_id, lambda design: configured(design, self.choices))
+        return configured(design, self.choices)
 
 
 def configured(design: Design, choices: EnablerChoices | None = None) -> Design:

@@ -9,9 +9,9 @@ from designer.editing.commands.bulk import SetProperties
 from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.properties import SetClusterSetting, Value
 from designer.editing.fixes import fix_for
-from designer.editing.support.lookups import in_design
+from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.naming import free_id, free_name, names_in
-from designer.editing.undo.command import Command, MergeKey, refusing
+from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.enabler.configure import managed_arrays, releases_for
 from designer.model.array import MIRRORVIEW_FAMILIES, SRDF_FAMILIES, ArrayFamily, LunCopy, LunPair
@@ -121,24 +121,15 @@ def upgrade(design: Design, *, for_shared_volumes: bool = False) -> Iterator[Com
 
 
 @record
-class SplitLuns:
+class SplitLuns(DesignCommand):
     """Replace shared LUNs by one ordinary LUN for each VM on them, dividing their size and write rates equally."""
 
-    design_id: str
     lun_ids: tuple[str, ...]
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Give each VM its own LUN")
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-        return in_design(project, self.design_id, self._split)
-
-    def _split(self, design: Design) -> Design:
+    def _edit(self, design: Design) -> Design:
         luns, vms = {lun.id: lun for lun in design.luns}, {vm.id: vm for vm in design.vms}
         ids, names = set(design.by_id), set(names_in(design))
         for lun in (design.lun(lun_id) for lun_id in self.lun_ids):

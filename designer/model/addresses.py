@@ -9,6 +9,8 @@ from typing import Annotated
 from pydantic import AfterValidator, Field
 from pydantic_core import PydanticCustomError
 
+from designer.base.frozen import INDIVIDUAL
+
 Address = IPv4Address | IPv6Address
 Subnet = IPv4Network | IPv6Network
 
@@ -36,7 +38,7 @@ def _normalise_address(word: str) -> str | None:
         return None
 
 
-AddressText = Annotated[str, Field(max_length=_MAX_LENGTH), AfterValidator(_normalise_field)]
+AddressText = Annotated[str, Field(max_length=_MAX_LENGTH), AfterValidator(_normalise_field), INDIVIDUAL]
 """Comma-separated IPv4 or IPv6 addresses, or DHCP; empty if none is planned yet.
 
 A prefix length (10.0.0.5/24) is dropped, because it belongs to the network.
@@ -50,7 +52,7 @@ def _normalise_wwpn(text: str) -> str:
     return ":".join(re.findall("..", digits))
 
 
-Wwpns = Annotated[tuple[Annotated[str, AfterValidator(_normalise_wwpn)], ...], Field(max_length=64)]
+Wwpns = Annotated[tuple[Annotated[str, AfterValidator(_normalise_wwpn)], ...], Field(max_length=64), INDIVIDUAL]
 """Fibre Channel port names, written as eight pairs of hexadecimal digits."""
 
 

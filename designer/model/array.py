@@ -3,10 +3,11 @@
 from enum import StrEnum
 from functools import cached_property
 from sys import intern
+from typing import Annotated
 
 from pydantic import Field
 
-from designer.base.frozen import Frozen
+from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 from designer.model.addresses import AddressText, Wwpns
 
@@ -143,8 +144,8 @@ class LunPair(Frozen):
 
     id: IdText
     name: str = Field(min_length=1, max_length=120)
-    r1: LunCopy
-    r2: LunCopy | None = None
+    r1: Annotated[LunCopy, INDIVIDUAL]
+    r2: Annotated[LunCopy | None, INDIVIDUAL] = None
     mode: ReplicationMode = ReplicationMode.SYNC
     state: PairState = PairState.SYNCHRONIZED
     writable: IdText | None = None

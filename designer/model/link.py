@@ -1,10 +1,11 @@
 """Networks and links: replication between arrays, IP between sites, SAN within a site, and witness paths."""
 
 from enum import StrEnum
+from typing import Annotated
 
 from pydantic import Field
 
-from designer.base.frozen import Frozen
+from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 from designer.model.addresses import Subnet, subnets_in
 
@@ -51,9 +52,9 @@ class Network(Frozen):
     roles: tuple[NetworkRole, ...] = Field(min_length=1)
     subnet: str = Field(default="", max_length=80)
     secondary_subnet: str = Field(default="", max_length=80)
-    gateway: bool = False
+    gateway: Annotated[bool, INDIVIDUAL] = False
     stretched: bool = True
-    vlan: int | None = Field(default=None, ge=1, le=4094)
+    vlan: Annotated[int | None, INDIVIDUAL] = Field(default=None, ge=1, le=4094)
     mtu: int = Field(default=_STANDARD_MTU, ge=1280, le=9216)
     rdma: Rdma = Rdma.NONE
 

@@ -2,10 +2,11 @@
 
 from enum import StrEnum
 from functools import cached_property
+from typing import Annotated
 
 from pydantic import Field
 
-from designer.base.frozen import Frozen
+from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 from designer.model.addresses import AddressText, Wwpns
 from designer.model.era import Era
@@ -91,11 +92,11 @@ class Node(Frozen):
     hba_rate_mbit: int = Field(default=8000, ge=1, le=1_000_000)
     drives: int = Field(default=0, ge=0, le=256)
     drive_gib: int = Field(default=3576, ge=1, le=1 << 20)
-    nics: tuple[Nic, ...] = ()
-    ports: tuple[Port, ...] = Field(default=(), max_length=32)
-    teaming: Teaming = Teaming.SET
+    nics: Annotated[tuple[Nic, ...], INDIVIDUAL] = ()
+    ports: Annotated[tuple[Port, ...], INDIVIDUAL] = Field(default=(), max_length=32)
+    teaming: Annotated[Teaming, INDIVIDUAL] = Teaming.SET
     wwpns: Wwpns = ()
-    votes: int = Field(default=1, ge=0, le=1)
+    votes: Annotated[int, INDIVIDUAL] = Field(default=1, ge=0, le=1)
     cluster_enabler_installed: bool = True
     virtual_switch: str = Field(default="External", max_length=80)
     processor_compatibility: bool = False

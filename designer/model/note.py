@@ -1,10 +1,11 @@
 """Annotations of a design: canvas notes and waivers of findings."""
 
 from collections.abc import Container, Sequence
+from typing import Annotated
 
 from pydantic import Field
 
-from designer.base.frozen import Frozen
+from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 
 
@@ -12,7 +13,7 @@ class Note(Frozen):
     """A text on the canvas; a callout when ``about`` names the element it points at."""
 
     id: IdText
-    text: str = Field(max_length=4000)
+    text: Annotated[str, INDIVIDUAL] = Field(max_length=4000)
     about: IdText | None = None
 
 

@@ -1,10 +1,11 @@
 """Sites: two that hold nodes and arrays, and an optional third for the witness."""
 
 from enum import StrEnum
+from typing import Annotated
 
 from pydantic import Field
 
-from designer.base.frozen import Frozen
+from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 
 
@@ -21,6 +22,6 @@ class Site(Frozen):
 
     id: IdText
     name: str = Field(min_length=1, max_length=120)
-    role: SiteRole
-    place: str = Field(default="", max_length=120)
+    role: Annotated[SiteRole, INDIVIDUAL]
+    place: Annotated[str, INDIVIDUAL] = Field(default="", max_length=120)
     fabrics: int = Field(default=2, ge=1, le=8)

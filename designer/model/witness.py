@@ -1,10 +1,11 @@
 """The quorum witness: file share, disk or cloud."""
 
 from enum import StrEnum
+from typing import Annotated
 
 from pydantic import Field
 
-from designer.base.frozen import Frozen
+from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 from designer.model.addresses import AddressText
 
@@ -27,7 +28,7 @@ class Witness(Frozen):
 
     id: IdText = "witness"
     name: str = Field(min_length=1, max_length=120)
-    kind: WitnessKind = WitnessKind.FILE_SHARE
+    kind: Annotated[WitnessKind, INDIVIDUAL] = WitnessKind.FILE_SHARE
     site: IdText | None = None
     array: IdText | None = None
     hosted_by: IdText | None = None

@@ -6,11 +6,12 @@ from functools import cached_property, lru_cache
 from itertools import pairwise
 from operator import attrgetter
 from sys import intern
+from typing import Annotated
 
 from pydantic import Field
 
 from designer.base.errors import IntegrityBroken
-from designer.base.frozen import Frozen
+from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 from designer.base.texts import msg
 from designer.model.addresses import AddressText
@@ -125,9 +126,9 @@ class VirtualMachine(Frozen):
     service: str = Field(default="", max_length=80)
     service_role: ServiceRole = ServiceRole.OTHER
     time_sensitive: bool = False
-    kind: WorkloadKind = WorkloadKind.VIRTUAL_MACHINE
-    network_name: str = Field(default="", max_length=63)
-    service_name: str = Field(default="", max_length=80)
+    kind: Annotated[WorkloadKind, INDIVIDUAL] = WorkloadKind.VIRTUAL_MACHINE
+    network_name: Annotated[str, INDIVIDUAL] = Field(default="", max_length=63)
+    service_name: Annotated[str, INDIVIDUAL] = Field(default="", max_length=80)
     start_ms: int | None = Field(default=None, ge=0, le=3_600_000)
     replicated: bool = True
     """Whether it has a replica, in a design with Hyper-V Replica."""

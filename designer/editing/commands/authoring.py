@@ -2,13 +2,13 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.editing.undo.command import MergeKey, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusing
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, StoredImage
 
 
 @record
-class SetChapterText:
+class SetChapterText(BaseCommand):
     """Set the Markdown of a chapter. Those of ``images`` that it names are stored, and unused ones dropped."""
 
     chapter: str
@@ -30,15 +30,11 @@ class SetChapterText:
 
 
 @record
-class ArrangeChapters:
+class ArrangeChapters(BaseCommand):
     """Replace the chapters and outlines, after one was added, removed, renamed, moved or switched off."""
 
     chapters: tuple[ChapterText, ...]
     outlines: tuple[Outline, ...]
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         more = sum(text.is_own for text in self.chapters) - sum(text.is_own for text in project.document.chapters)
@@ -53,14 +49,10 @@ class ArrangeChapters:
 
 
 @record
-class ExplainRecommendation:
+class ExplainRecommendation(BaseCommand):
     """Set the architect's reason for the recommended design."""
 
     reason: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Explain the recommendation")

@@ -3,38 +3,29 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import Value, replaced
-from designer.editing.support.lookups import captions, design_for_label, element_of, in_design
-from designer.editing.undo.command import MergeKey, refusing
+from designer.editing.support.design_command import DesignCommand
+from designer.editing.support.lookups import captions, design_for_label, element_of
 from designer.model.design import COLLECTIONS, Design, Element
 from designer.model.project import Project
 from designer.model.witness import Witness
 
 
 @record
-class SetProperties:
+class SetProperties(DesignCommand):
     """Set many fields; each change is an element id, a dotted path and a value, as for ``SetProperty``.
 
     For plain fields only: names, sites and roles have side effects and their own commands.
     """
 
-    design_id: str
     changes: tuple[tuple[str, str, Value], ...]
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
         ids = tuple(dict.fromkeys(element_id for element_id, _, _ in self.changes))
         return msg("Change {what}", what=captions(design, ids))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse unknown elements, unknown fields and invalid values."""
-        return in_design(project, self.design_id, self._set)
-
-    def _set(self, design: Design) -> Design:
         changed: dict[str, Element] = {}
         for element_id, path, value in self.changes:
             element = changed.get(element_id) or element_of(design, element_id)

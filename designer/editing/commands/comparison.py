@@ -6,14 +6,14 @@ from designer.base.texts import Message, msg
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import copied_id, free_name
 from designer.editing.support.variant_labels import free_label
-from designer.editing.undo.command import MergeKey, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusing
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline
 from designer.model.project_data.priorities import Weight
 
 
 @record
-class SetWeight:
+class SetWeight(BaseCommand):
     """Set the weight of a comparison criterion."""
 
     criterion: str
@@ -33,14 +33,10 @@ class SetWeight:
 
 
 @record
-class SetWeights:
+class SetWeights(BaseCommand):
     """Replace all weights; criteria that are not listed get the default weight."""
 
     weights: tuple[Weight, ...]
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Weight all criteria equally") if not self.weights else msg("Change the weights")
@@ -52,15 +48,11 @@ class SetWeights:
 
 
 @record
-class AcceptReason:
+class AcceptReason(BaseCommand):
     """Accept or reject a criterion as a reason for choosing a variant."""
 
     criterion: str
     accepted: bool
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Accept a reason") if self.accepted else msg("Reject a reason")
@@ -71,16 +63,12 @@ class AcceptReason:
 
 
 @record
-class KeepBaseline:
+class KeepBaseline(BaseCommand):
     """Save the current designs as a named baseline for later comparison."""
 
     name: str
     date: str = ""
     note: str = ""
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Save baseline {name}", name=shortened(self.name))
@@ -104,14 +92,10 @@ class KeepBaseline:
 
 
 @record
-class RemoveBaseline:
+class RemoveBaseline(BaseCommand):
     """Remove a baseline; the current designs are not affected."""
 
     baseline_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         name = next(
@@ -128,15 +112,11 @@ class RemoveBaseline:
 
 
 @record
-class RestoreDesign:
+class RestoreDesign(BaseCommand):
     """Append a design from a baseline as a new variant, named after the baseline; the current design stays."""
 
     baseline_id: str
     design_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Restore a variant from a baseline")

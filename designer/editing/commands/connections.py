@@ -5,18 +5,18 @@ from designer.base.texts import Message, msg
 from designer.editing.support import allowed_connections
 from designer.editing.support.allowed_connections import LinkKind, lan_end, link_kind
 from designer.editing.support.allowed_connections import refusal as joining_refusal
+from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
     LINK_TYPES,
     captions,
     design_for_label,
     element_of,
-    in_design,
     with_element,
     with_new,
 )
 from designer.editing.support.naming import ROLE_LETTERS, free_id, free_name, names_in
 from designer.editing.support.removal import without
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import refusal
 from designer.model.design import Design, Link
 from designer.model.layout import Route
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink, SanLink, WitnessPath
@@ -38,37 +38,22 @@ _ENDS: dict[type, tuple[str, ...]] = {
 
 
 @record
-class Connect:
+class Connect(DesignCommand):
     """Connect two elements, in either order; their types determine the type of link.
 
     Node and array: SAN. Two arrays: replication. Two sites, or a node at each: LAN with all networks of the design.
     Site and witness or mediator: witness path. A note and another element: callout.
     """
 
-    design_id: str
     a: str
     b: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
         return msg("Connect {a} and {b}", a=captions(design, (self.a,)), b=captions(design, (self.b,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse what :func:`designer.editing.support.allowed_connections.refusal` does not allow."""
-        return in_design(project, self.design_id, self._connect)
-
-    def new_id(self, project: Project) -> str:
-        """Return the id that the link will get; for a callout, the note's id."""
-        design = project.design(self.design_id)
-        note = self._note(design)
-        return self._link(design).id if note is None else note.id
-
-    def _connect(self, design: Design) -> Design:
         reason = joining_refusal(design, self.a, self.b)
         if reason is not None:
             raise refusal("cannot-connect", reason, self.a, self.b)
@@ -76,6 +61,12 @@ class Connect:
         if note is not None:
             return with_element(design, note.evolve(about=self.b if note.id == self.a else self.a))
         return with_new(design, [self._link(design)])
+
+    def new_id(self, project: Project) -> str:
+        """Return the id that the link will get; for a callout, the note's id."""
+        design = project.design(self.design_id)
+        note = self._note(design)
+        return self._link(design).id if note is None else note.id
 
     def _note(self, design: Design) -> Note | None:
         """Return the end that is a note, if any."""
@@ -100,17 +91,12 @@ class Connect:
 
 
 @record
-class MoveEnd:
+class MoveEnd(DesignCommand):
     """Reconnect a link from ``end`` to another element. It keeps its properties and loses its waypoints."""
 
-    design_id: str
     link_id: str
     end: str
     to: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
@@ -120,12 +106,8 @@ class MoveEnd:
             element=captions(design, (self.to,)),
         )
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse if a new link of this type would not be allowed there."""
-        return in_design(project, self.design_id, self._moved)
-
-    def _moved(self, design: Design) -> Design:
         link = element_of(design, self.link_id)
         field = next((name for name in _ENDS.get(type(link), ()) if getattr(link, name) == self.end), None)
         if field is None:
@@ -159,25 +141,16 @@ def _kind(design: Design, a: str, b: str) -> LinkKind | None:
 
 
 @record
-class Disconnect:
+class Disconnect(DesignCommand):
     """Remove links."""
 
-    design_id: str
     link_ids: tuple[str, ...]
 
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
-
     def label(self, project: Project) -> Message:
-        return msg("Disconnect {what}", what=captions(design_for_label(project, self.design_id), self.link_ids))
+        return msg("Disconnect {what}", what=self._captions(project, self.link_ids))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse ids that are not links."""
-        return in_design(project, self.design_id, self._disconnect)
-
-    def _disconnect(self, design: Design) -> Design:
         for link_id in self.link_ids:
             if not isinstance(element_of(design, link_id), LINK_TYPES):
                 raise refusal("not-a-line", msg("{what} is not a link.", what=design.name_of(link_id)), link_id)
@@ -185,56 +158,36 @@ class Disconnect:
 
 
 @record
-class AttachLun:
+class AttachLun(DesignCommand):
     """Attach a LUN to a VM."""
 
-    design_id: str
     vm_id: str
     lun_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
         return msg("Attach {lun} to {vm}", lun=captions(design, (self.lun_id,)), vm=captions(design, (self.vm_id,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Append the LUN to the VM's list; return the same project if it is already attached."""
-
-        def attached(design: Design) -> Design:
-            vm, lun = design.vm(self.vm_id), design.lun(self.lun_id)
-            return design if lun.id in vm.luns else with_element(design, vm.evolve(luns=(*vm.luns, lun.id)))
-
-        return in_design(project, self.design_id, attached)
+        vm, lun = design.vm(self.vm_id), design.lun(self.lun_id)
+        return design if lun.id in vm.luns else with_element(design, vm.evolve(luns=(*vm.luns, lun.id)))
 
 
 @record
-class DetachLun:
+class DetachLun(DesignCommand):
     """Detach a LUN from a VM without removing it."""
 
-    design_id: str
     vm_id: str
     lun_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
         return msg("Detach {lun} from {vm}", lun=captions(design, (self.lun_id,)), vm=captions(design, (self.vm_id,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def detached(design: Design) -> Design:
-            vm, lun = design.vm(self.vm_id), design.lun(self.lun_id)
-            return with_element(design, vm.evolve(luns=tuple(lun_id for lun_id in vm.luns if lun_id != lun.id)))
-
-        return in_design(project, self.design_id, detached)
+    def _edit(self, design: Design) -> Design:
+        vm, lun = design.vm(self.vm_id), design.lun(self.lun_id)
+        return with_element(design, vm.evolve(luns=tuple(lun_id for lun_id in vm.luns if lun_id != lun.id)))
 
 
 def _san(design: Design, node_id: str, array_id: str) -> SanLink:

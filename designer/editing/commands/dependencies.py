@@ -10,7 +10,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.resources import SetDependencies, allowed_dependencies
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal, refusing
 from designer.model.project import Project
 from designer.model.workload import ROLE_ADDRESS, Clause, ResourceGroup
 from designer.resilience.failover.dependencies import TreeResource, resources_of
@@ -20,7 +20,7 @@ _SWITCHABLE = ("disk", "enabler")
 
 
 @record
-class AddDependency:
+class AddDependency(BaseCommand):
     """Make ``resource`` depend on ``provider``: with AND, or with OR as an alternative in the clause ``either``."""
 
     design_id: str
@@ -28,10 +28,6 @@ class AddDependency:
     resource: str
     provider: str
     either: Clause = ()
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         return SetDependencies(self.design_id, self.group_id, self.resource, ()).label(project)
@@ -65,7 +61,7 @@ class AddDependency:
 
 
 @record
-class RemoveDependency:
+class RemoveDependency(BaseCommand):
     """Remove ``providers`` from one ``clause`` of a resource's dependencies; a clause left empty is dropped."""
 
     design_id: str
@@ -73,10 +69,6 @@ class RemoveDependency:
     resource: str
     clause: Clause
     providers: tuple[str, ...]
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         return SetDependencies(self.design_id, self.group_id, self.resource, ()).label(project)

@@ -4,10 +4,11 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.auto_storage import with_wired_storage
 from designer.editing.support.auto_wiring import prepared, with_lan
+from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import design_for_label, in_design
 from designer.editing.support.platform_change import with_platform
 from designer.editing.support.stale_scenarios import without_stale_scenarios
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal, refusing
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.design_platform import Platform
@@ -18,16 +19,12 @@ from designer.planning.unstretched import with_following_targets
 
 
 @record
-class SetPlatform:
+class SetPlatform(BaseCommand):
     """Set the Windows version and storage product. What is drawn is converted, and what is added next follows."""
 
     design_id: str
     platform: Platform
     wording: DefaultNames = ENGLISH_NAMES
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change the platform to {platform}", platform=self.platform.label)
@@ -51,33 +48,22 @@ class SetPlatform:
 
 
 @record
-class LinkSites:
+class LinkSites(DesignCommand):
     """Link the primary and the secondary site with the platform's usual LAN, unless they are linked."""
-
-    design_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add a LAN link between the sites")
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-        return in_design(project, self.design_id, with_lan)
+    def _edit(self, design: Design) -> Design:
+        return with_lan(design)
 
 
 @record
-class WireStorage:
+class WireStorage(BaseCommand):
     """Give the VMs volumes, and set up the replication or the pool if both sites can hold a copy."""
 
     design_id: str
     wording: DefaultNames = ENGLISH_NAMES
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)

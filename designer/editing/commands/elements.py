@@ -13,6 +13,7 @@ from designer.editing.layout.spacing import uncovered, with_free_positions
 from designer.editing.support import allowed_connections, auto_wiring, new_elements
 from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.cabling import cabled
+from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
     captions,
     design_for_label,
@@ -26,7 +27,7 @@ from designer.editing.support.lookups import (
 from designer.editing.support.naming import copied_id
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.removal import without
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
 from designer.model.array import Array
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
@@ -51,7 +52,7 @@ _TYPES: dict[ElementKind, type[Element]] = {
 
 
 @record
-class AddElement:
+class AddElement(BaseCommand):
     """Add an element with its top left corner at a point, or at a free position in its site.
 
     If it would cover another symbol, it goes to the nearest free position.
@@ -77,10 +78,6 @@ class AddElement:
     wording: DefaultNames = ENGLISH_NAMES
     workload_kind: WorkloadKind = WorkloadKind.VIRTUAL_MACHINE
     wired: bool = False
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         what = new_elements.kind_label(self.kind, self.workload_kind)
@@ -193,86 +190,55 @@ def _new_id(before: Design, after: Design, kind: ElementKind) -> str:
 
 
 @record
-class AddVms:
+class AddVms(DesignCommand):
     """Append many VMs, given as (name, node id), with their LUN pairs and groups."""
 
-    design_id: str
     vms: tuple[tuple[str, str], ...]
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg_n("Add {n} VM", "Add {n} VMs", len(self.vms))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def grown(design: Design) -> Design:
-            wanted = [(design.node(node_id), name) for name, node_id in self.vms]
-            return with_new(design, new_elements.new_workloads(design, wanted))
-
-        return in_design(project, self.design_id, grown)
+    def _edit(self, design: Design) -> Design:
+        wanted = [(design.node(node_id), name) for name, node_id in self.vms]
+        return with_new(design, new_elements.new_workloads(design, wanted))
 
 
 @record
-class RemoveElements:
+class RemoveElements(DesignCommand):
     """Remove elements and their dependants (see :mod:`designer.editing.support.removal`)."""
 
-    design_id: str
     element_ids: tuple[str, ...]
 
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
-
     def label(self, project: Project) -> Message:
-        return msg("Remove {what}", what=captions(design_for_label(project, self.design_id), self.element_ids))
+        return msg("Remove {what}", what=self._captions(project, self.element_ids))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def removed(design: Design) -> Design:
-            after = without(design, in_listing_order(design, self.element_ids))
-            return with_volumes_following(after, {vm.id for vm in after.vms if vm.node != design.vm(vm.id).node})
-
-        return in_design(project, self.design_id, removed)
+    def _edit(self, design: Design) -> Design:
+        after = without(design, in_listing_order(design, self.element_ids))
+        return with_volumes_following(after, {vm.id for vm in after.vms if vm.node != design.vm(vm.id).node})
 
 
 @record
-class ClusterVm:
+class ClusterVm(DesignCommand):
     """Make a VM highly available by giving it a resource group."""
 
-    design_id: str
     vm_id: str
 
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
-
     def label(self, project: Project) -> Message:
-        return msg("Make {vm} highly available", vm=captions(design_for_label(project, self.design_id), (self.vm_id,)))
+        return msg("Make {vm} highly available", vm=self._captions(project, (self.vm_id,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Return the same project if the VM already has a group."""
-
-        def clustered(design: Design) -> Design:
-            vm = design.vm(self.vm_id)
-            if design.group_of(vm.id) is not None:
-                return design
-            group_id = copied_id(f"group-{vm.id.removeprefix('vm-')}"[:64], design.by_id)
-            return with_new(design, [new_elements.new_group(design, vm, group_id)])
-
-        return in_design(project, self.design_id, clustered)
+        vm = design.vm(self.vm_id)
+        if design.group_of(vm.id) is not None:
+            return design
+        group_id = copied_id(f"group-{vm.id.removeprefix('vm-')}"[:64], design.by_id)
+        return with_new(design, [new_elements.new_group(design, vm, group_id)])
 
 
 @record
-class RenameElement:
+class RenameElement(DesignCommand):
     """Rename an element or change a note's text. A group named after its VM is renamed with it."""
 
-    design_id: str
     element_id: str
     name: str
 
@@ -286,9 +252,8 @@ class RenameElement:
             return msg("Edit note “{text}”", text=shortened(self.name))
         return msg("Rename {what} to {name}", what=captions(design, (self.element_id,)), name=shortened(self.name))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-        return in_design(project, self.design_id, lambda design: renamed(design, self.element_id, self.name))
+    def _edit(self, design: Design) -> Design:
+        return renamed(design, self.element_id, self.name)
 
 
 def renamed(design: Design, element_id: str, name: str) -> Design:

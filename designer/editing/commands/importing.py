@@ -6,7 +6,7 @@ from designer.base.texts import Message, msg
 from designer.editing.commands.variants import with_variant
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
-from designer.editing.undo.command import MergeKey, refusing
+from designer.editing.undo.command import BaseCommand, refusing
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.estate import EstateSummary
@@ -14,7 +14,7 @@ from designer.model.project_data.register import RegisterEntry, RegisterKind, Tr
 
 
 @record
-class ImportDesign:
+class ImportDesign(BaseCommand):
     """Append a design as a variant with a unique id and label, and record its assumptions in the register.
 
     ``source`` names the input and is stored as the reason for each assumption. ``translations`` translate the texts of
@@ -30,10 +30,6 @@ class ImportDesign:
     others: tuple[Design, ...] = ()
     estate: EstateSummary | None = None
     customer: str = ""
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Import {source}", source=shortened(self.source))

@@ -4,11 +4,12 @@ from collections.abc import Callable
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.layout_effects import with_carried_prices, with_carried_scenarios
-from designer.editing.support.lookups import captions, design_for_label, in_design
+from designer.editing.support.lookups import in_design
 from designer.editing.support.replication_carrier import with_carrier
 from designer.editing.support.stale_scenarios import without_stale_scenarios
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal, refusing
 from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.link import SanProtocol
@@ -20,15 +21,11 @@ from designer.planning.platforms import platform_of
 
 
 @record
-class SetNetworkLayout:
+class SetNetworkLayout(BaseCommand):
     """Cable every node by the layout. None removes the switches and ports, and keeps the networks and links."""
 
     design_id: str
     layout: NetworkLayout | None
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Remove network layout") if self.layout is None else msg("Set network layout")
@@ -42,15 +39,11 @@ class SetNetworkLayout:
 
 
 @record
-class SetSan:
+class SetSan(BaseCommand):
     """Let the nodes reach the arrays over Fibre Channel or iSCSI. A design without switches gets them for iSCSI."""
 
     design_id: str
     protocol: SanProtocol
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change the SAN to {protocol}", protocol=name_of_choice(self.protocol))
@@ -65,32 +58,23 @@ class SetSan:
 
 
 @record
-class SetReplicationCarrier:
+class SetReplicationCarrier(DesignCommand):
     """Put a replication link on the routes between the sites, or give it circuits of its own."""
 
-    design_id: str
     link_id: str
     on_routes: bool
 
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
-
     def label(self, project: Project) -> Message:
-        what = captions(design_for_label(project, self.design_id), (self.link_id,))
+        what = self._captions(project, (self.link_id,))
         if self.on_routes:
             return msg("Carry {what} over the routes", what=what)
         return msg("Give {what} dedicated circuits", what=what)
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-        def changed(design: Design) -> Design:
-            if (after := with_carrier(design, self.link_id, on_routes=self.on_routes)) is None:
-                reason = msg("The link needs an IP protocol, a replication network and switches at both sites.")
-                raise refusal("carrier-fixed", reason, self.link_id)
-            return after
-
-        return in_design(project, self.design_id, changed)
+    def _edit(self, design: Design) -> Design:
+        if (after := with_carrier(design, self.link_id, on_routes=self.on_routes)) is None:
+            reason = msg("The link needs an IP protocol, a replication network and switches at both sites.")
+            raise refusal("carrier-fixed", reason, self.link_id)
+        return after
 
 
 def _recabled(project: Project, design_id: str, change: Callable[[Design], Design]) -> Project:

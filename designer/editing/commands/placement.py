@@ -18,6 +18,7 @@ from designer.editing.layout.spacing import kept_apart, uncovered, with_free_pos
 from designer.editing.support import allowed_connections
 from designer.editing.support.auto_storage import with_volumes_following
 from designer.editing.support.cabling import cabled
+from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
     LINK_TYPES,
     captions,
@@ -29,7 +30,7 @@ from designer.editing.support.lookups import (
 )
 from designer.editing.support.new_elements import with_mediator_paths
 from designer.editing.support.removal import without
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.layout import Layout, Place, Route, Waypoint
@@ -47,14 +48,13 @@ _MAX_GROWTH = 1.25
 
 
 @record
-class MoveElements:
+class MoveElements(DesignCommand):
     """Move or nudge symbols by an offset.
 
     A site moves with its members, and a link whose two ends move takes its waypoints along. Locked symbols stay, even
     in a moving site, whose other cards avoid them. Refused if all selected symbols are locked.
     """
 
-    design_id: str
     element_ids: tuple[str, ...]
     dx: int
     dy: int
@@ -64,17 +64,14 @@ class MoveElements:
         return ("move", self.design_id, self.element_ids)
 
     def label(self, project: Project) -> Message:
-        return msg("Move {what}", what=captions(design_for_label(project, self.design_id), self.element_ids))
+        return msg("Move {what}", what=self._captions(project, self.element_ids))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-        return in_design(
-            project, self.design_id, lambda design: moved(design, self.element_ids, dx=self.dx, dy=self.dy)
-        )
+    def _edit(self, design: Design) -> Design:
+        return moved(design, self.element_ids, dx=self.dx, dy=self.dy)
 
 
 @record
-class MoveIntoSite:
+class MoveIntoSite(BaseCommand):
     """Move nodes, arrays or the witness share into a site, shifting their symbols by an offset.
 
     SAN links that would cross sites are removed, and a node left without an array is cabled like its new neighbours. A
@@ -87,10 +84,6 @@ class MoveIntoSite:
     site_id: str
     dx: int = 0
     dy: int = 0
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
@@ -106,10 +99,9 @@ class MoveIntoSite:
 
 
 @record
-class ResizeSite:
+class ResizeSite(DesignCommand):
     """Set the position and size of a site's frame, which always encloses its members."""
 
-    design_id: str
     site_id: str
     x: int
     y: int
@@ -121,26 +113,20 @@ class ResizeSite:
         return ("resize", self.design_id, self.site_id)
 
     def label(self, project: Project) -> Message:
-        return msg("Resize {what}", what=captions(design_for_label(project, self.design_id), (self.site_id,)))
+        return msg("Resize {what}", what=self._captions(project, (self.site_id,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def resized(design: Design) -> Design:
-            site_id = design.site(self.site_id).id
-            least = bounds.SMALLEST_SITE
-            wanted = Box(self.x, self.y, max(self.width, least[0]), max(self.height, least[1]))
-            inner = bounds.contents(design, site_id, bounds.boxes(design))
-            return _with_box(design, site_id, wanted if inner is None else wanted.around(inner))
-
-        return in_design(project, self.design_id, resized)
+    def _edit(self, design: Design) -> Design:
+        site_id = design.site(self.site_id).id
+        least = bounds.SMALLEST_SITE
+        wanted = Box(self.x, self.y, max(self.width, least[0]), max(self.height, least[1]))
+        inner = bounds.contents(design, site_id, bounds.boxes(design))
+        return _with_box(design, site_id, wanted if inner is None else wanted.around(inner))
 
 
 @record
-class ResizeNote:
+class ResizeNote(DesignCommand):
     """Set the position and size of a note."""
 
-    design_id: str
     note_id: str
     x: int
     y: int
@@ -152,21 +138,16 @@ class ResizeNote:
         return ("resize", self.design_id, self.note_id)
 
     def label(self, project: Project) -> Message:
-        return msg("Resize {what}", what=captions(design_for_label(project, self.design_id), (self.note_id,)))
+        return msg("Resize {what}", what=self._captions(project, (self.note_id,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def resized(design: Design) -> Design:
-            if not isinstance(element_of(design, self.note_id), Note):
-                what = design.name_of(self.note_id)
-                raise refusal("not-a-note", msg("{what} is not a note.", what=what), self.note_id)
-            least = bounds.SMALLEST_NOTE
-            return _with_box(
-                design, self.note_id, Box(self.x, self.y, max(self.width, least[0]), max(self.height, least[1]))
-            )
-
-        return in_design(project, self.design_id, resized)
+    def _edit(self, design: Design) -> Design:
+        if not isinstance(element_of(design, self.note_id), Note):
+            what = design.name_of(self.note_id)
+            raise refusal("not-a-note", msg("{what} is not a note.", what=what), self.note_id)
+        least = bounds.SMALLEST_NOTE
+        return _with_box(
+            design, self.note_id, Box(self.x, self.y, max(self.width, least[0]), max(self.height, least[1]))
+        )
 
 
 class Edge(StrEnum):
@@ -193,37 +174,27 @@ class Spread(StrEnum):
 
 
 @record
-class AlignElements:
+class AlignElements(DesignCommand):
     """Align symbols. A site moves with its members, which are not moved twice if they are selected too.
 
     Locked symbols stay and define the line. Cards that would overlap are spaced out in their current order. If aligning
     would move cards into another site, each site is aligned separately.
     """
 
-    design_id: str
     element_ids: tuple[str, ...]
     edge: Edge
 
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
-
     def label(self, project: Project) -> Message:
-        return msg("Align {what}", what=captions(design_for_label(project, self.design_id), self.element_ids))
+        return msg("Align {what}", what=self._captions(project, self.element_ids))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse fewer than two symbols."""
-
-        def aligned(design: Design) -> Design:
-            known = bounds.places(design)
-            is_row = self.edge in {Edge.TOP, Edge.MIDDLE, Edge.BOTTOM}
-            selected = tuple(key for key in in_listing_order(design, self.element_ids) if key in known)
-            for together in _alignment_groups(design, selected, is_row=is_row):
-                design = self._align(design, together, is_row=is_row)
-            return design
-
-        return in_design(project, self.design_id, aligned)
+        known = bounds.places(design)
+        is_row = self.edge in {Edge.TOP, Edge.MIDDLE, Edge.BOTTOM}
+        selected = tuple(key for key in in_listing_order(design, self.element_ids) if key in known)
+        for together in _alignment_groups(design, selected, is_row=is_row):
+            design = self._align(design, together, is_row=is_row)
+        return design
 
     def _align(self, design: Design, element_ids: tuple[str, ...], *, is_row: bool) -> Design:
         known, boxes = bounds.places(design), bounds.boxes(design)
@@ -236,7 +207,7 @@ class AlignElements:
 
 
 @record
-class DistributeElements:
+class DistributeElements(BaseCommand):
     """Equalise the gaps between symbols or the distances between their centres; the outermost two stay.
 
     The rounding remainder goes to the first gaps. If a site grows and pushes another aside, distribution is repeated
@@ -248,10 +219,6 @@ class DistributeElements:
     element_ids: tuple[str, ...]
     axis: Axis
     by: Spread = Spread.GAPS
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         return msg("Distribute {what}", what=captions(design_for_label(project, self.design_id), self.element_ids))
@@ -293,10 +260,9 @@ class DistributeElements:
 
 
 @record
-class SetWaypoints:
+class SetWaypoints(DesignCommand):
     """Route a link through the points, in order from its first end; no points means automatic routing."""
 
-    design_id: str
     link_id: str
     points: tuple[tuple[int, int], ...]
 
@@ -305,50 +271,35 @@ class SetWaypoints:
         return ("waypoints", self.design_id, self.link_id)
 
     def label(self, project: Project) -> Message:
-        return msg("Reroute {what}", what=captions(design_for_label(project, self.design_id), (self.link_id,)))
+        return msg("Reroute {what}", what=self._captions(project, (self.link_id,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def rerouted(design: Design) -> Design:
-            if not isinstance(element_of(design, self.link_id), LINK_TYPES):
-                what = design.name_of(self.link_id)
-                raise refusal("not-a-line", msg("{what} is not a link.", what=what), self.link_id)
-            route = Route(link=self.link_id, waypoints=tuple(Waypoint(x=x, y=y) for x, y in self.points))
-            return design.evolve(layout=design.layout.with_route(route))
-
-        return in_design(project, self.design_id, rerouted)
+    def _edit(self, design: Design) -> Design:
+        if not isinstance(element_of(design, self.link_id), LINK_TYPES):
+            what = design.name_of(self.link_id)
+            raise refusal("not-a-line", msg("{what} is not a link.", what=what), self.link_id)
+        route = Route(link=self.link_id, waypoints=tuple(Waypoint(x=x, y=y) for x, y in self.points))
+        return design.evolve(layout=design.layout.with_route(route))
 
 
 @record
-class SetLocked:
+class SetLocked(DesignCommand):
     """Lock or unlock symbols; elements without a position are ignored."""
 
-    design_id: str
     element_ids: tuple[str, ...]
     locked: bool
 
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
-
     def label(self, project: Project) -> Message:
-        what = captions(design_for_label(project, self.design_id), self.element_ids)
+        what = self._captions(project, self.element_ids)
         return msg("Lock {what}", what=what) if self.locked else msg("Unlock {what}", what=what)
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def locked(design: Design) -> Design:
-            known = bounds.places(design)
-            ids = [element_id for element_id in in_listing_order(design, self.element_ids) if element_id in known]
-            return with_places(design, [known[element_id].evolve(locked=self.locked) for element_id in ids])
-
-        return in_design(project, self.design_id, locked)
+    def _edit(self, design: Design) -> Design:
+        known = bounds.places(design)
+        ids = [element_id for element_id in in_listing_order(design, self.element_ids) if element_id in known]
+        return with_places(design, [known[element_id].evolve(locked=self.locked) for element_id in ids])
 
 
 @record
-class ArrangeDesign:
+class ArrangeDesign(BaseCommand):
     """Auto-layout the design: sites as lanes, nodes in rows, arrays below, links routed automatically.
 
     Locked symbols stay and the layout is built around them. A card that would cover one goes to a free position beside
@@ -358,10 +309,6 @@ class ArrangeDesign:
 
     design_id: str
     stays: frozenset[str] = frozenset()
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Arrange the design")

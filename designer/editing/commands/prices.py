@@ -2,7 +2,7 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.editing.undo.command import MergeKey, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusing
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.prices import Price, PriceList, StoredPrice
@@ -22,14 +22,10 @@ class PriceChange:
 
 
 @record
-class SetPrices:
+class SetPrices(BaseCommand):
     """Set or clear prices for all designs."""
 
     changes: tuple[PriceChange, ...]
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set prices")
@@ -49,7 +45,7 @@ class SetPrices:
 
 
 @record
-class SetCurrency:
+class SetCurrency(BaseCommand):
     """Name the currency of all prices; nothing is converted."""
 
     currency: str
@@ -67,7 +63,7 @@ class SetCurrency:
 
 
 @record
-class SetCostPeriod:
+class SetCostPeriod(BaseCommand):
     """Set the years for which annual costs are counted in all designs."""
 
     years: int
@@ -85,14 +81,10 @@ class SetCostPeriod:
 
 
 @record
-class MarkExamplePrices:
+class MarkExamplePrices(BaseCommand):
     """Say whether the prices are made up."""
 
     is_example: bool
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set prices")

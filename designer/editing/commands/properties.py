@@ -12,9 +12,10 @@ from designer.editing.commands.elements import renamed
 from designer.editing.commands.placement import moved_into_site, put_into_site
 from designer.editing.layout.spacing import offset_into_site, with_free_positions
 from designer.editing.support.auto_storage import with_volumes_following
-from designer.editing.support.lookups import captions, design_for_label, element_of, in_design, shortened, with_element
+from designer.editing.support.design_command import DesignCommand
+from designer.editing.support.lookups import captions, design_for_label, element_of, shortened, with_element
 from designer.editing.support.new_elements import with_mediator_paths
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
 from designer.help.field_labels import field_error_of, field_label
 from designer.model.array import Array
 from designer.model.design import Design, Element
@@ -33,7 +34,7 @@ Value = object
 
 
 @record
-class SetProperty:
+class SetProperty(DesignCommand):
     """Set a field of an element by its dotted path: ``memory_mib``, ``memory.startup_mib``, ``nics.0.rate_mbit``.
 
     Strings are accepted for enum members and lists for tuples. Setting the name or the site acts like the rename and
@@ -41,7 +42,6 @@ class SetProperty:
     Ids cannot be set.
     """
 
-    design_id: str
     element_id: str
     path: str
     value: Value
@@ -54,12 +54,8 @@ class SetProperty:
         design = design_for_label(project, self.design_id)
         return msg("Set {field} of {what}", field=_label(self.path), what=captions(design, (self.element_id,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse unknown fields and invalid values."""
-        return in_design(project, self.design_id, self._set)
-
-    def _set(self, design: Design) -> Design:
         element = element_of(design, self.element_id)
         if self.path == "name" and isinstance(self.value, str):
             return renamed(design, element.id, self.value)
@@ -81,10 +77,9 @@ def _at_site(design: Design, element: Node | Array | Witness, site_id: str) -> D
 
 
 @record
-class SetClusterSetting:
+class SetClusterSetting(DesignCommand):
     """Set a field of the cluster's settings by its dotted path: ``quorum.mode``, ``timings.vm_boot_ms``."""
 
-    design_id: str
     path: str
     value: Value
 
@@ -95,18 +90,13 @@ class SetClusterSetting:
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Set {field} of the cluster", field=_label(self.path))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse unknown fields and invalid values."""
-
-        def changed(design: Design) -> Design:
-            return design.evolve(cluster=_with_value(design.cluster, self.path, self.value, msg("The cluster")))
-
-        return in_design(project, self.design_id, changed)
+        return design.evolve(cluster=_with_value(design.cluster, self.path, self.value, msg("The cluster")))
 
 
 @record
-class SetDocumentDetail:
+class SetDocumentDetail(BaseCommand):
     """Set a field of the document's details: ``customer``, ``version``, ``revisions``."""
 
     path: str
@@ -126,7 +116,7 @@ class SetDocumentDetail:
 
 
 @record
-class TranslateText:
+class TranslateText(BaseCommand):
     """Set the document's translation of one of the project's texts; a blank translation removes it."""
 
     text: str
@@ -153,7 +143,7 @@ class TranslateText:
 
 
 @record
-class SetProjectDetail:
+class SetProjectDetail(BaseCommand):
     """Set ``title`` or ``shows`` of the project."""
 
     path: str
@@ -175,36 +165,25 @@ class SetProjectDetail:
 
 
 @record
-class SetVote:
+class SetVote(DesignCommand):
     """Set a node's quorum vote (NodeWeight) to 1 or 0."""
 
-    design_id: str
     node_id: str
     votes: int
 
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
-
     def label(self, project: Project) -> Message:
-        what = captions(design_for_label(project, self.design_id), (self.node_id,))
+        what = self._captions(project, (self.node_id,))
         return msg("Give {what} a vote", what=what) if self.votes else msg("Remove the vote of {what}", what=what)
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def changed(design: Design) -> Design:
-            node = design.node(self.node_id)
-            return with_element(design, _with_value(node, "votes", self.votes, node.name))
-
-        return in_design(project, self.design_id, changed)
+    def _edit(self, design: Design) -> Design:
+        node = design.node(self.node_id)
+        return with_element(design, _with_value(node, "votes", self.votes, node.name))
 
 
 @record
-class SetMemory:
+class SetMemory(DesignCommand):
     """Set the installed memory of a node, or the startup memory of a VM, in MiB."""
 
-    design_id: str
     element_id: str
     memory_mib: int
 
@@ -213,60 +192,45 @@ class SetMemory:
         return ("memory", self.design_id, self.element_id)
 
     def label(self, project: Project) -> Message:
-        return msg("Set memory of {what}", what=captions(design_for_label(project, self.design_id), (self.element_id,)))
+        return msg("Set memory of {what}", what=self._captions(project, (self.element_id,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse anything but a node or a VM."""
-
-        def changed(design: Design) -> Design:
-            element = element_of(design, self.element_id)
-            path = {Node: "memory_mib", VirtualMachine: "memory.startup_mib"}.get(type(element))
-            if path is None:
-                what = design.name_of(self.element_id)
-                raise refusal("no-memory", msg("{what} is neither a node nor a VM.", what=what), self.element_id)
-            return with_element(design, _with_value(element, path, self.memory_mib, design.name_of(self.element_id)))
-
-        return in_design(project, self.design_id, changed)
+        element = element_of(design, self.element_id)
+        path = {Node: "memory_mib", VirtualMachine: "memory.startup_mib"}.get(type(element))
+        if path is None:
+            what = design.name_of(self.element_id)
+            raise refusal("no-memory", msg("{what} is neither a node nor a VM.", what=what), self.element_id)
+        return with_element(design, _with_value(element, path, self.memory_mib, design.name_of(self.element_id)))
 
 
 @record
-class MoveVms:
+class MoveVms(DesignCommand):
     """Change the home node of VMs; their storage follows (see :mod:`designer.storage.follow_vms`).
 
     If the old node was a group's first preferred owner, the new node takes its place, followed by the nodes of its
     site.
     """
 
-    design_id: str
     vm_ids: tuple[str, ...]
     node_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
         return msg("Place {vm} on {node}", vm=captions(design, self.vm_ids), node=captions(design, (self.node_id,)))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def rehomed(design: Design) -> Design:
-            node, vms = design.node(self.node_id), [design.vm(vm_id) for vm_id in self.vm_ids]
-            changed: list[Element] = []
-            for vm in vms:
-                changed.append(vm.evolve(node=node.id))
-                group = design.group_of(vm.id)
-                if group is not None and group.preferred_owners[:1] == (vm.node,):
-                    others = [owner for owner in group.preferred_owners if owner != node.id]
-                    if design.node(vm.node).site != node.site:
-                        others.sort(key=lambda owner: design.node(owner).site != node.site)
-                    changed.append(group.evolve(preferred_owners=(node.id, *others)))
-            return with_volumes_following(with_element(design, *changed), self.vm_ids)
-
-        return in_design(project, self.design_id, rehomed)
+    def _edit(self, design: Design) -> Design:
+        node, vms = design.node(self.node_id), [design.vm(vm_id) for vm_id in self.vm_ids]
+        changed: list[Element] = []
+        for vm in vms:
+            changed.append(vm.evolve(node=node.id))
+            group = design.group_of(vm.id)
+            if group is not None and group.preferred_owners[:1] == (vm.node,):
+                others = [owner for owner in group.preferred_owners if owner != node.id]
+                if design.node(vm.node).site != node.site:
+                    others.sort(key=lambda owner: design.node(owner).site != node.site)
+                changed.append(group.evolve(preferred_owners=(node.id, *others)))
+        return with_volumes_following(with_element(design, *changed), self.vm_ids)
 
 
 def _with_unique_roles(design: Design, before: Site) -> Design:

@@ -2,7 +2,7 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
 from designer.model.project import Project
 from designer.model.project_data.reliability import (
     AssumptionKind,
@@ -14,7 +14,7 @@ from designer.model.project_data.reliability import (
 
 
 @record
-class SetPartFigures:
+class SetPartFigures(BaseCommand):
     """Override MTBF/MTTR for a component type, or for that type on one element."""
 
     figures: TypedFigures
@@ -37,15 +37,11 @@ class SetPartFigures:
 
 
 @record
-class ResetPartFigures:
+class ResetPartFigures(BaseCommand):
     """Remove an MTBF/MTTR override: a component type reverts to the defaults, an element to its type's values."""
 
     kind: PartKind
     element: str | None = None
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Reset MTBF/MTTR")
@@ -57,7 +53,7 @@ class ResetPartFigures:
 
 
 @record
-class SetAssumption:
+class SetAssumption(BaseCommand):
     """Override an assumption about failovers, common-cause failures or patching."""
 
     assumption: TypedAssumption
@@ -77,14 +73,10 @@ class SetAssumption:
 
 
 @record
-class ResetAssumption:
+class ResetAssumption(BaseCommand):
     """Restore the default value of an assumption."""
 
     kind: AssumptionKind
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Reset a reliability assumption")

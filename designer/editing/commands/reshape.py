@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg
 from designer.editing.support.lookups import shortened
 from designer.editing.support.naming import free_id
 from designer.editing.support.variant_labels import free_label
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal, refusing
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -19,15 +19,11 @@ from designer.planning.variants import variant_of
 
 
 @record
-class AddDerivedDesign:
+class AddDerivedDesign(BaseCommand):
     """Append a derived design, e.g. for another Windows version, as a variant with a unique id and label."""
 
     design: Design
     label_text: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add design {label}", label=shortened(self.label_text))
@@ -40,16 +36,12 @@ class AddDerivedDesign:
 
 
 @record
-class AddShape:
+class AddShape(BaseCommand):
     """Append the design in another topology as a variant, with the same VMs and settings and a new layout."""
 
     design_id: str
     shape: Shape
     label_text: str = ""
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add design {label}", label=shortened(self.label_text) or self.shape.label)
@@ -71,7 +63,7 @@ class AddShape:
 
 
 @record
-class AddVariant:
+class AddVariant(BaseCommand):
     """Append a variant with the design's Windows version, storage and VMs on other node counts, rebalanced.
 
     ``witness`` None keeps the witness, or takes the usual one of another kind of design. With ``resize_nodes`` the
@@ -86,10 +78,6 @@ class AddVariant:
     resize_nodes: bool = True
     storage: str = ""
     wording: DefaultNames = ENGLISH_NAMES
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add design {label}", label=shortened(self.label_text) or f"{self.primary}+{self.secondary}")

@@ -8,7 +8,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.lookups import captions, design_for_label, in_design, with_element
 from designer.editing.support.naming import free_name
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
 from designer.model.defaults.role_resources import resource_names
 from designer.model.design import Design
 from designer.model.project import Project
@@ -28,17 +28,13 @@ _FIELDS = dict(
 
 
 @record
-class AddResource:
+class AddResource(BaseCommand):
     """Append a resource to a group, with a name unique in the group and no dependencies."""
 
     design_id: str
     group_id: str
     kind: FurtherKind
     name: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         return msg("Add {what} to {group}", what=self.name, group=_group_name(project, self.design_id, self.group_id))
@@ -57,7 +53,7 @@ class AddResource:
 
 
 @record
-class ReplaceResource:
+class ReplaceResource(BaseCommand):
     """Replace the additional resource that has the same id, e.g. to change its name or type."""
 
     design_id: str
@@ -87,16 +83,12 @@ class ReplaceResource:
 
 
 @record
-class RemoveResource:
+class RemoveResource(BaseCommand):
     """Remove an additional resource from its group and from all dependencies; clauses left empty are dropped."""
 
     design_id: str
     group_id: str
     resource_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
@@ -121,7 +113,7 @@ class RemoveResource:
 
 
 @record
-class SetDependencies:
+class SetDependencies(BaseCommand):
     """Set a resource's dependencies: an AND of clauses, each an OR of resources that must be online.
 
     ``resource`` is ``vm``, ``configuration``, ``disk``, ``enabler`` or the id of an additional resource. Empty clauses
@@ -132,10 +124,6 @@ class SetDependencies:
     group_id: str
     resource: str
     clauses: tuple[Clause, ...]
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         return msg("Change dependencies in {group}", group=_group_name(project, self.design_id, self.group_id))

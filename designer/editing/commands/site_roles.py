@@ -7,8 +7,9 @@ from itertools import cycle
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.auto_storage import with_volumes_following
-from designer.editing.support.lookups import design_for_label, in_design, with_element
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.support.design_command import DesignCommand
+from designer.editing.support.lookups import design_for_label, with_element
+from designer.editing.undo.command import refusal
 from designer.model.array import LunPair
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
@@ -18,7 +19,7 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 
 
 @record
-class SwapSiteRoles:
+class SwapSiteRoles(DesignCommand):
     """Swap the roles of the primary and secondary sites.
 
     Production runs at the primary site, which holds R1 and the preferred owners (docs/model/failures.md, CL11). If most
@@ -27,24 +28,15 @@ class SwapSiteRoles:
     unchanged; default site names follow the role. With Hyper-V Replica, the VMs take their volumes along.
     """
 
-    design_id: str
     wording: DefaultNames = ENGLISH_NAMES
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
         coming = None if design is None else design.site_with_role(SiteRole.SECONDARY)
         return msg("Make {site} the primary site", site="–" if coming is None else coming.place or coming.name)
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse if either site is missing."""
-        return in_design(project, self.design_id, self._swapped)
-
-    def _swapped(self, design: Design) -> Design:
         going, coming = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
         if going is None or coming is None:
             raise refusal("sites-missing", msg("The variant needs a primary and a secondary site."))

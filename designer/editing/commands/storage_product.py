@@ -5,7 +5,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.support.variant_labels import with_following_label
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal, refusing
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.project import Project
 from designer.planning.storage_change import oldest_era, with_storage
@@ -13,16 +13,12 @@ from designer.planning.storage_choice import StorageChoice, misfit
 
 
 @record
-class ChangeStorage:
+class ChangeStorage(BaseCommand):
     """Put a design on this storage. Saved scenarios that name removed elements go with them."""
 
     design_id: str
     choice: StorageChoice
     wording: DefaultNames = ENGLISH_NAMES
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Change the storage to {product}", product=self.choice.product.title)

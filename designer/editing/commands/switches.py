@@ -3,8 +3,9 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
-from designer.editing.support.lookups import captions, design_for_label, in_design
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.support.design_command import DesignCommand
+from designer.editing.support.lookups import captions
+from designer.editing.undo.command import BaseCommand, refusal, refusing
 from designer.editing.undo.macro import MacroCommand
 from designer.help.field_labels import field_label
 from designer.model.design import Design
@@ -15,26 +16,17 @@ from designer.planning.network.host_ports import next_port
 
 
 @record
-class SetPeer:
+class SetPeer(DesignCommand):
     """Set a switch's peer at both ends of the link; their former peers are left without one."""
 
-    design_id: str
     switch_id: str
     peer_id: str | None
 
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
-
     def label(self, project: Project) -> Message:
-        what = captions(design_for_label(project, self.design_id), (self.switch_id,))
+        what = self._captions(project, (self.switch_id,))
         return msg("Set {field} of {what}", field=field_label("peer"), what=what)
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-        return in_design(project, self.design_id, self._changed)
-
-    def _changed(self, design: Design) -> Design:
+    def _edit(self, design: Design) -> Design:
         peers = {design.switch(self.switch_id).id: self.peer_id}
         if self.peer_id is not None:
             peers[design.switch(self.peer_id).id] = self.switch_id
@@ -65,16 +57,12 @@ def add_port(design: Design, node: Node) -> MacroCommand:
 
 
 @record
-class RemovePort:
+class RemovePort(BaseCommand):
     """Remove a port and its cable, unless an adapter has no other port. Adapters that preferred it stay on the team."""
 
     design_id: str
     node_id: str
     name: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Remove port")

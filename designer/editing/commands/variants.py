@@ -5,11 +5,12 @@ from designer.base.ids import next_id
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.layout.bounds import positioned_ids
+from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import design_for_label, in_design, shortened
 from designer.editing.support.naming import copied_id, free_id, free_name
 from designer.editing.support.platform_change import started_on
 from designer.editing.support.variant_labels import EMPTY_LABEL, free_label, is_named_by_shape, shape_label
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, MergeKey, refusal, refusing
 from designer.model.design import Design
 from designer.model.design_platform import Platform
 from designer.model.note import Waiver
@@ -30,7 +31,7 @@ _ENTRY_PREFIXES: dict[RegisterKind, str] = {
 
 
 @record
-class AddDesign:
+class AddDesign(BaseCommand):
     """Append a design built from a blueprint as a variant.
 
     If ``instead_of`` names an empty variant, the design replaces it.
@@ -39,10 +40,6 @@ class AddDesign:
     blueprint: Blueprint
     label_text: str = ""
     instead_of: str = ""
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add design {label}", label=shortened(self.label_text) or self.blueprint.label)
@@ -62,15 +59,11 @@ class AddDesign:
 
 
 @record
-class AddEmptyDesign:
+class AddEmptyDesign(BaseCommand):
     """Append an empty variant; with a ``platform``, it has the wizard's cluster settings for it."""
 
     label_text: str = ""
     platform: Platform | None = None
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add an empty design")
@@ -86,15 +79,11 @@ class AddEmptyDesign:
 
 
 @record
-class DuplicateDesign:
+class DuplicateDesign(BaseCommand):
     """Insert a copy of a design after it. Element ids are kept, so that the two can be compared."""
 
     design_id: str
     label_text: str = ""
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         return msg("Duplicate design {label}", label=_label_of(project, self.design_id))
@@ -113,7 +102,7 @@ class DuplicateDesign:
 
 
 @record
-class RenameDesign:
+class RenameDesign(BaseCommand):
     """Change a design's label; its id stays."""
 
     design_id: str
@@ -138,8 +127,7 @@ class RenameDesign:
 
 
 @record
-class DescribeDesign:
-    design_id: str
+class DescribeDesign(DesignCommand):
     description: str
 
     @property
@@ -149,20 +137,15 @@ class DescribeDesign:
     def label(self, project: Project) -> Message:
         return msg("Edit the description of {label}", label=_label_of(project, self.design_id))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-        return in_design(project, self.design_id, lambda design: design.evolve(description=self.description))
+    def _edit(self, design: Design) -> Design:
+        return design.evolve(description=self.description)
 
 
 @record
-class RemoveDesign:
+class RemoveDesign(BaseCommand):
     """Remove a design with its scenarios; a recommendation of it is withdrawn."""
 
     design_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         return msg("Remove design {label}", label=_label_of(project, self.design_id))
@@ -179,14 +162,10 @@ class RemoveDesign:
 
 
 @record
-class RecommendDesign:
+class RecommendDesign(BaseCommand):
     """Recommend a design, or none. The reason given for another design is dropped."""
 
     design_id: str | None
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         if self.design_id is None:
@@ -202,7 +181,7 @@ class RecommendDesign:
 
 
 @record
-class ReorderDesigns:
+class ReorderDesigns(BaseCommand):
     """Reorder the designs; ``design_ids`` must list each of them once."""
 
     design_ids: tuple[str, ...]
@@ -224,7 +203,7 @@ class ReorderDesigns:
 
 
 @record
-class AddScenario:
+class AddScenario(BaseCommand):
     """Save a migration with faults and repairs under a unique name, for one design or (None) for any."""
 
     name: str
@@ -233,10 +212,6 @@ class AddScenario:
     actions: tuple[Action, ...] = ()
     note: str = ""
     begins_at_min: int = 9 * 60
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add scenario {name}", name=shortened(self.name))
@@ -260,7 +235,7 @@ class AddScenario:
 
 
 @record
-class ReplaceScenario:
+class ReplaceScenario(BaseCommand):
     """Replace the scenario that has the same id."""
 
     scenario: Scenario
@@ -283,12 +258,8 @@ class ReplaceScenario:
 
 
 @record
-class RemoveScenario:
+class RemoveScenario(BaseCommand):
     scenario_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         name = next(
@@ -303,7 +274,7 @@ class RemoveScenario:
 
 
 @record
-class AddRegisterEntry:
+class AddRegisterEntry(BaseCommand):
     """Append an entry to one of the document's registers (requirements, risks, decisions and so on)."""
 
     kind: RegisterKind
@@ -317,10 +288,6 @@ class AddRegisterEntry:
     options: tuple[Option, ...] = ()
     weights: tuple[Weight, ...] = ()
     translations: tuple[Translation, ...] = ()
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add “{text}” to a register", text=shortened(self.text))
@@ -348,7 +315,7 @@ class AddRegisterEntry:
 
 
 @record
-class ReplaceRegisterEntry:
+class ReplaceRegisterEntry(BaseCommand):
     """Replace the register entry that has the same id."""
 
     entry: RegisterEntry
@@ -369,12 +336,8 @@ class ReplaceRegisterEntry:
 
 
 @record
-class RemoveRegisterEntry:
+class RemoveRegisterEntry(BaseCommand):
     entry_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         text = next((entry.text for entry in project.registers if entry.id == self.entry_id), self.entry_id)
@@ -387,61 +350,41 @@ class RemoveRegisterEntry:
 
 
 @record
-class AddWaiver:
+class AddWaiver(DesignCommand):
     """Waive a finding with a reason, replacing any waiver with the same rule and subjects."""
 
-    design_id: str
     waiver: Waiver
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Accept {rule}", rule=self.waiver.rule)
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse subjects that are not in the design."""
-
-        def waived(design: Design) -> Design:
-            for subject in self.waiver.subjects:
-                if subject not in design.by_id:
-                    message = msg("The design {design} has no element “{id}”.", design=design.label, id=subject)
-                    raise refusal("element-unknown", message, subject)
-            others = tuple(
-                waiver for waiver in design.waivers if not _is_about(waiver, self.waiver.rule, self.waiver.subjects)
-            )
-            return design.evolve(waivers=(*others, self.waiver))
-
-        return in_design(project, self.design_id, waived)
+        for subject in self.waiver.subjects:
+            if subject not in design.by_id:
+                message = msg("The design {design} has no element “{id}”.", design=design.label, id=subject)
+                raise refusal("element-unknown", message, subject)
+        others = tuple(
+            waiver for waiver in design.waivers if not _is_about(waiver, self.waiver.rule, self.waiver.subjects)
+        )
+        return design.evolve(waivers=(*others, self.waiver))
 
 
 @record
-class RemoveWaiver:
+class RemoveWaiver(DesignCommand):
     """Remove the waiver of a finding; refused if there is none."""
 
-    design_id: str
     rule: str
     subjects: tuple[str, ...] = ()
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Revoke the waiver for {rule}", rule=self.rule)
 
-    @refusing
-    def apply(self, project: Project) -> Project:
-
-        def withdrawn(design: Design) -> Design:
-            kept = tuple(waiver for waiver in design.waivers if not _is_about(waiver, self.rule, self.subjects))
-            if len(kept) == len(design.waivers):
-                raise refusal("no-waiver", msg("There is no waiver for {rule} here.", rule=self.rule), *self.subjects)
-            return design.evolve(waivers=kept)
-
-        return in_design(project, self.design_id, withdrawn)
+    def _edit(self, design: Design) -> Design:
+        kept = tuple(waiver for waiver in design.waivers if not _is_about(waiver, self.rule, self.subjects))
+        if len(kept) == len(design.waivers):
+            raise refusal("no-waiver", msg("There is no waiver for {rule} here.", rule=self.rule), *self.subjects)
+        return design.evolve(waivers=kept)
 
 
 def _design_ids(project: Project) -> tuple[str, ...]:

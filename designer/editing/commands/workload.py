@@ -3,20 +3,16 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.stale_scenarios import without_stale_scenarios
-from designer.editing.undo.command import MergeKey, refusing
+from designer.editing.undo.command import BaseCommand, refusing
 from designer.model.project import Project
 from designer.planning.variants import with_workload_of
 
 
 @record
-class ApplyWorkloadToAll:
+class ApplyWorkloadToAll(BaseCommand):
     """Give every other variant that has nodes the VMs and roles of this design, on its own nodes and storage."""
 
     design_id: str
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Apply the workload to all variants")

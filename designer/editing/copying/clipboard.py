@@ -19,7 +19,7 @@ from designer.editing.copying.paste import Fragment, count_skipped, pasted
 from designer.editing.layout import bounds
 from designer.editing.support.lookups import COLLECTION_TYPES, in_design, in_listing_order, shortened
 from designer.editing.support.volumes import is_shared
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal, refusing
 from designer.model.array import LunPair
 from designer.model.design import Design, Element
 from designer.model.layout import Place, Route
@@ -102,7 +102,7 @@ def left_out(design: Design, text: str, *, inside: str | None = None) -> Message
 
 
 @record
-class Paste:
+class Paste(BaseCommand):
     """Paste elements into a design at an offset, with new ids where theirs are taken.
 
     Without an offset they go to the free position nearest the originals, in the same site. ``inside`` names the site
@@ -121,10 +121,6 @@ class Paste:
     cutting: Cutting | None = None
     is_duplicate: bool = False
     """True for Duplicate, which bypasses the clipboard; affects only the label."""
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         fragment = fragment_of(self.text)

@@ -1,98 +1,74 @@
 """Commands that duplicate elements with their links, and Paste Properties."""
 
+from typing import get_args
+
+from designer.base.frozen import INDIVIDUAL
+from designer.base.ids import ID_PATTERN
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.copying import clipboard
 from designer.editing.copying.clipboard import Paste, fragment_of
 from designer.editing.layout.collision import free_space_for
 from designer.editing.support import allowed_connections, new_elements
+from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
     captions,
     design_for_label,
     element_of,
-    in_design,
     in_listing_order,
     with_element,
 )
-from designer.editing.undo.command import MergeKey, refusal, refusing
+from designer.editing.undo.command import BaseCommand, refusal, refusing
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.project import Project
 from designer.model.site import Site
 
-_IDENTITY_FIELDS = frozenset(
-    {
-        *(
-            "id",
-            "name",
-            "text",
-            "about",
-            "role",
-            "kind",
-            "site",
-            "place",
-            "node",
-            "array",
-            "vm",
-            "luns",
-            "nics",
-            "votes",
-        ),
-        *("a", "b", "networks", "carried_by", "r1", "r2", "writable", "consistency_group", "migration_networks"),
-        *("preferred_owners", "possible_owners", "hosted_by", "port_address", "address", "gateway"),
-        *("network_name", "service_name", "wwpns", "peer", "switches", "vlan"),
-    }
-)
-"""Fields that Paste Properties never copies: name, location and references."""
-
 
 @record
-class PasteProperties:
+class PasteProperties(DesignCommand):
     """Apply the properties of a copied element to elements of the same type, except name, location and references."""
 
-    design_id: str
     element_ids: tuple[str, ...]
     text: str
 
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
-
     def label(self, project: Project) -> Message:
-        what = captions(design_for_label(project, self.design_id), self.element_ids)
-        return msg("Paste properties to {what}", what=what)
+        return msg("Paste properties to {what}", what=self._captions(project, self.element_ids))
 
-    @refusing
-    def apply(self, project: Project) -> Project:
+    def _edit(self, design: Design) -> Design:
         """Refuse if no copied element has the type of any target."""
         fragment = fragment_of(self.text)
         if fragment is None:
             raise refusal("clipboard-unreadable", msg("The clipboard contains no design elements."))
-        patterns: dict[type, Element] = {}
-        for element in fragment.elements:
-            patterns.setdefault(type(element), element)
+        patterns = {type(element): element for element in reversed(fragment.elements)}  # the first of each type
+        selected = (element_of(design, key) for key in in_listing_order(design, self.element_ids))
+        targets = [element for element in selected if type(element) in patterns]
+        if not targets:
+            raise refusal("no-such-kind", msg("None of the copied elements is of the same type as the selection."))
+        for target in targets:
+            pattern = patterns[type(target)]
+            properties = {name: getattr(pattern, name) for name in _shared_fields(type(target))}
+            design = with_element(design, target.evolve(**properties))
+        return design
 
-        def paste_properties(design: Design) -> Design:
-            fitting = [
-                key for key in in_listing_order(design, self.element_ids) if type(element_of(design, key)) in patterns
-            ]
-            if not fitting:
-                raise refusal("no-such-kind", msg("None of the copied elements is of the same type as the selection."))
-            for key in fitting:
-                element = element_of(design, key)
-                pattern = patterns[type(element)]
-                names = [name for name in type(element).model_fields if name not in _IDENTITY_FIELDS]
-                if isinstance(element, Node):  # its cables lead to the switches of its own site
-                    names = [name for name in names if name not in {"ports", "teaming"}]
-                design = with_element(design, element.evolve(**{name: getattr(pattern, name) for name in names}))
-            return design
 
-        return in_design(project, self.design_id, paste_properties)
+def _shared_fields(kind: type[Element]) -> list[str]:
+    """Return the fields other than the name that are not marked ``INDIVIDUAL`` and whose type holds no id."""
+    return [
+        name
+        for name, field in kind.model_fields.items()
+        if name != "name" and not any(map(_is_individual, (field.annotation, *field.metadata)))
+    ]
+
+
+def _is_individual(annotation: object) -> bool:
+    is_id = getattr(annotation, "pattern", None) == ID_PATTERN
+    return is_id or annotation is INDIVIDUAL or any(map(_is_individual, get_args(annotation)))
 
 
 @record
-class CopyElements:
+class CopyElements(BaseCommand):
     """Copy elements to an offset, connected like the originals.
 
     ``inside`` names the site for nodes and arrays, or the node for VMs; the default is the originals' host. Refused if
@@ -104,10 +80,6 @@ class CopyElements:
     dx: int = 0
     dy: int = 0
     inside: str | None = None
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
@@ -136,7 +108,7 @@ class CopyElements:
 
 
 @record
-class CopyBeside:
+class CopyBeside(BaseCommand):
     """Copy a node or an array to an offset, connected like the original.
 
     If that position is taken, the copy moves on in the same direction to the next free one.
@@ -146,10 +118,6 @@ class CopyBeside:
     element_id: str
     dx: int
     dy: int
-
-    @property
-    def merge_key(self) -> MergeKey:
-        return None
 
     def label(self, project: Project) -> Message:
         what = captions(design_for_label(project, self.design_id), (self.element_id,))

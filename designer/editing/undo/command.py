@@ -1,5 +1,6 @@
 """The command pattern: an edit is an immutable value that holds ids and new values, never model objects."""
 
+from abc import ABC, abstractmethod
 from collections.abc import Callable, Hashable
 from functools import wraps
 from typing import Concatenate, ParamSpec, Protocol, TypeVar, cast
@@ -30,6 +31,22 @@ class Command(Protocol):
     def apply(self, project: Project) -> Project:
         """Return the edited project, or the same object if nothing changes. Raises ``EditRefused``."""
         ...
+
+
+class BaseCommand(ABC):
+    """The base class of commands. Each is an undo step of its own, unless it overrides ``merge_key``."""
+
+    __slots__ = ()
+
+    @property
+    def merge_key(self) -> MergeKey:
+        return None
+
+    @abstractmethod
+    def label(self, project: Project) -> Message: ...
+
+    @abstractmethod
+    def apply(self, project: Project) -> Project: ...
 
 
 def refusing(

@@ -30,6 +30,15 @@ def test_facts_are_pasted_but_not_who_and_where_an_element_is():
     assert after.layout == before.layout
 
 
+def test_a_pasted_vote_or_reference_does_not_replace_an_elements_own():
+    project = SetProperty(D, "p1", "votes", 0).apply(project_of())
+    design = project.design(D)
+    first, *_, last = design.san_links
+    text = copy(design, ("p1", first.id))
+
+    assert PasteProperties(D, ("s1", last.id), text).apply(project) is project
+
+
 def test_facts_of_another_kind_are_refused():
     text = copy(two_plus_one(), ("p1",))
 

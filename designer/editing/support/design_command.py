@@ -1,0 +1,29 @@
+"""The base class of the commands that change one design and nothing else."""
+
+from abc import abstractmethod
+from collections.abc import Sequence
+
+from designer.base.record import record
+from designer.base.texts import Message
+from designer.editing.support.lookups import captions, design_for_label, in_design
+from designer.editing.undo.command import BaseCommand, refusing
+from designer.model.design import Design
+from designer.model.project import Project
+
+
+@record
+class DesignCommand(BaseCommand):
+    """A command whose first field is the id of the design that it edits."""
+
+    design_id: str
+
+    @refusing
+    def apply(self, project: Project) -> Project:
+        return in_design(project, self.design_id, self._edit)
+
+    @abstractmethod
+    def _edit(self, design: Design) -> Design:
+        """Return the edited design. Raises ``EditRefused`` or an error of the model."""
+
+    def _captions(self, project: Project, element_ids: Sequence[str]) -> Message | str:
+        return captions(design_for_label(project, self.design_id), element_ids)
