@@ -9,6 +9,7 @@ from PySide6.QtWidgets import (
     QAbstractButton,
     QCheckBox,
     QDialog,
+    QDialogButtonBox,
     QHBoxLayout,
     QLabel,
     QPushButton,
@@ -19,13 +20,26 @@ from PySide6.QtWidgets import (
 
 from designer.app.commands.mnemonics import chosen_letters, marked, read
 from designer.app.runtime.screens import available_geometry
+from designer.app.services.context import AppContext
+from designer.app.widgets.parts import Slot
+from designer.base.texts import Message, msg, msg_in
 
+_Button = QDialogButtonBox.StandardButton
 _FRAME = QSize(8, 36)
 """Approximate size of the window decorations."""
 
 
 class Dialog(QDialog):
     """A dialog that never opens larger than the screen, so that its buttons stay reachable."""
+
+    def __init__(
+        self, parent: QWidget | None = None, name: str = "", title: str = "", size: tuple[int, int] | None = None
+    ) -> None:
+        super().__init__(parent)
+        self.setObjectName(name)
+        self.setWindowTitle(title)
+        if size is not None:
+            self.resize(*size)
 
     def showEvent(self, event: QShowEvent) -> None:
         self.resize(self.size().boundedTo(available_geometry(self).size() - _FRAME))
@@ -46,6 +60,21 @@ class Dialog(QDialog):
         for part in parts:
             column.addWidget(part)
         column.addLayout(row)
+
+
+class ButtonBox(QDialogButtonBox):
+    """Close alone, or Cancel and a button that says ``action`` and calls ``slot`` or else accepts the dialog."""
+
+    def __init__(
+        self, dialog: QDialog, context: AppContext, action: Message | None = None, slot: Slot | None = None
+    ) -> None:
+        super().__init__(_Button.Close if action is None else _Button.Ok | _Button.Cancel)
+        self.main = self.button(_Button.Close if action is None else _Button.Ok)
+        self.main.setText(context.text(action or msg_in("action", "Close")))
+        self.rejected.connect(dialog.reject)
+        if action is not None:
+            self.button(_Button.Cancel).setText(context.text(msg("Cancel")))
+            self.accepted.connect(slot or dialog.accept)
 
 
 def assign_mnemonics(dialog: QWidget) -> None:

@@ -1,6 +1,9 @@
 """Building blocks of the pages: panels, headings, labels, buttons, empty states and their shared style."""
 
-from PySide6.QtCore import QSize, Qt
+from collections.abc import Callable
+from typing import TypeAlias, TypeVar
+
+from PySide6.QtCore import QSize, Qt, SignalInstance
 from PySide6.QtGui import QAction, QFont
 from PySide6.QtWidgets import (
     QAbstractSpinBox,
@@ -8,6 +11,8 @@ from PySide6.QtWidgets import (
     QHBoxLayout,
     QLabel,
     QLayout,
+    QLineEdit,
+    QProgressBar,
     QPushButton,
     QSizePolicy,
     QToolButton,
@@ -17,7 +22,7 @@ from PySide6.QtWidgets import (
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 
 UNIT = 4
@@ -25,6 +30,9 @@ PADDING = 12
 RADIUS = 6
 ROW = 26
 ICON = 18
+
+Slot: TypeAlias = Callable[..., object] | SignalInstance
+_Widget = TypeVar("_Widget", bound=QWidget)
 
 
 class Panel(QFrame):
@@ -108,6 +116,32 @@ def plain_label(
     return shown
 
 
+def hint_label(context: AppContext, text: Message | str = "", role: Role = Role.DIM) -> QLabel:
+    """Create a wrapping label in small print."""
+    return plain_label(context, text, points=9.0, role=role, wrap=True)
+
+
+def styled_label(text: str = "", *, role: str = "", wrap: bool = False) -> QLabel:
+    """Create a label that the style sheet formats by its role, such as "dim", "title" or "error"."""
+    label = QLabel(text)
+    label.setProperty("role", role)
+    label.setWordWrap(wrap)
+    return label
+
+
+def label_for(field: QWidget, label: QLabel) -> QLabel:
+    """Make the label the field's buddy and accessible name, and return it."""
+    label.setBuddy(field)
+    field.setAccessibleName(label.text())
+    return label
+
+
+def named(widget: _Widget, object_name: str, accessible_name: str) -> _Widget:
+    widget.setObjectName(object_name)
+    widget.setAccessibleName(accessible_name)
+    return widget
+
+
 class Scrolled(QWidget):
     """Content of a scroll area, as high as its wrapped text needs at the current width.
 
@@ -135,7 +169,15 @@ def section_head(context: AppContext, text: Message) -> QLabel:
     return head
 
 
-def push_button(context: AppContext, text: Message, *, icon: str = "", accent: bool = False) -> QPushButton:
+def push_button(
+    context: AppContext,
+    text: Message,
+    slot: Slot | None = None,
+    *,
+    icon: str = "",
+    accent: bool = False,
+    tip: Message | None = None,
+) -> QPushButton:
     """Create a text button; ``accent`` marks the primary action."""
     button = QPushButton(context.text(text))
     if icon:
@@ -143,7 +185,49 @@ def push_button(context: AppContext, text: Message, *, icon: str = "", accent: b
         button.setIconSize(QSize(ICON, ICON))
     if accent:
         button.setProperty("kind", "primary")
+    if tip is not None:
+        button.setToolTip(context.text(tip))
+    if slot is not None:
+        button.clicked.connect(slot)
     return button
+
+
+def secondary_button(
+    context: AppContext, text: Message, slot: Slot | None = None, *, icon: str = "", tip: Message | None = None
+) -> QPushButton:
+    """Create a text button that never becomes its dialog's default button."""
+    button = push_button(context, text, slot, icon=icon, tip=tip)
+    button.setAutoDefault(False)
+    return button
+
+
+def icon_button(context: AppContext, icon: str, tip: Message, slot: Slot | None = None) -> QToolButton:
+    """Create a button without text, whose tooltip is also its accessible name."""
+    button = QToolButton()
+    button.setIcon(context.icon(icon))
+    button.setToolTip(context.text(tip))
+    button.setAccessibleName(button.toolTip())
+    if slot is not None:
+        button.clicked.connect(slot)
+    return button
+
+
+def filter_field(context: AppContext, name: Message, placeholder: Message | None = None) -> QLineEdit:
+    """Create a field with a clear button and this accessible name."""
+    field = QLineEdit()
+    field.setPlaceholderText(context.text(placeholder or msg("Filter…")))
+    field.setAccessibleName(context.text(name))
+    field.setClearButtonEnabled(True)
+    return field
+
+
+def busy_bar() -> QProgressBar:
+    """Create a short progress bar for work of unknown length."""
+    bar = QProgressBar()
+    bar.setRange(0, 0)
+    bar.setFixedWidth(96)
+    bar.setTextVisible(False)
+    return bar
 
 
 def pad_spin_box(field: QAbstractSpinBox) -> None:
