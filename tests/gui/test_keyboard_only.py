@@ -176,16 +176,16 @@ def test_a_migration_is_simulated_and_played_by_keys_alone(
 ) -> None:
     window = open_window(project)
     window.actions_set.trigger("mode.simulate")
-    rows = window.simulate.scenarios.rows
+    rows = window.pages.simulate.scenarios.rows
     assert rows.hasFocus()
 
     QTest.keyClick(rows, Qt.Key.Key_Return)
-    assert window.simulate.playback.is_playing
+    assert window.pages.simulate.playback.is_playing
     QTest.keyClick(rows, Qt.Key.Key_Space)
-    assert not window.simulate.playback.is_playing
+    assert not window.pages.simulate.playback.is_playing
 
     QTest.keyClick(rows, Qt.Key.Key_Down)
     QTest.keyClick(rows, Qt.Key.Key_Return)
-    assert window.simulate.request.scenario.movement.kind == "drain"
+    assert window.pages.simulate.request.scenario.movement.kind == "drain"
     assert rows.hasFocus()
-    window.simulate.playback.pause()
+    window.pages.simulate.playback.pause()

@@ -24,7 +24,7 @@ pytestmark = pytest.mark.mostly_slow
 
 def started(workspace: Workspace, project, qtbot) -> MainWindow:
     workspace.controller.adopt(project, None)
-    workspace.window.restore_layout()
+    workspace.window.saved_layout.restore()
     workspace.window.resize(1366, 768)
     with qtbot.waitExposed(workspace.window):
         workspace.window.show()

@@ -34,13 +34,13 @@ def test_panels_keep_their_sizes_through_other_modes_in_a_small_window(
     window = open_window(project)
     window.resize(1024, 640)
     qtbot.wait(1)
-    sizes = window.dock_sizes()
+    sizes = window.panels.sizes()
 
     for mode in ("simulate", "design", "compare", "design"):
         window.actions_set.trigger(f"mode.{mode}")
         qtbot.wait(1)
 
-    assert window.dock_sizes() == sizes
+    assert window.panels.sizes() == sizes
 
 
 def test_a_panel_that_was_put_away_stays_away_until_it_is_wanted(
@@ -66,10 +66,10 @@ def test_the_panels_in_front_are_there_again_at_the_next_start(
 ) -> None:
     window = open_window(project)
     window.panels.show_panel("left", "model")
-    window.store_layout()
+    window.saved_layout.store()
     window.panels.show_panel("left", "layers")
 
-    window.restore_layout()
+    window.saved_layout.restore()
 
     assert window.sides["left"].current_name == "model"
     assert window.sides["bottom"].current_name == "problems"

@@ -91,7 +91,7 @@ def test_an_export_warns_of_a_choice_without_a_reason(open_window, tmp_path) -> 
     designs = (build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 1, vms=2)))
     window = open_window(Project(designs=designs, recommended="one-plus-one"))
 
-    window.document.export_to(tmp_path / "plan.xlsx", "xlsx")
+    window.pages.document.export_to(tmp_path / "plan.xlsx", "xlsx")
     QApplication.processEvents()
 
     assert any("The figures favour 2+1" in label.text() for label in window.strip.findChildren(QLabel))
@@ -100,7 +100,7 @@ def test_an_export_warns_of_a_choice_without_a_reason(open_window, tmp_path) -> 
 def test_an_exported_file_opens_from_its_notice(window: MainWindow, tmp_path, monkeypatch) -> None:
     opened = []
     monkeypatch.setattr(QDesktopServices, "openUrl", opened.append)
-    window.document.export_to(tmp_path / "plan.xlsx", "xlsx")
+    window.pages.document.export_to(tmp_path / "plan.xlsx", "xlsx")
     QApplication.processEvents()
 
     next(button for button in window.strip.findChildren(QPushButton) if button.text() == "Open").click()

@@ -73,7 +73,7 @@ def test_a_clicker_goes_through_views_comparison_and_scenarios(window: MainWindo
         return window.canvas.shown_view if controller.mode is Mode.DESIGN else controller.mode
 
     assert [turn(Key.Key_PageDown) for _ in range(4)] == [View.NETWORK, View.STORAGE, Mode.COMPARE, Mode.SIMULATE]
-    page = window.simulate
+    page = window.pages.simulate
     first, second = (offer.scenario for offer in page.scenarios.offers[:2])
     assert page.request.scenario == first
     page.playback.to_end()
@@ -115,15 +115,15 @@ def test_the_picture_fills_the_screen_and_the_word_about_keys_goes_with_it(windo
 
 def test_a_clicker_goes_through_the_phases_while_all_variants_play(window: MainWindow, workspace: Workspace) -> None:
     workspace.set_mode(Mode.COMPARE)
-    QTest.mouseClick(window.compare.failures.play_all, Qt.MouseButton.LeftButton)
-    playback, shown = window.compare.player.playback, workspace.controller.design_id
+    QTest.mouseClick(window.pages.compare.failures.play_all, Qt.MouseButton.LeftButton)
+    playback, shown = window.pages.compare.player.playback, workspace.controller.design_id
     playback.to_start()
 
-    QTest.keyClick(window.compare, Key.Key_PageDown)
+    QTest.keyClick(window.pages.compare, Key.Key_PageDown)
 
     assert playback.cursor.step == playback.track.phase_starts[1]
     assert workspace.controller.design_id == shown
-    QTest.keyClick(window.compare, Key.Key_Escape)
+    QTest.keyClick(window.pages.compare, Key.Key_Escape)
 
 
 def test_a_point_covers_the_screen_and_uncovers_it(window: MainWindow) -> None:
@@ -153,7 +153,7 @@ def test_no_overview_covers_what_is_presented(window: MainWindow, workspace: Wor
 def test_no_overview_covers_a_run_that_is_presented(window: MainWindow, workspace: Workspace) -> None:
     workspace.context.preferences.minimap = True
     window.actions_set.trigger("mode.simulate")
-    view = window.simulate.canvas
+    view = window.pages.simulate.canvas
     assert window.presenter.is_on
     assert not view.is_on_minimap(view.minimap_frame().center())
 

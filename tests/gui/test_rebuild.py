@@ -20,16 +20,16 @@ MIGRATION = Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIV
 def test_a_run_goes_on_at_its_moment_in_another_language(open_window, workspace):
     window = open_window(Project(designs=(build(Blueprint(2, 1)),)))
     workspace.controller.set_mode(Mode.SIMULATE)
-    window.simulate.run_scenario(MIGRATION)
-    window.simulate.playback.go_to_step(12)
-    step = window.simulate.moment.step
-    before = window.simulate.view.card.what.text()
+    window.pages.simulate.run_scenario(MIGRATION)
+    window.pages.simulate.playback.go_to_step(12)
+    step = window.pages.simulate.moment.step
+    before = window.pages.simulate.view.card.what.text()
 
     workspace.context.preferences.language = "cs"
     workspace.rebuild()
 
-    page = workspace.window.simulate
-    assert page is not window.simulate
+    page = workspace.window.pages.simulate
+    assert page is not window.pages.simulate
     assert page.moment.step is step
     assert page.view.card.what.text() != before
     assert workspace.controller.moment_us == step.time_us
@@ -42,7 +42,7 @@ def test_another_theme_keeps_the_window_as_it_is(open_window, workspace, qtbot, 
     window.resizeDocks([window.docks["right"]], [256], Qt.Orientation.Horizontal)
     qapp.processEvents()
     window.open_preferences()
-    sizes, counter = window.dock_sizes(), window.status.problems.text()
+    sizes, counter = window.panels.sizes(), window.status.problems.text()
 
     workspace.context.preferences.theme = Theme.DARK
     qtbot.waitUntil(lambda: workspace.window is not window)
@@ -50,7 +50,7 @@ def test_another_theme_keeps_the_window_as_it_is(open_window, workspace, qtbot, 
     assert sizes["right"] == 256
     assert "error" in counter
     assert workspace.window.status.problems.text() == counter
-    assert workspace.window.dock_sizes() == pytest.approx(sizes, abs=2)
+    assert workspace.window.panels.sizes() == pytest.approx(sizes, abs=2)
     dialog = workspace.window.findChild(PreferencesDialog)
     assert dialog.isVisible()
     dialog.close()

@@ -161,12 +161,12 @@ def test_work_on_the_welcome_page_is_compared_before_one_decides(shell: Shell, f
     shell.open_all(())
     window = shell.shown.window
 
-    _click(window.welcome.findChild(QPushButton, "recovery:compare"))
+    _click(window.pages.welcome.findChild(QPushButton, "recovery:compare"))
 
     changes = window.findChild(ChangeListDialog)
     assert "P1 → HV-A1" in changes.list.item(0).text()
     changes.reject()
-    _click(window.welcome.findChild(QPushButton, "recovery:restore"))
+    _click(window.pages.welcome.findChild(QPushButton, "recovery:restore"))
     assert shell.shown.controller.design.node("p1").name == "HV-A1"
 
 
@@ -175,10 +175,10 @@ def test_discarding_on_the_welcome_page_can_be_undone_and_the_work_restored(shel
     shell.open_all(())
     window = shell.shown.window
 
-    _click(window.welcome.findChild(QPushButton, "recovery:discard"))
+    _click(window.pages.welcome.findChild(QPushButton, "recovery:discard"))
     assert find_recoverable(folder) == ()
     _click(window.strip.findChild(QPushButton))
-    _click(window.welcome.findChild(QPushButton, "recovery:restore"))
+    _click(window.pages.welcome.findChild(QPushButton, "recovery:restore"))
 
     assert _titles(shell) == ["Plan"]
 
@@ -188,7 +188,7 @@ def test_discarded_work_is_listed_on_the_welcome_page_and_restored_from_there(
 ) -> None:
     _left_behind(folder, "Plan")
     shell.open_all(())
-    welcome = shell.shown.window.welcome
+    welcome = shell.shown.window.pages.welcome
     assert not welcome.discarded.isVisible()
     _click(welcome.findChild(QPushButton, "recovery:discard"))
 
@@ -205,7 +205,7 @@ def test_discarded_work_is_listed_on_the_welcome_page_and_restored_from_there(
 def test_deleting_for_good_asks_first(shell: Shell, folder: Path) -> None:
     _left_behind(folder, "Plan")
     shell.open_all(())
-    _click(shell.shown.window.welcome.findChild(QPushButton, "recovery:discard"))
+    _click(shell.shown.window.pages.welcome.findChild(QPushButton, "recovery:discard"))
     shell.shown.window.actions_set.trigger("file.discarded")
     dialog = _listed(shell)
 
@@ -296,7 +296,7 @@ def test_a_journal_that_cannot_be_written_leaves_the_old_one(
         raise OSError(28, "No space left on device")
 
     monkeypatch.setattr(Journal, "write", full)
-    _click(shell.shown.window.welcome.findChild(QPushButton, "recovery:restore"))
+    _click(shell.shown.window.pages.welcome.findChild(QPushButton, "recovery:restore"))
 
     assert _titles(shell) == ["Plan"]
     assert [one.project.title for one in find_recoverable(folder)] == ["Plan"]

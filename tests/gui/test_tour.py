@@ -69,7 +69,7 @@ def test_ctrl_enter_draws_a_cluster_without_errors_and_plays_a_migration(shell: 
             qtbot.waitUntil(lambda: not controller.judgement.is_stale, timeout=_WAIT_MS)
             assert Severity.ERROR not in {finding.severity for finding in controller.judgement.findings}
         if controller.mode is Mode.SIMULATE:
-            stage = next(view for view in window.simulate.findChildren(QGraphicsView) if view.isVisible())
+            stage = next(view for view in window.pages.simulate.findChildren(QGraphicsView) if view.isVisible())
             assert not card.geometry().intersects(_area(stage))
         qtbot.keyClick(window, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
 
@@ -86,10 +86,10 @@ def test_ctrl_enter_draws_a_cluster_without_errors_and_plays_a_migration(shell: 
 def test_what_a_person_does_by_hand_takes_the_tour_on(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
     window = _seen(shell).window
-    window.welcome.tour.click()
+    window.pages.welcome.tour.click()
     assert window.tour.step == 0
 
-    window.welcome.empty.click()
+    window.pages.welcome.empty.click()
     qtbot.waitUntil(lambda: window.tour.step == 1, timeout=_WAIT_MS)
     for _ in range(2):
         window.canvas.insert(window.canvas.placer.find("site"), window.canvas.view.middle())
@@ -144,7 +144,7 @@ def test_the_first_action_has_the_keyboard_at_the_start_and_after_the_tour(shell
     shell.open_all(())
     window = _seen(shell).window
     qtbot.waitUntil(window.isActiveWindow)
-    first = window.welcome.empty
+    first = window.pages.welcome.empty
     assert first.hasFocus()
 
     shell.offer_tour()
@@ -166,10 +166,10 @@ def test_the_tour_is_the_one_highlighted_action_of_the_start_page_and_covers_not
     qtbot.wait(1)
     window.tour.look()
     card = window.findChild(TourCard)
-    parts = [part for kind in (QAbstractButton, QLabel) for part in window.welcome.findChildren(kind)]
+    parts = [part for kind in (QAbstractButton, QLabel) for part in window.pages.welcome.findChildren(kind)]
     shown = [part for part in parts if part.isVisible()]
 
     assert [part for part in shown if _area(part).intersects(card.geometry())] == []
     assert [part for part in shown if part.property("kind") == "primary"] == []
     window.tour.end()
-    assert [part for part in shown if part.property("kind") == "primary"] == [window.welcome.empty]
+    assert [part for part in shown if part.property("kind") == "primary"] == [window.pages.welcome.empty]

@@ -128,19 +128,19 @@ def test_a_name_typed_in_place_leaves_the_keyboard_on_the_canvas(
 def test_a_failure_chosen_in_compare_is_played_in_simulate(open_window: Show, workspace: Workspace) -> None:
     window = open_window(article())
     window.actions_set.trigger("mode.compare")
-    table = window.compare.failures.table
+    table = window.pages.compare.failures.table
     row = [row.key for row in table.facts.rows].index("nodes:site-p")
     spot = table.visualRect(table.facts.index(row, 1))
     QTest.mouseClick(table.viewport(), LEFT, PLAIN, spot.center())
 
-    QTest.mouseClick(window.compare.failures.play, LEFT)
+    QTest.mouseClick(window.pages.compare.failures.play, LEFT)
 
     shown = workspace.controller.project.designs[0].id
     assert workspace.controller.mode is Mode.SIMULATE
     assert workspace.controller.design_id == shown
-    assert window.simulate.request.design.id == shown
-    assert window.simulate.request.scenario.actions[0].target == "nodes:site-p"
-    assert window.simulate.facts.timeline.steps
+    assert window.pages.simulate.request.design.id == shown
+    assert window.pages.simulate.request.scenario.actions[0].target == "nodes:site-p"
+    assert window.pages.simulate.facts.timeline.steps
     assert not window.strip.isVisible()
 
 
@@ -199,15 +199,15 @@ def test_what_is_compared_and_played_stays_while_the_language_changes(
 ) -> None:
     first = open_window(article())
     workspace.set_mode(Mode.COMPARE)
-    first.compare.choose(("one-plus-one", "two-plus-one"))
-    qtbot.mouseClick(first.compare.failures.play_all, Qt.MouseButton.LeftButton)
-    first.compare.player.playback.pause()
-    first.compare.player.playback.go_to_step(5)
+    first.pages.compare.choose(("one-plus-one", "two-plus-one"))
+    qtbot.mouseClick(first.pages.compare.failures.play_all, Qt.MouseButton.LeftButton)
+    first.pages.compare.player.playback.pause()
+    first.pages.compare.player.playback.go_to_step(5)
 
     workspace.context.preferences.language = "cs"
     qtbot.waitUntil(lambda: workspace.window is not first)
 
-    compare = workspace.window.compare
+    compare = workspace.window.pages.compare
     assert compare.chosen == ("one-plus-one", "two-plus-one")
     assert compare.player.isVisible()
     assert compare.player.playback.cursor.step == 5
@@ -320,8 +320,8 @@ def test_a_failure_is_played_by_its_name(open_window: Show, project: Project, qt
 
     QTest.keyClick(window.search.box.field, Qt.Key.Key_Return)
 
-    qtbot.waitUntil(lambda: window.simulate.facts is not None, timeout=30_000)
-    assert window.simulate.request.scenario.actions[0].target == "node:p2"
+    qtbot.waitUntil(lambda: window.pages.simulate.facts is not None, timeout=30_000)
+    assert window.pages.simulate.request.scenario.actions[0].target == "node:p2"
 
 
 @pytest.mark.quick
@@ -515,7 +515,7 @@ def test_what_the_failure_of_the_selection_does_is_one_key_away(
     QTest.keyClick(window.canvas.view, Qt.Key.Key_X, keys)
 
     assert workspace.controller.mode is Mode.SIMULATE
-    assert {action.target for action in window.simulate.request.scenario.actions} == {"node:p1+array:array-s"}
+    assert {action.target for action in window.pages.simulate.request.scenario.actions} == {"node:p1+array:array-s"}
 
 
 def test_the_first_site_can_be_put_in_the_middle_where_the_hint_was(
@@ -608,8 +608,8 @@ def test_the_keys_of_the_player_move_the_runs_of_all_variants_too(
 ) -> None:
     window = open_window(article())
     workspace.set_mode(Mode.COMPARE)
-    qtbot.mouseClick(window.compare.failures.play_all, LEFT)
-    playback = window.compare.player.playback
+    qtbot.mouseClick(window.pages.compare.failures.play_all, LEFT)
+    playback = window.pages.compare.player.playback
 
     qtbot.keyClick(window, Qt.Key.Key_F5)
     was_playing = playback.is_playing

@@ -45,7 +45,7 @@ def _measure(desk: Desk, scenario: Scenario) -> tuple[list[float], list[float]]:
     desk.tidy()
     panning = _times(lambda _: desk.view.pan_by(-7, -3))
     desk.controller.set_mode(Mode.SIMULATE)
-    page = desk.space.window.simulate
+    page = desk.space.window.pages.simulate
     page.run_scenario(scenario)
     page.playback.pause()
     QTest.qWait(400)

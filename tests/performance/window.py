@@ -192,7 +192,7 @@ class SampleDesk:
         start, times = perf_counter(), {}
 
         def note_rows() -> bool:
-            for row in self.space.window.compare.overview.table.facts.rows:
+            for row in self.space.window.pages.compare.overview.table.facts.rows:
                 if row.cells[1].hint:
                     times.setdefault(row.key, (perf_counter() - start) * 1000)
             return Topic.DOWNTIME in times

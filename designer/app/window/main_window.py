@@ -3,13 +3,9 @@
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QByteArray, QPoint, QSize, Qt, QTimer, Signal
+from PySide6.QtCore import QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QShowEvent
-from PySide6.QtWidgets import (
-    QMainWindow,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QMainWindow, QVBoxLayout, QWidget
 
 from designer.app.action_handlers.canvas import CanvasHandlers
 from designer.app.action_handlers.edit import EditHandlers
@@ -39,16 +35,15 @@ from designer.app.commands.action_context import action_state_of
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import RemovalGuard
 from designer.app.dialogs.ask_text import TextPrompt
-from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.document.document_controller import DocumentController
 from designer.app.files.document_files import DocumentFiles
-from designer.app.formatting.panel_names import PANELS
-from designer.app.panels import pane_focus
-from designer.app.panels.side_panels import SIDES, SidePanels
+from designer.app.panels.side_panels import SidePanels
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice
 from designer.app.widgets.notice_strip import NoticeStrip
+from designer.app.window.mode_switch import ModeSwitch
 from designer.app.window.pages import Pages
+from designer.app.window.panel_handlers import PanelHandlers
 from designer.app.window.part_opener import PartOpener
 from designer.app.window.slide_show import SlideShow
 from designer.app.window.window_layout import WindowLayout
@@ -58,9 +53,6 @@ from designer.editing.layout import bounds
 if TYPE_CHECKING:
     from designer.app.files.welcome import WelcomePage
     from designer.app.modes.compare.compare_page import ComparePage
-    from designer.app.modes.document.document_page import DocumentPage
-    from designer.app.modes.simulate.simulate_page import SimulatePage
-    from designer.app.panels.tables.table_cells import Rows
     from designer.app.tour.tour import Tour
 
 
@@ -98,43 +90,15 @@ class MainWindow(QMainWindow):
         self.panels = SidePanels(controller, context, self.actions_set, self)
         self.sides, self.docks = self.panels.tabs, self.panels.docks
         self.each = self.panels.each
-        self._layout = WindowLayout(self, self.panels, controller, context.preferences)
         self._build_bars()
+        self._build_modes()
         self._bind_actions()
         self._connect()
         self.setAcceptDrops(True)
         self.setMinimumSize(QSize(1024, 640).boundedTo(available_geometry(self).size()))
         if controller.is_open:
-            self.show_mode()
+            self._modes.show()
         self.refresh()
-
-    # Interface for the workspace and shell
-
-    def restore_layout(self) -> None:
-        """Restore the saved or default geometry and docks."""
-        self._layout.restore()
-        self.show_mode()
-
-    def dock_sizes(self) -> dict[str, int]:
-        """Return the widths of the side docks and the height of the bottom dock."""
-        return self.panels.sizes()
-
-    def set_dock_sizes(self, sizes: dict[str, int]) -> None:
-        """Resize the docks. The window must be visible, or Qt redistributes the space."""
-        self.panels.set_sizes(sizes)
-
-    def copy_layout_from(self, state: QByteArray, tabs: dict[str, int]) -> None:
-        """Adopt the dock layout of the window this one replaces."""
-        self._layout.take(state, tabs)
-        self.refresh()
-        self.show_mode()
-        self._focus_page()
-
-    def store_layout(self) -> None:
-        self._layout.store()
-
-    def reset_layout(self) -> None:
-        self.panels.reset(shown=self._shows_docks)
 
     def close_quietly(self) -> None:
         """Close without prompting."""
@@ -158,7 +122,7 @@ class MainWindow(QMainWindow):
         self._update_empty_hint()
 
     def _enable_actions(self) -> None:
-        self.actions_set.refresh(action_state_of(self._controller, plays_jointly=self._pages.plays_jointly))
+        self.actions_set.refresh(action_state_of(self._controller, plays_jointly=self.pages.plays_jointly))
         self.rail.show_design(self._controller.design)
 
     def _update_empty_hint(self) -> None:
@@ -173,22 +137,6 @@ class MainWindow(QMainWindow):
             self.empty.setVisible(is_empty and is_free)
 
     # Pages
-
-    @property
-    def welcome(self) -> "WelcomePage":
-        return self._pages.welcome
-
-    @property
-    def compare(self) -> "ComparePage":
-        return self._pages.compare
-
-    @property
-    def simulate(self) -> "SimulatePage":
-        return self._pages.simulate
-
-    @property
-    def document(self) -> "DocumentPage":
-        return self._pages.document
 
     def _connect_welcome(self, page: "WelcomePage") -> None:
         page.new_requested.connect(self.files.new_from)
@@ -225,7 +173,7 @@ class MainWindow(QMainWindow):
         from designer.app.tour.tour import Tour  # noqa: PLC0415 - the tour is rarely run
 
         tour = Tour(self._context, Stage(self._controller, self._context, self.actions_set, self), self)
-        tour.ended.connect(self._focus_page)
+        tour.ended.connect(self._modes.focus_page)
         return tour
 
     def ask_tour(self) -> None:
@@ -240,16 +188,16 @@ class MainWindow(QMainWindow):
             step = former.tour.step
             former.tour.end()
             self.tour.begin(step)
-        self._pages.copy_state_from(former._pages)  # noqa: SLF001 - same class
+        self.pages.copy_state_from(former.pages)
 
     # Building
 
     def _build_centre(self) -> None:
         controller, context = self._controller, self._context
         self.canvas = DesignCanvas(controller, context, self.actions_set)
-        self._pages = Pages(controller, context, self.canvas)
-        self._pages.welcome_made.connect(self._connect_welcome)
-        self._pages.compare_made.connect(self._connect_compare)
+        self.pages = Pages(controller, context, self.canvas)
+        self.pages.welcome_made.connect(self._connect_welcome)
+        self.pages.compare_made.connect(self._connect_compare)
         self.variants = VariantTabs(controller, context)
         self.variants.add_tool(action_button(self.actions_set.action("arrange.auto")))
         self.platform = PlatformButton(controller, context)
@@ -263,10 +211,9 @@ class MainWindow(QMainWindow):
         self.projects = ProjectTabs(context)
         for widget in (self.projects, self.variants, self._line):
             column.addWidget(widget)
-        column.addWidget(self._pages, 1)
+        column.addWidget(self.pages, 1)
         self.setCentralWidget(centre)
         self.presenter = Presenter(self, self.projects)
-        self._slides = SlideShow(controller, self.canvas, self._pages)
 
     def _build_bars(self) -> None:
         self.search = SearchHandlers(self._controller, self._context, self.actions_set, canvas=self.canvas, window=self)
@@ -284,13 +231,24 @@ class MainWindow(QMainWindow):
         self.setStatusBar(self.status)
         self.strip = NoticeStrip(self._context, self, self._column, self.status.selected)
 
+    def _build_modes(self) -> None:
+        controller, preferences = self._controller, self._context.preferences
+        modes = self._modes = ModeSwitch(
+            controller, preferences, self.pages, panels=self.panels, presenter=self.presenter, centre=self._column
+        )
+        modes.variant_bars = (self.variants, self._line)
+        modes.design_tools = (self.variants.tools, self.rail, self.canvas.overlays.zoom_buttons)
+        self.presenter.changed.connect(modes.follow_presenter)
+        SlideShow(controller, self.pages, self.presenter, self.strip)
+        self.saved_layout = WindowLayout(self, self.panels, controller, preferences, modes=modes)
+
     def _bind_actions(self) -> None:
         bind = self.actions_set.bind
         RemovalGuard(self.actions_set, self)
         self._edit = EditHandlers(self._controller, self._context, self.canvas, self)
         self._variant = VariantHandlers(self._controller, self._context, self)
         self._view = ViewHandlers(
-            self._controller, self._context, self.canvas, of_run=lambda: self.simulate.canvas, window=self
+            self._controller, self._context, self.canvas, of_run=lambda: self.pages.simulate.canvas, window=self
         )
         self.picture = CanvasHandlers(self._controller, self._context, self.canvas, self)
         self._file = FileHandlers(
@@ -298,34 +256,28 @@ class MainWindow(QMainWindow):
             self._context,
             self.files,
             pictures=self.picture.pictures,
-            document=lambda: self.document,
-            simulate=lambda: self.simulate,
+            document=lambda: self.pages.document,
+            simulate=lambda: self.pages.simulate,
             window=self,
         )
         self.problem_verbs = ProblemHandlers(
             self._controller, self._context, self.canvas, panels=self.panels, window=self
         )
-        self._run = RunHandlers(self._controller, lambda: self.simulate, lambda: self._pages.playback, self)
+        self._run = RunHandlers(self._controller, lambda: self.pages.simulate, lambda: self.pages.playback, self)
         self._help = HelpHandlers(self._controller, self._context, self.panels, self)
         self.imports = ImportHandlers(self._controller, self._context, self.files, self)
+        self._panel = PanelHandlers(self._controller, self.panels, self.pages, self.rail)
         own = (self._file, self.imports, self._edit, self._variant, self._view, self.picture)
-        for handlers in (*own, self.problem_verbs, self._run, self._help, self.search):
+        for handlers in (*own, self.problem_verbs, self._run, self._help, self.search, self._panel):
             handlers.bind(self.actions_set)
         self._view.restart_asked.connect(self.restart_asked)
         bind("file.recovered", self.recovered_asked.emit)
         bind("file.discarded", self.discarded_asked.emit)
-        self._edit.table_wanted.connect(self._paste_table)
+        self._edit.table_wanted.connect(self._panel.paste_table)
         bind("edit.preferences", partial(self.open_preferences, None))
         bind("insert.quick", self._popups.insert_at_pointer)
-        bind("document.registers", lambda: self.document.settings.open_registers())  # noqa: PLW0108 - the page is built lazily
-        bind("tools.properties", self.show_properties)
-        for side in SIDES:
-            bind(f"window.{side}", partial(self.panels.toggle, side))
-            for name in PANELS[side]:
-                bind(f"panel.{name}", partial(self._go_to_panel, side, name))
-        bind("window.next_pane", partial(self._step_pane, 1))
-        bind("window.previous_pane", partial(self._step_pane, -1))
-        bind("window.reset", self.reset_layout)
+        bind("document.registers", lambda: self.pages.document.settings.open_registers())  # noqa: PLW0108 - the page is built lazily
+        bind("window.reset", self.saved_layout.reset)
         bind("window.next_project", partial(self.project_stepped.emit, 1))
         bind("window.previous_project", partial(self.project_stepped.emit, -1))
         bind("view.present", self.presenter.toggle)
@@ -342,19 +294,18 @@ class MainWindow(QMainWindow):
             controller.selection_changed,
             controller.timeline_changed,
             controller.path_changed,
+            self._modes.switched,
         ):
             signal.connect(self.refresh)
         controller.findings_changed.connect(self._enable_actions)
-        controller.mode_changed.connect(self.show_mode)
-        controller.document_opened.connect(self.show_mode)
+        self._modes.switched.connect(self._view.mark)
         for signal in (controller.mode_changed, controller.document_opened):
-            signal.connect(self._focus_page)
+            signal.connect(self._modes.show)
+            signal.connect(self._modes.focus_page)
         controller.noticed.connect(self.strip.show_notice)
         controller.history_changed.connect(self.strip.prune_persistent)
         for signal in (controller.document_changed, controller.design_shown):
             signal.connect(self.strip.dismiss_obsolete)
-        self.presenter.changed.connect(self._on_presentation_changed)
-        self.presenter.turned.connect(self._turn_slide)
         self._connect_canvas()
         self._connect_panels()
         self._connect_pages()
@@ -365,9 +316,8 @@ class MainWindow(QMainWindow):
         self.panels.bottom_resized.connect(self.canvas.view.lend_height)
         self.canvas.tool_changed.connect(self._update_empty_hint)
         self.canvas.previewing_changed.connect(self._update_empty_hint)
-        self.canvas.properties_asked.connect(self.show_properties)
         self.canvas.tool_changed.connect(self.rail.mark_tool)
-        self.picture.layers_asked.connect(self._show_layers)
+        self.picture.layers_asked.connect(self._panel.show_layers)
         CanvasAnnouncer(self.canvas, self._controller, self._context)
 
     def _connect_panels(self) -> None:
@@ -383,69 +333,22 @@ class MainWindow(QMainWindow):
         self.canvas.view.pressed.connect(self.each.canvas_clicked)
         self.each.rename_asked.connect(self.canvas.rename)
         self.each.revealed.connect(self.canvas.reveal)
-        self.each.properties_asked.connect(self.show_properties)
         self.each.menu_asked.connect(self._popups.show_of_element)
         self.each.insert_asked.connect(self._popups.insert_at_selection)
         self.variants.more_asked.connect(self._popups.offer_variant)
         self.variants.rename_asked.connect(self._variant.ask_label)
         self.variants.menu_asked.connect(self._popups.show_of_variant)
-        self.status.votes.clicked.connect(partial(self._toggle_panel, "votes"))
-        self.status.problems.clicked.connect(partial(self._toggle_panel, "problems"))
-        for side, dock in self.docks.items():
-            dock.visibilityChanged.connect(self.actions_set.action(f"window.{side}").setChecked)
+        self.status.votes.clicked.connect(partial(self._panel.toggle_bottom, "votes"))
+        self.status.problems.clicked.connect(partial(self._panel.toggle_bottom, "problems"))
 
     def _connect_pages(self) -> None:
-        self.search.tree_asked.connect(self._show_in_tree)
+        self.search.tree_asked.connect(self._panel.show_in_tree)
         self.search.sample_wanted.connect(self.files.open_sample)
         self.search.term_wanted.connect(self._help.show_glossary)
         self.search.event_wanted.connect(self._run.play_event)
         self.search.scenario_wanted.connect(self._run.run_scenario)
         self.menus.sample_chosen.connect(self.files.open_sample)
         self.menus.recent_chosen.connect(self.files.open_file)
-
-    # Modes and panels
-
-    @property
-    def _shows_docks(self) -> bool:
-        return self._controller.is_open and self._controller.mode is Mode.DESIGN and not self.presenter.is_on
-
-    @property
-    def _shows_minimap(self) -> bool:
-        return self._context.preferences.minimap and not self.presenter.is_on
-
-    def show_mode(self) -> None:
-        """Show the page, docks and tabs of the current mode."""
-        mode, is_open = self._controller.mode, self._controller.is_open
-        page = self._pages.of(mode) if is_open else self.welcome
-        if not self._shows_docks:
-            self.panels.show(shown=False)  # before a wide page can shrink them
-        self._pages.switch_to(page)
-        if self._pages.has("simulate"):
-            self.simulate.canvas.show_minimap(shown=self._shows_minimap)
-            self.simulate.set_presenting(presenting=self.presenter.is_on)
-        if self._pages.has("compare"):
-            self.compare.set_presenting(presenting=self.presenter.is_on)
-        has_tabs = is_open and mode in {Mode.DESIGN, Mode.SIMULATE} and not self.presenter.is_on
-        self.variants.setVisible(has_tabs)
-        self._line.setVisible(has_tabs)
-        self.variants.tools.setVisible(self._shows_docks)
-        self.rail.setVisible(self._shows_docks)
-        self.canvas.overlays.zoom_buttons.setVisible(self._shows_docks)
-        self._column.activate()  # lay out now: the page may start a long computation next
-        self.panels.show(shown=self._shows_docks)
-        if self._shows_docks and self._layout.needs_default_sizes():
-            QTimer.singleShot(0, self, self.panels.restore_default_sizes)
-        self._view.mark()
-        self.refresh()
-
-    def _focus_page(self) -> None:
-        """Focus the current page so that its shortcuts work immediately."""
-        if self._shows_docks:
-            self.canvas.view.setFocus(Qt.FocusReason.OtherFocusReason)
-        elif not self._controller.is_open:
-            self.welcome.focus_default()
-        elif self._controller.mode is Mode.SIMULATE:
-            self.simulate.focus_default()
 
     def _ask_preset_name(self, name: str) -> None:
         title, label = msg("Save as custom preset"), msg("Name")
@@ -455,37 +358,6 @@ class MainWindow(QMainWindow):
 
     def _offer_presets(self) -> None:
         self.canvas.placer.offered = all_placeables(self._context.presets)
-
-    def _raise_panel(self, name: str) -> None:
-        self._controller.set_mode(Mode.DESIGN)
-        self.panels.show_panel("bottom", name)
-
-    def _go_to_panel(self, side: str, name: str) -> None:
-        self._controller.set_mode(Mode.DESIGN)
-        self.panels.go_to(side, name)
-
-    def _toggle_panel(self, name: str) -> None:
-        if self.panels.is_showing("bottom", name):
-            self.panels.toggle("bottom")
-        else:
-            self._raise_panel(name)
-
-    def _paste_table(self, rows: "Rows") -> None:
-        self._raise_panel("tables")
-        self.each.tables.paste_new(rows)
-
-    def _step_pane(self, step: int) -> None:
-        shown = self._pages.currentWidget()
-        page = self.canvas.view if shown is self.canvas else shown
-        pane_focus.cycle_focus([pane for pane in (page, *self.panels.in_front(), self.rail) if pane is not None], step)
-
-    # Menus and dialogs
-
-    def show_properties(self) -> None:
-        """Show and focus the inspector."""
-        self.panels.show_panel("right", "inspector")
-        self.each.guide.show_inspector()
-        self.each.inspector.focus_default()
 
     def open_preferences(self, at: QPoint | None = None, field: int = 0) -> None:
         """Open the preferences dialog.
@@ -504,33 +376,6 @@ class MainWindow(QMainWindow):
         if not self.has_host:
             self.close_quietly()
 
-    def _show_in_tree(self, element_id: str) -> None:
-        self._controller.set_mode(Mode.DESIGN)
-        self._controller.select((element_id,))
-        self.panels.show_panel("left", "model")
-        self.each.tree.tree.setFocus(Qt.FocusReason.ShortcutFocusReason)
-
-    def _show_layers(self) -> None:
-        self.panels.show_panel("left", "layers")
-
-    def _on_presentation_changed(self) -> None:
-        """Enter or leave presentation mode."""
-        self.canvas.set_presenting(presenting=self.presenter.is_on)
-        self.canvas.view.show_minimap(shown=self._shows_minimap)
-        self.show_mode()
-        if not self.presenter.is_on:
-            self.strip.hide()
-            self.canvas.use_select()
-            return
-        self._slides.begin()
-        self.canvas.use_pan()
-        self.canvas.view.fit()
-        self._controller.notify(Notice(msg("Page Down goes forward, Page Up goes back; Esc ends the presentation.")))
-
-    def _turn_slide(self, back: bool) -> None:
-        self.strip.hide()  # it would cover the slide
-        self._slides.turn(back=back)
-
     # Qt
 
     def showEvent(self, event: QShowEvent) -> None:
@@ -538,8 +383,8 @@ class MainWindow(QMainWindow):
         if self._context.presets.reload():
             self._offer_presets()
         if not self._controller.is_open:
-            self.show_mode()
-            self._focus_page()
+            self._modes.show()
+            self._modes.focus_page()
         super().showEvent(event)
 
     def closeEvent(self, event: QCloseEvent) -> None:
@@ -554,7 +399,7 @@ class MainWindow(QMainWindow):
             self.files.ask_close()
             return
         if self.isVisible():  # a background tab may never have been laid out
-            self.store_layout()
+            self.saved_layout.store()
         event.accept()
         self.closed.emit()
 

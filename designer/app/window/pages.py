@@ -30,7 +30,7 @@ class Pages(QStackedWidget):
         super().__init__()
         self._controller = controller
         self._context = context
-        self._canvas = canvas
+        self.canvas = canvas
         self.addWidget(canvas)
 
     @cached_property
@@ -86,11 +86,11 @@ class Pages(QStackedWidget):
             return self.compare
         if mode is Mode.SIMULATE:
             return self.simulate
-        return self.document if mode is Mode.DOCUMENT else self._canvas
+        return self.document if mode is Mode.DOCUMENT else self.canvas
 
     def switch_to(self, page: QWidget) -> None:
         """Show the page, ignoring the size hints of hidden pages so that they do not shrink the docks."""
-        for widget in (self._canvas, *(getattr(self, name) for name in _LAZY_PAGES if self.has(name))):
+        for widget in (self.canvas, *(getattr(self, name) for name in _LAZY_PAGES if self.has(name))):
             wanted = QSizePolicy.Policy.Preferred if widget is page else QSizePolicy.Policy.Ignored
             widget.setSizePolicy(wanted, wanted)
         self.setCurrentWidget(page)

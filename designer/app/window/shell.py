@@ -268,7 +268,7 @@ class Shell(QObject):
             return
         workspace.window.restoreGeometry(former.window.saveGeometry())
         workspace.window.show()
-        workspace.window.set_dock_sizes(former.window.dock_sizes())
+        workspace.window.panels.set_sizes(former.window.panels.sizes())
         former.window.hide()
         workspace.window.activateWindow()
 
@@ -400,7 +400,7 @@ class Shell(QObject):
         self._store_session()
         for workspace in tuple(self._workspaces):
             if workspace is self._shown:
-                workspace.window.store_layout()
+                workspace.window.saved_layout.store()
             workspace.window.close_quietly()
 
     def _cancel_quit(self) -> None:

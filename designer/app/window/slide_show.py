@@ -1,26 +1,44 @@
 """The slides of a presentation: the views of the design, the comparison of the variants, and the scenarios."""
 
-from designer.app.canvas.design_canvas import DesignCanvas
+from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QWidget
+
+from designer.app.canvas.presenter import Presenter
 from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.services.notices import Notice
 from designer.app.window.pages import Pages
+from designer.base.texts import msg
 from designer.drawing.views.view import View
 
 
-class SlideShow:
+class SlideShow(QObject):
     """Turns from whatever the window shows to the next or previous slide."""
 
-    def __init__(self, controller: DocumentController, canvas: DesignCanvas, pages: Pages) -> None:
+    def __init__(self, controller: DocumentController, pages: Pages, presenter: Presenter, strip: QWidget) -> None:
+        super().__init__(pages)
         self._controller = controller
-        self._canvas = canvas
+        self._canvas = pages.canvas
         self._pages = pages
+        self._presenter = presenter
+        self._strip = strip
+        presenter.changed.connect(self._begin_or_end)
+        presenter.turned.connect(self._turn)
 
-    def begin(self) -> None:
-        """Stay where the window is, unless that is no slide."""
+    def _begin_or_end(self) -> None:
+        """A presentation begins where the window is, unless that is no slide."""
+        if not self._presenter.is_on:
+            self._strip.hide()
+            self._canvas.use_select()
+            return
         if self._controller.mode is Mode.DOCUMENT:
             self._show(View.OVERVIEW)
+        self._canvas.use_pan()
+        self._canvas.view.fit()
+        self._controller.notify(Notice(msg("Page Down goes forward, Page Up goes back; Esc ends the presentation.")))
 
-    def turn(self, *, back: bool) -> None:
+    def _turn(self, back: bool) -> None:
         """Go one slide on; a run is stepped through by its beats, and the runs of all variants by their phases."""
+        self._strip.hide()  # it would cover the slide
         mode, slides = self._controller.mode, self._slides()
         if mode is Mode.SIMULATE:
             if not self._pages.simulate.turn_slide(back=back) and back:

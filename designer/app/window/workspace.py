@@ -80,7 +80,7 @@ class Workspace(QObject):
 
     def show(self) -> None:
         """Show the window with its saved layout."""
-        self.window.restore_layout()
+        self.window.saved_layout.restore()
         self.window.show()
 
     def open(self, path: Path) -> bool:
@@ -120,7 +120,7 @@ class Workspace(QObject):
 
         self._pending_recovery = None  # the list takes the place of the banner
         if not self.controller.is_open:
-            self.window.welcome.set_recovered("")
+            self.window.pages.welcome.set_recovered("")
         dialog = RecoveryDialog(self._context, found, self.window)
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         dialog.restored.connect(self._restore)
@@ -147,7 +147,7 @@ class Workspace(QObject):
 
     def _show_recovery_banner(self) -> None:
         if self._pending_recovery is not None:
-            self.window.welcome.set_recovered(name_of(self._context, self._pending_recovery))
+            self.window.pages.welcome.set_recovered(name_of(self._context, self._pending_recovery))
 
     def _decide_recovery(self, answer: str) -> None:
         if answer == "compare" and self._pending_recovery is not None:
@@ -157,7 +157,7 @@ class Workspace(QObject):
             compare_with_file(self._context, work, name_of(self._context, work), self.window)
             return
         found, self._pending_recovery = self._pending_recovery, None
-        self.window.welcome.set_recovered("")
+        self.window.pages.welcome.set_recovered("")
         if found is not None and answer == "restore":
             self._restore(found)
         elif found is not None:
@@ -191,7 +191,7 @@ class Workspace(QObject):
         self.controller.open_field.take()
         old = self.window
         preferences = next((dialog for dialog in old.findChildren(PreferencesDialog) if dialog.isVisible()), None)
-        sizes = old.dock_sizes()
+        sizes = old.panels.sizes()
         geometry, was_visible = old.saveGeometry(), old.isVisible()
         state = old.saveState()
         tabs = {side: panels.currentIndex() for side, panels in old.sides.items()}
@@ -202,11 +202,11 @@ class Workspace(QObject):
         self.window.copy_runs_from(old)
         self.window_built.emit(self.window)
         self.window.restoreGeometry(geometry)
-        self.window.copy_layout_from(state, tabs)
+        self.window.saved_layout.take(state, tabs)
         if was_visible:
             self.window.show()
             if self.controller.is_open and self.controller.mode is Mode.DESIGN:
-                self.window.set_dock_sizes(sizes)
+                self.window.panels.set_sizes(sizes)
         if preferences is not None:
             self.window.open_preferences(preferences.pos(), preferences.focused_field_index)
         self._repeat_notices(old.strip.persistent)
@@ -316,7 +316,7 @@ class Workspace(QObject):
 
     def _offer_discarded(self) -> None:
         if not self.controller.is_open:
-            self.window.welcome.offer_discarded(offered=has_discarded(self._recovery_folder))
+            self.window.pages.welcome.offer_discarded(offered=has_discarded(self._recovery_folder))
 
     def _on_changed_outside(self) -> None:
         self.window.files.external.report_changed()

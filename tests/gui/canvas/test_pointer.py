@@ -192,7 +192,7 @@ def test_a_line_is_hit_as_easily_in_a_small_picture(window: MainWindow) -> None:
 def test_the_keys_of_the_zoom_serve_the_picture_of_a_run_too(window: MainWindow) -> None:
     window._controller.select(("p1",))
     window.actions_set.trigger("simulate.fail")
-    design, run = window.canvas.view.current_scale, window.simulate.canvas
+    design, run = window.canvas.view.current_scale, window.pages.simulate.canvas
     before = run.current_scale
 
     assert window.actions_set.trigger("view.zoom_in")

@@ -81,7 +81,7 @@ def test_a_dropped_inventory_becomes_a_variant_that_one_undo_takes_back(window, 
 
 
 def test_an_inventory_is_kept_apart_from_an_open_sample(workspace, export, qtbot):
-    workspace.window.welcome.sample_requested.emit("quorum")
+    workspace.window.pages.welcome.sample_requested.emit("quorum")
     qtbot.waitUntil(lambda: workspace.controller.is_open)
     drop(workspace.window, export)
 
@@ -121,7 +121,7 @@ def test_without_a_project_the_inventory_becomes_one(workspace, export, qtbot):
     window = workspace.window
     with qtbot.waitExposed(window):
         window.show()
-    drop(window.welcome, export)
+    drop(window.pages.welcome, export)
 
     for _ in range(3):
         QTest.keyClick(shown(window), Qt.Key.Key_Return)

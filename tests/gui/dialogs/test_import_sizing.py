@@ -142,7 +142,7 @@ def test_300_vms_become_three_compared_variants_and_their_pdf(workspace, qtbot, 
     with qtbot.waitExposed(window):
         window.show()
 
-    click(window.welcome.inventory)
+    click(window.pages.welcome.inventory)
     chooser = window.findChild(QFileDialog)
     chooser.reject()
     chooser.fileSelected.emit(str(inventory(tmp_path, 300)))

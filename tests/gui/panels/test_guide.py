@@ -144,8 +144,8 @@ def test_a_drawn_two_plus_one_has_no_error_and_plays_a_live_migration_within_twe
     assert [len(design.nodes_in(design.site_with_role(role).id)) for role in (PRIMARY, SECONDARY)] == [2, 1]
     assert [finding.rule for finding in analyse(design) if finding.severity is Severity.ERROR] == []
     assert mouse.controller.mode is Mode.SIMULATE
-    qtbot.waitUntil(lambda: window.simulate.playback.is_playing)
-    assert window.simulate.request.scenario.movement.kind is MovementKind.LIVE
+    qtbot.waitUntil(lambda: window.pages.simulate.playback.is_playing)
+    assert window.pages.simulate.request.scenario.movement.kind is MovementKind.LIVE
     mouse.controller.set_mode(Mode.DESIGN)
     assert window.each.guide.summary.isVisible()
     assert [row.button.objectName() for row in window.each.guide.steps.rows if row.isVisible()] == ["failover"]
@@ -220,7 +220,7 @@ def test_enter_on_a_card_plays_its_failure(open_window: Show, project: Project) 
 
     QTest.keyClick(window.each.guide.failures.cards[1], Qt.Key.Key_Return)
 
-    assert [action.target for action in window.simulate.request.scenario.actions] == ["site:site-p"]
+    assert [action.target for action in window.pages.simulate.request.scenario.actions] == ["site:site-p"]
 
 
 def test_a_placed_element_shows_its_properties_until_the_canvas_is_clicked(mouse: Mouse) -> None:

@@ -294,7 +294,7 @@ def test_what_holds_as_long_as_the_file_is_open_covers_nothing(window: MainWindo
     workspace.controller.notify(Notice(msg("Another program has changed it."), Severity.WARNING, stands=True))
     qapp.processEvents()
 
-    strip, page = window.strip, window._pages
+    strip, page = window.strip, window.pages
     assert strip.isVisible()
     assert not strip.geometry().intersects(page.geometry())
 

@@ -108,14 +108,14 @@ def test_the_last_step_and_the_cards_play(secondary, kind, open_window, workspac
     qtbot.waitUntil(lambda: window.each.guide.steps.findChild(QPushButton, "migration") is not None)
     window.each.guide.steps.taken.emit("migration", 1)
 
-    qtbot.waitUntil(lambda: window.simulate.playback.is_playing)
-    assert window.simulate.request.scenario.movement.kind is kind
+    qtbot.waitUntil(lambda: window.pages.simulate.playback.is_playing)
+    assert window.pages.simulate.request.scenario.movement.kind is kind
     for card in window.each.guide.failures.cards:
         controller.set_mode(Mode.DESIGN)
         qtbot.waitUntil(card.isEnabled)
         card.click()
-        qtbot.waitUntil(lambda: window.simulate.playback.is_playing)
-        assert window.simulate.request.scenario.actions[0].target == card.fault
+        qtbot.waitUntil(lambda: window.pages.simulate.playback.is_playing)
+        assert window.pages.simulate.request.scenario.actions[0].target == card.fault
 
 
 def test_the_summary_scrolls_rather_than_clip_a_line(open_window, qtbot):

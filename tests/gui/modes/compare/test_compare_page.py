@@ -146,7 +146,7 @@ def test_the_card_and_the_cost_tab_open_the_price_table(qtbot, open_window, work
     window = open_window(Project(designs=(built(Blueprint(2, 1)),)))
     workspace.controller.set_mode(Mode.COMPARE)
 
-    for button in (window.compare.card.prices, window.compare.cost.enter):
+    for button in (window.pages.compare.card.prices, window.pages.compare.cost.enter):
         qtbot.mouseClick(button, Qt.MouseButton.LeftButton)
         (dialog,) = (found for found in window.findChildren(PriceDialog) if found.isVisible())
         dialog.reject()
@@ -452,12 +452,12 @@ def test_beside_a_single_variant_the_page_offers_ways_to_another(qtbot, open_win
     """A copy stands beside it at once; from numbers or from a sweep of its shapes there is another way to one."""
     window = open_window(Project(designs=(built(Blueprint(2, 1)),)))
     workspace.controller.set_mode(Mode.COMPARE)
-    offered = {widget.text(): widget for widget in window.compare.findChildren(QPushButton) if widget.isVisible()}
+    offered = {widget.text(): widget for widget in window.pages.compare.findChildren(QPushButton) if widget.isVisible()}
     assert {"New variant…", "Duplicate variant"} <= offered.keys()
-    assert "Explore configurations…" in [action.text() for action in window.compare.variants.menu().actions()]
+    assert "Explore configurations…" in [action.text() for action in window.pages.compare.variants.menu().actions()]
 
     qtbot.mouseClick(offered["Duplicate variant"], Qt.MouseButton.LeftButton)
 
     assert len(workspace.controller.project.designs) == 2
-    qtbot.waitUntil(lambda: not window.compare.is_stale, timeout=20_000)
-    assert len(window.compare.comparison.columns) == 2
+    qtbot.waitUntil(lambda: not window.pages.compare.is_stale, timeout=20_000)
+    assert len(window.pages.compare.comparison.columns) == 2

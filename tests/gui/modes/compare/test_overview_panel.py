@@ -161,7 +161,7 @@ def test_a_presentation_has_larger_type(open_window, workspace):
     workspace.controller.set_mode(Mode.COMPARE)
 
     def sizes():
-        page = window.compare
+        page = window.pages.compare
         deciding = next(label for label in page.card.findChildren(QLabel) if label.text() == page.card.texts()[0])
         return [
             font.pointSizeF() for font in (painted_lines(page)[0][1], page.overview.targets.font(), deciding.font())

@@ -65,16 +65,16 @@ def test_every_risk_can_be_reached_and_played_by_keyboard(qtbot, card_of, compar
 def test_a_risk_opens_in_simulate(open_window, workspace):
     window = open_window(Project(designs=(SMALL, LARGER)))
     workspace.set_mode(Mode.COMPARE)
-    window.compare.card.findChild(QPushButton, "risks").click()
+    window.pages.compare.card.findChild(QPushButton, "risks").click()
 
     played = []
-    for link in window.compare.card.findChildren(QPushButton, "playRisk"):
+    for link in window.pages.compare.card.findChildren(QPushButton, "playRisk"):
         workspace.set_mode(Mode.COMPARE)
         link.click()
         assert (workspace.controller.mode, workspace.controller.design_id) == (Mode.SIMULATE, LARGER.id)
-        assert window.simulate.facts.timeline.steps
-        assert window.simulate.facts.timeline not in played
-        played.append(window.simulate.facts.timeline)
+        assert window.pages.simulate.facts.timeline.steps
+        assert window.pages.simulate.facts.timeline not in played
+        played.append(window.pages.simulate.facts.timeline)
 
 
 def test_a_ranking_of_different_vms_is_called_unfair_and_one_click_makes_them_equal(qtbot, context):

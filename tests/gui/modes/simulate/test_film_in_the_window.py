@@ -114,7 +114,7 @@ def test_without_a_saved_scenario_a_migration_is_ready(page, controller):
 @pytest.mark.slow
 def test_the_picture_has_60_percent_of_a_small_window_until_details_are_opened(qtbot, window):
     window.resize(1366, 768)
-    view = window.simulate.view
+    view = window.pages.simulate.view
     screen = view.film_screen
     qtbot.waitUntil(lambda: view.width() > 1100)
     height = screen.height()
@@ -132,9 +132,9 @@ def test_the_picture_has_60_percent_of_a_small_window_until_details_are_opened(q
 @pytest.mark.slow
 def test_details_open_beside_a_readable_picture_and_close_there(qtbot, window):
     window.resize(1366, 768)
-    window.simulate.play_event("site:site-p")
-    window.simulate.playback.pause()
-    view = window.simulate.view
+    window.pages.simulate.play_event("site:site-p")
+    window.pages.simulate.playback.pause()
+    view = window.pages.simulate.view
     canvas, counters = view.film_screen.canvas, view.film_screen.counters
     qtbot.waitUntil(lambda: view.width() > 1100 and counters.isVisible())
     heights = canvas.height(), counters.height()
@@ -154,7 +154,7 @@ def test_details_open_beside_a_readable_picture_and_close_there(qtbot, window):
 @pytest.mark.slow
 def test_on_a_large_screen_the_caption_is_larger_than_the_names_in_the_picture(qtbot, window):
     window.resize(1920, 1080)
-    screen = window.simulate.view.film_screen
+    screen = window.pages.simulate.view.film_screen
     qtbot.waitUntil(lambda: screen.width() > 1600)
 
     names = texts_of(screen.canvas.canvas.value.by_key["p1"].marks)
@@ -298,7 +298,7 @@ def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
 
 
 def test_a_presentation_has_large_captions_and_a_clicker_steps_by_beat(window):
-    page = window.simulate
+    page = window.pages.simulate
     title = page.view.film_screen.caption.title
     page.view.details_button.setChecked(True)
     usual = title.font().pointSizeF()
@@ -339,19 +339,19 @@ def test_the_file_menu_exports_the_animation_of_the_run_shown(window, tmp_path):
     written = _export(window, "file.export_animation", tmp_path / "run.html")
 
     assert written.lower().startswith("<!doctype html")
-    assert window.simulate.view.title in written
-    assert window.simulate.animation.progress is None
+    assert window.pages.simulate.view.title in written
+    assert window.pages.simulate.animation.progress is None
     window.actions_set.trigger("mode.design")
     assert not window.actions_set.action("file.export_animation").isEnabled()
 
 
 def test_an_image_exported_in_simulate_is_the_frame_shown(window, tmp_path):
-    window.simulate.play_event("site:site-p")
-    window.simulate.playback.step_forward()
+    window.pages.simulate.play_event("site:site-p")
+    window.pages.simulate.playback.step_forward()
 
     written = _export(window, "file.export_picture", tmp_path / "frame.svg")
 
-    assert window.simulate.view.film_screen.caption.title.text() in written
+    assert window.pages.simulate.view.film_screen.caption.title.text() in written
 
 
 @pytest.mark.parametrize("name", ["run.avi", pytest.param("a-file/run.html", marks=pytest.mark.slow)])
