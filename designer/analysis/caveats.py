@@ -14,8 +14,8 @@ from designer.model.products import mediator_of
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
 from designer.storage.arbitration import lacks_preference
-from designer.storage.lookup import spans_racks
 from designer.storage.pool_quorum import copies_per_node, has_four_copies
+from designer.storage.racks import spans_racks
 from designer.storage.selection import arbitrated_volumes, array_volumes, replica_volumes
 
 

@@ -7,7 +7,6 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import left_out_note
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.target_texts import target_name
 from designer.assessment.targets import exceeds_rto, rpo_text, rto_text
 from designer.base.texts import Message, msg, msg_n
@@ -15,6 +14,7 @@ from designer.base.units import percent_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.resilience.evaluation.reasons import never_running_text
+from designer.storage.racks import SiteText, worded_for
 
 _ANY: dict[FailureCase, Message | SiteText] = {
     FailureCase.COMPONENT: msg("If a component fails"),

@@ -14,7 +14,6 @@ from designer.assessment.outcome_words import (
     is_only_migration,
     protection_note,
 )
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import msg, sentences
 from designer.base.units import seconds
@@ -44,6 +43,7 @@ from designer.resilience.evaluation.single_failures import (
 from designer.resilience.evaluation.verdict import Verdict, evaluate
 from designer.storage.failover_table import DataLoss
 from designer.storage.pool_repair import lost_stores
+from designer.storage.racks import SiteText, worded_for
 
 _RACE = SiteText(
     msg("The sites race for the witness; this is the worse ending."),

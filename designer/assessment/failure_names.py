@@ -5,12 +5,11 @@ from collections.abc import Sequence
 from enum import Enum, auto
 from functools import reduce
 
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, failing
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import SiteText, worded_for
 from designer.topology.carriers import is_on_routes
 
 Event = tuple[Instant, ...]
@@ -132,7 +131,7 @@ def _names(design: Design, parts: Sequence[Part], instants: Sequence[Instant]) -
     site = _name(design, Part.SITE)
     if len(sites) == 1:
         lost = design.site(sites.pop())
-        site = msg("{name}", name=lost.name) if spans_racks(design) else _SITES[lost.role]
+        site = worded_for(SiteText(_SITES[lost.role], msg("{name}", name=lost.name)), design)
         site = msg_in("what fails", "the site") if design.is_single_site else site
     return tuple(site if part is Part.SITE else _name(design, part) for part in parts)
 

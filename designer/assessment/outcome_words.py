@@ -5,7 +5,6 @@ from enum import StrEnum
 from math import inf
 
 from designer.analysis.caveats import has_synchronous_replica
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, microseconds
@@ -16,6 +15,7 @@ from designer.resilience.cluster.outcome import RANK, Outcome, affected
 from designer.resilience.evaluation.verdict import Verdict
 from designer.storage.failover_table import DataLoss
 from designer.storage.lookup import kinds_of
+from designer.storage.racks import SiteText, worded_for
 
 
 class Judgement(StrEnum):

@@ -10,7 +10,6 @@ from designer.assessment.effect import Effect, Recovery, WorstCase
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import Part
 from designer.assessment.outcome_words import left_out_note
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import duration_text, microseconds
@@ -24,6 +23,7 @@ from designer.planning.storage_choice import MediatorPlace, mediator_place
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.outcome import Outcome
 from designer.storage.failover_table import DataLoss
+from designer.storage.racks import SiteText, worded_for
 
 _MECHANISMS = {
     Cause.NOT_CLUSTERED: msg("Only clustered VMs are restarted."),

@@ -15,7 +15,7 @@ from designer.base.units import duration_text, microseconds
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import failing, parse_target
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 
 _REPAIR_S = 8 * 3600
 """The outage that orders a risk whose VMs wait for a repair. It is an assumption, and is never shown."""

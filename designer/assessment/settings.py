@@ -14,7 +14,7 @@ from designer.replica.clusters import each_cluster, is_single_host
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.network.migration_options import cluster_facts, parallel_migrations, transport_of
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 
 
 @record

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 
 from designer.assessment.outcome_words import joined
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.targets import TargetCheck
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import US_PER_MS, exact_duration_text, microseconds, percent_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
+from designer.storage.racks import SiteText, worded_for
 
 _AFTER: dict[FailureCase, Message | SiteText] = {
     FailureCase.COMPONENT: msg("after a failed component"),

@@ -11,7 +11,6 @@ from designer.assessment.blackout import Blackout, worst_blackout
 from designer.assessment.downtime import annual_minutes
 from designer.assessment.effect import Effect, WorstCase, worst_case
 from designer.assessment.effects import FailureKind, SingleEffects, single_effects
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
@@ -22,7 +21,7 @@ from designer.model.policy import FailureCase, Targets
 from designer.model.products import product_of, products_of
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference.limits import Standing
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import SiteText, worded_for
 from designer.storage.selection import protected_volumes
 from designer.topology.carriers import carried_links
 
@@ -218,7 +217,9 @@ def _availability(design: Design, downtime: Minutes | None) -> Iterator[TargetCh
             None if target is None else msg("{value}\u00a0%", value=Decimal(target, 6, keep_zeros=False)),
             nines_text(downtime.unavailability),
             None if target is None else 100 * (1 - downtime.unavailability) >= target,
-            msg("the average VM, without a loss of the whole campus") if spans_racks(design) else msg("the average VM"),
+            worded_for(
+                SiteText(msg("the average VM"), msg("the average VM, without a loss of the whole campus")), design
+            ),
             is_estimate=True,
         )
 

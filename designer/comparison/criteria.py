@@ -4,10 +4,10 @@ from collections.abc import Callable, Sequence
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.texts import Message, msg
 from designer.comparison import metrics
 from designer.comparison.criterion import HEADROOM, Cell, Criterion
+from designer.storage.racks import SiteText, worded_for
 
 _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Cell]]] = {
     "node-loss": (

@@ -59,7 +59,7 @@ from designer.resilience.cluster.isolation import STRETCHED_PERIOD_S
 from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.resilience.network.ports import needed_ports
 from designer.storage.arbitration import is_remote, witness_mirror
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 from designer.topology.down import Down
 from designer.topology.links import connected_sites
 

@@ -11,7 +11,7 @@ from designer.model.site import SiteRole
 from designer.planning.network.layouts import with_following_network
 from designer.planning.storage_change import oldest_era
 from designer.planning.storage_choice import USUAL_INTERVAL_S, is_unstretched
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 
 
 def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:

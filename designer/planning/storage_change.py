@@ -44,7 +44,8 @@ from designer.planning.storage_choice import (
 )
 from designer.planning.storage_plans import plan_for, plan_of
 from designer.planning.volumes import Stores, Volumes, volumes_on
-from designer.storage.lookup import kind_for, spans_racks
+from designer.storage.lookup import kind_for
+from designer.storage.racks import spans_racks
 
 __all__ = [
     "MAX_VOLUMES",

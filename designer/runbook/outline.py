@@ -6,7 +6,6 @@ from math import fsum
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effects import effect_of
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_S, duration_text
@@ -19,6 +18,7 @@ from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE
 from designer.runbook.timing.rehearsal import SitePair, cut_of, ends_of
 from designer.runbook.two_clusters.setup import replication_procedure
 from designer.runbook.unstretched import has_replication, operating_procedures
+from designer.storage.racks import SiteText, worded_for
 
 
 @record

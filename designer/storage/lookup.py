@@ -56,8 +56,3 @@ def pool_of(design: Design, lun: LunPair) -> StoragePool | None:
 def uses_arrays(design: Design) -> bool:
     """Whether the design has arrays, or no storage yet."""
     return bool(design.arrays) or not design.pools
-
-
-def spans_racks(design: Design) -> bool:
-    """Whether the design's two sites are racks that share a pool, even an empty one."""
-    return design.pool is not None

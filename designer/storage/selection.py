@@ -9,7 +9,7 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.products import product_for
 from designer.storage.kind import StorageKind
-from designer.storage.lookup import kind_for, kind_of, spans_racks
+from designer.storage.lookup import kind_for, kind_of
 
 
 def configured_kind(lun: LunPair) -> StorageKind:
@@ -50,11 +50,6 @@ def mirrored_volumes(design: Design) -> tuple[LunPair, ...]:
 def arbitrated_volumes(design: Design) -> tuple[LunPair, ...]:
     """Return those of :func:`mirrored_volumes` that work as such, which excludes asynchronous ones."""
     return tuple(lun for lun in design.luns if kind_of(design, lun).has_mediator)
-
-
-def has_racks(design: Design) -> bool:
-    """Whether the design is a campus cluster without arrays, so that texts speak of racks instead of sites."""
-    return spans_racks(design) and not design.arrays
 
 
 def _pairs(design: Design, matches: Callable[[StorageKind], bool]) -> tuple[LunPair, ...]:

@@ -17,7 +17,7 @@ from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkRole, ReplicationLink
 from designer.model.reference import limits
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S, WriteRate, write_rates_by_lun
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 from designer.topology.carriers import as_carried, carried_links, carriers_of
 
 _BITS_PER_MEGABIT = 1_000_000

@@ -19,7 +19,7 @@ from designer.planning.network.cables import ports_used
 from designer.planning.network.routing import Router, router_of
 from designer.replica.clusters import has_only_single_hosts
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 
 
 def no_switches(design: Design) -> Iterator[Observation]:

@@ -17,7 +17,7 @@ from designer.resilience.cluster.votes import (
     settled_votes,
     tie_break_candidates,
 )
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import SiteText, spans_racks, worded_for
 from designer.topology.down import Down
 
 
@@ -74,6 +74,10 @@ def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
     if not even or len(set(sites)) == 1:
         return
     has_witness = bool(initial_votes(design).witness)
+    remedy = SiteText(
+        msg("Set a preferred site that has voting nodes."),
+        msg("A preferred site cannot tell racks apart. Keep a witness available, and monitor it."),
+    )
     yield Observation(
         even,
         msg(
@@ -85,9 +89,7 @@ def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
             "No witness votes and no preferred site breaks a tie. The cluster removes the vote of a random node, so "
             "chance decides which site can keep quorum alone."
         ),
-        msg("Set a preferred site that has voting nodes.")
-        if not spans_racks(design)
-        else msg("A preferred site cannot tell racks apart. Keep a witness available, and monitor it."),
+        worded_for(remedy, design),
         severity=Severity.INFO if has_witness else None,
     )
 

@@ -9,11 +9,11 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import duration_text, memory_text, microseconds, percent_text, rounded_s
 from designer.model.site import SiteRole
+from designer.storage.racks import SiteText, worded_for
 
 
 class Topic(StrEnum):

@@ -8,7 +8,6 @@ from designer.analysis.bom.parts import FABRIC, MEDIATOR, PartGroup
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
 from designer.assessment.outcome_words import joined
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.target_texts import target_claim
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
 from designer.comparison.ranking.measures import (
@@ -27,6 +26,7 @@ from designer.comparison.ranking.order import (
     missing_prices,
     standing,
 )
+from designer.storage.racks import SiteText, worded_for
 
 _MOST_SENTENCES = 2
 _PRICED = {

@@ -13,7 +13,6 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
 from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.target_texts import target_name
 from designer.assessment.targets import TargetCheck, exceeds_rpo, exceeds_rto
 from designer.base.record import record
@@ -27,6 +26,7 @@ from designer.model.reference.limits import Standing
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.reasons import never_running_text
 from designer.storage.failover_table import DataLoss
+from designer.storage.racks import SiteText, worded_for
 
 _CASES: dict[FailureCase, Message | SiteText] = {
     FailureCase.COMPONENT: msg("if a component fails"),

@@ -4,13 +4,13 @@ from collections.abc import Hashable, Iterable, Sequence
 
 from designer.assessment.effects import effect_of
 from designer.assessment.outcome_words import impact_of
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
 from designer.resilience.evaluation.matrix import Row
+from designer.storage.racks import SiteText, worded_for
 
 _SINGLE_ORDER = (
     LossKind.NODE,

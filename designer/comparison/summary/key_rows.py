@@ -9,7 +9,6 @@ from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import Judgement
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text, rounded_s, two_digits
@@ -20,6 +19,7 @@ from designer.comparison.summary import answers
 from designer.comparison.summary.answers import Answer
 from designer.model.design import Design
 from designer.model.project_data.prices import PriceList
+from designer.storage.racks import SiteText, worded_for
 
 __all__ = [
     "Answer",

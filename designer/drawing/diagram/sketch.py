@@ -15,7 +15,7 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import Site, SiteRole
 from designer.replica.clusters import each_cluster, is_single_host
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 
 WIDTH, TEXT_SIZE = 142.0, 7.0
 _GAP, _INSET, _BOX = 5.0, 5.0, 13.0

@@ -10,7 +10,7 @@ from designer.drawing.symbols.site import ROLE_OF
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import SiteRole
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 
 HEIGHT = 72.0
 _SITE_GAP, _INSET = 18.0, 6.0

@@ -40,7 +40,8 @@ from designer.planning.storage_plans import plan_for
 from designer.planning.volumes import resized
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.follow_vms import with_storage_following
-from designer.storage.lookup import kind_for, spans_racks
+from designer.storage.lookup import kind_for
+from designer.storage.racks import spans_racks
 
 
 def has_storage_at_both_sites(design: Design) -> bool:

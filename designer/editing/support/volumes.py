@@ -7,7 +7,8 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.products import product_for, product_of
 from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
-from designer.storage.lookup import kind_for, pool_of, spans_racks
+from designer.storage.lookup import kind_for, pool_of
+from designer.storage.racks import spans_racks
 
 
 def is_shared(design: Design, lun: LunPair) -> bool:

@@ -22,7 +22,8 @@ from designer.model.policy import Isolation, MigrationTransport, QuorumMode
 from designer.planning.network.hosts import cluster_role, cluster_subnets
 from designer.resilience.network import migration_options
 from designer.resilience.network.migration_path import migration_order
-from designer.storage.lookup import kind_of, pool_of, spans_racks
+from designer.storage.lookup import kind_of, pool_of
+from designer.storage.racks import spans_racks
 
 _WITNESSES = {"cloud": QuorumMode.NODE_AND_CLOUD, "share": QuorumMode.NODE_AND_FILE_SHARE}
 _ISOLATION = {

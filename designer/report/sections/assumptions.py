@@ -21,7 +21,8 @@ from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.resync import entered_mib_s
 from designer.resilience.network.migration_options import SMB_CONNECTIONS, saving_percent, transport_of
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
-from designer.storage.selection import has_racks, mirrored_volumes
+from designer.storage.racks import has_racks
+from designer.storage.selection import mirrored_volumes
 
 _ESTIMATED, _DOCUMENTED, _MEASURED = "J", "V", "F"
 _MIGRATION_TIMINGS: dict[str, Message] = {

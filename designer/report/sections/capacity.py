@@ -35,7 +35,7 @@ from designer.report.row_grouping import merge_identical_rows
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.inventory.sizing import sizing_table
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.selection import has_racks
+from designer.storage.racks import SiteText
 
 _SHORT_OF_MEMORY = 100
 
@@ -96,7 +96,7 @@ def _chart(design: Design, states: list[tuple[Message, Survivors]], lettering: L
         return ()
     normal = max((node_memory(node, design.vms_on(node.id)) for node in design.nodes), key=lambda node: node.load)
     shown = [(msg("Normal operation"), normal)]
-    whole = msg("After a rack failure") if has_racks(design) else msg("After a site failure")
+    whole = SiteText(msg("After a site failure"), msg("After a rack failure")).in_document(design)
     for _, survivors in states:
         if survivors.memory.nodes:
             title = whole if survivors.effect.case is FailureCase.SITE else msg("After a node failure")

@@ -11,7 +11,6 @@ from designer.assessment.drawbacks import drawbacks
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import lost_data_note
-from designer.assessment.rack_words import SiteText, worded_for
 from designer.assessment.risks import main_risks
 from designer.assessment.targets import rto_text
 from designer.base.record import record
@@ -47,6 +46,7 @@ from designer.report.sections.requirements import errors_note
 from designer.report.sections.variants import site_loss_text
 from designer.runbook.steps import is_plain_host
 from designer.storage.failover_table import DataLoss
+from designer.storage.racks import SiteText, worded_for
 
 MOST_WORDS = 280
 """With the page's header and footer, this stays within 300."""

@@ -29,7 +29,7 @@ from designer.report.sections.inventory.products import explained_products, prod
 from designer.report.sections.replica.overview import extent_text, servers_text
 from designer.report.terms import QUORUM_MODE, outage_text
 from designer.runbook.steps import is_plain_host
-from designer.storage.selection import has_racks
+from designer.storage.racks import SiteText
 
 _TEXT_ROOM, _BRIEF_ROOM = 205.0, 85.0
 _USUAL_TEXT, _WORTHWHILE = 11.0, 1.1
@@ -175,9 +175,10 @@ def layout_sentences(design: Design) -> Message:
         for site in map(design.site_with_role, (SiteRole.PRIMARY, SiteRole.SECONDARY))
     )
     parts = {"primary": primary, "secondary": secondary, "witness": witness_phrase(design)}
-    if has_racks(design):
-        return msg("{primary} in the first rack and {secondary} in the second, {witness}.", **parts)
-    return msg("{primary} at the primary site and {secondary} at the secondary site, {witness}.", **parts)
+    return SiteText(
+        msg("{primary} at the primary site and {secondary} at the secondary site, {witness}.", **parts),
+        msg("{primary} in the first rack and {secondary} in the second, {witness}.", **parts),
+    ).in_document(design)
 
 
 def site_loss_text(design: Design) -> Message:

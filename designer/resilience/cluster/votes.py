@@ -15,7 +15,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import QuorumMode
 from designer.storage.access import reaches_witness
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 

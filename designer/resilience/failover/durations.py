@@ -18,7 +18,7 @@ from designer.resilience.failover.options import is_tried_in_vain, keeps_enabler
 from designer.resilience.failover.pending_timeout import pending_limit_ms, swap_ms
 from designer.resilience.network.migration_options import shutdown_us
 from designer.storage.access import reaches_witness
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 

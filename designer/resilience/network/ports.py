@@ -3,7 +3,8 @@
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, PortUse
-from designer.storage.lookup import kinds_of, spans_racks
+from designer.storage.lookup import kinds_of
+from designer.storage.racks import spans_racks
 
 PURPOSES = {
     PortUse.HEARTBEAT: msg("Cluster heartbeat"),

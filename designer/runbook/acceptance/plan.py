@@ -21,7 +21,7 @@ from designer.resilience.evaluation.matrix import Row as FailureRow
 from designer.resilience.evaluation.name_lists import named
 from designer.runbook.acceptance.fault_injection import fault_method
 from designer.runbook.acceptance.migration import local_migration, try_migration, typical_migration
-from designer.storage.selection import has_racks
+from designer.storage.racks import has_racks
 from designer.topology.carriers import carriers_of
 
 MIGRATION = "migration"

@@ -13,7 +13,7 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.steps import Step
 from designer.runbook.timing.rehearsal import Move
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 from designer.storage.selection import mirrored_volumes
 from designer.storage.volumes import owner_site, spread_owners
 

@@ -11,7 +11,8 @@ from designer.storage.kinds.active_active import ActiveActive
 from designer.storage.kinds.pool import CampusPool
 from designer.storage.kinds.storage_replica import StorageReplica
 from designer.storage.kinds.stretched_pools import StretchedPools
-from designer.storage.lookup import kinds_of, spans_racks
+from designer.storage.lookup import kinds_of
+from designer.storage.racks import spans_racks
 
 _STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
     CampusPool: (CampusSteps(),),

@@ -22,7 +22,7 @@ from designer.model.project_data.reliability import Grade, PartFigures, PartKind
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import spans_racks
 from designer.topology.carriers import cable_routes, carriers_of, runs_on_host_fabrics
 
 

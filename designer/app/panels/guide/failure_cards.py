@@ -16,15 +16,19 @@ from designer.app.widgets.theme import mixed
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import SiteText, worded_for
 
 if TYPE_CHECKING:
     from designer.comparison.summary.key_rows import Answer
 
 _CHANNEL = "if this fails"
 _HEIGHT = 60
-_TITLES = msg("A node"), msg("A site"), msg("A link or switch"), msg("An array")
-_CAMPUS_TITLES = msg("A node"), msg("A rack"), msg("A link or switch"), msg("A drive")
+_TITLES = (
+    msg("A node"),
+    SiteText(msg("A site"), msg("A rack")),
+    msg("A link or switch"),
+    SiteText(msg("An array"), msg("A drive")),
+)
 SIGNS = {
     "good": ("circle-check", Role.ONLINE),
     "doubtful": ("alert-circle", Role.PENDING),
@@ -48,7 +52,7 @@ class FailureCards(QWidget):
         self._design_id = ""
         self._running: Design | None = None
         self._latest: Design | None = None
-        self.cards = tuple(FailureCard(context, title) for title in _TITLES)
+        self.cards = tuple(FailureCard(context, worded_for(title)) for title in _TITLES)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(UNIT)
@@ -70,9 +74,8 @@ class FailureCards(QWidget):
             self.evaluate(self._latest)
         elif design is not None and outcome.value is not None:
             self._design_id = design.id
-            titles = _CAMPUS_TITLES if spans_racks(design) else _TITLES
-            for card, title, answer in zip(self.cards, titles, outcome.value, strict=True):
-                card.show_answer(title, answer)
+            for card, title, answer in zip(self.cards, _TITLES, outcome.value, strict=True):
+                card.show_answer(worded_for(title, design), answer)
             self.answered.emit(design, outcome.value)
 
     def _play(self) -> None:

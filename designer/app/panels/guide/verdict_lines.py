@@ -14,13 +14,12 @@ from designer.app.widgets.parts import ICON, PADDING, RADIUS, UNIT, push_button,
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face
 from designer.model.design import Design
-from designer.storage.lookup import spans_racks
+from designer.storage.racks import SiteText, worded_for
 
 if TYPE_CHECKING:
     from designer.comparison.summary.key_rows import Answer
 
-_TITLES = msg("Node"), msg("Site"), msg("Link"), msg("Array")
-_CAMPUS_TITLES = msg("Node"), msg("Rack"), msg("Link"), msg("Drive")
+_TITLES = msg("Node"), SiteText(msg("Site"), msg("Rack")), msg("Link"), SiteText(msg("Array"), msg("Drive"))
 _SIGN = 14
 
 
@@ -51,10 +50,10 @@ class VerdictLines(QWidget):
                 grid.addWidget(label, row, column)
 
     def show_answers(self, design: Design, answers: "Sequence[Answer]") -> None:
-        text, titles = self._context.text, _CAMPUS_TITLES if spans_racks(design) else _TITLES
-        for (sign, subject, outcome), title, answer in zip(self.lines, titles, answers, strict=True):
+        text = self._context.text
+        for (sign, subject, outcome), title, answer in zip(self.lines, _TITLES, answers, strict=True):
             sign.setPixmap(self._context.icons.pixmap(*SIGNS[answer.tone or ""], _SIGN))
-            subject.setText(text(title))
+            subject.setText(text(worded_for(title, design)))
             clauses = text(answer.note).split("; ") if answer.note else []
             whole, *shorter = (_line(text(answer.text), clauses[:count]) for count in range(len(clauses), -1, -1))
             # A bad outcome keeps its first fact: "Automatic failover" alone would hide the VMs that stay off.

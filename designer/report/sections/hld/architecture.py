@@ -29,7 +29,8 @@ from designer.report.terms import EDITION, ENABLER, QUORUM_MODE
 from designer.resilience.cluster.votes import initial_votes
 from designer.runbook.steps import is_plain_host
 from designer.storage.capacity.logs import log_volumes
-from designer.storage.selection import enabler_pairs, has_racks, protected_volumes
+from designer.storage.racks import SiteText
+from designer.storage.selection import enabler_pairs, protected_volumes
 from designer.topology.carriers import carriers_of
 
 
@@ -55,14 +56,14 @@ def _extent(design: Design) -> Message:
     sites = tuple(site.place or site.name for site in cluster_sites(design))
     if not is_stretched(design):
         return msg("The failover cluster has nodes at one site only: {sites}.", sites=sites)
-    if has_racks(design):
-        return msg("One failover cluster spans two racks.")
     ids = {site.id for site in cluster_sites(design)}
     distances = [link.distance_km for link in design.network_links if {link.a, link.b} <= ids]
     distances += [link.distance_km for link in design.replication_links]
     if km := min(filter(None, distances), default=0):
-        return msg("One failover cluster spans {sites}, {km}\u00a0km apart.", sites=sites, km=km)
-    return msg("One failover cluster spans {sites}.", sites=sites)
+        extent = msg("One failover cluster spans {sites}, {km}\u00a0km apart.", sites=sites, km=km)
+    else:
+        extent = msg("One failover cluster spans {sites}.", sites=sites)
+    return SiteText(extent, msg("One failover cluster spans two racks.")).in_document(design)
 
 
 def _has_room_at_each_site(assessment: Assessment) -> bool:
@@ -76,16 +77,15 @@ def _has_room_at_each_site(assessment: Assessment) -> bool:
 def _protection(studied: AnalysedDesign) -> Iterator[Message]:
     design = studied.design
     if _has_room_at_each_site(studied.assessment):
-        yield (
-            msg("Each rack has memory for all VMs.") if has_racks(design) else msg("Each site has memory for all VMs.")
-        )
+        room = SiteText(msg("Each site has memory for all VMs."), msg("Each rack has memory for all VMs."))
+        yield room.in_document(design)
     protected = protected_volumes(design)
     if any(lun.mode is ReplicationMode.ASYNC for lun in protected):
         yield msg("Asynchronous replication sends writes later, so a site failure loses the most recent ones.")
-    elif protected and has_racks(design):
-        yield msg("A write is confirmed once both racks have it.")
     elif protected:
-        yield msg("A write is confirmed once both sites have it.")
+        yield SiteText(
+            msg("A write is confirmed once both sites have it."), msg("A write is confirmed once both racks have it.")
+        ).in_document(design)
     if single := len({lun.id for lun in design.luns} - {lun.id for lun in protected} - {*log_volumes(design)}):
         yield msg_n("{n} LUN is not replicated.", "{n} LUNs are not replicated.", single)
 
@@ -126,7 +126,7 @@ def _links(design: Design) -> Iterator[Topic]:
     elif design.replication_links:
         parts.append(msg("replication shares the LAN"))
     if parts:
-        yield msg("Between the racks") if has_racks(design) else msg("Between the sites"), clauses(*parts)
+        yield SiteText(msg("Between the sites"), msg("Between the racks")).in_document(design), clauses(*parts)
 
 
 def _operation(studied: AnalysedDesign) -> Iterator[Topic]:

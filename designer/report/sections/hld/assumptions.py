@@ -22,7 +22,7 @@ from designer.report.content import Align, Bullets, Column, Section, Table
 from designer.report.sections.assumptions import replica_assumptions, timing_titles
 from designer.report.sections.topics import Topic
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
-from designer.storage.selection import has_racks
+from designer.storage.racks import SiteText
 
 _TIMINGS = ("vm_boot_ms", "takeover_link_down_ms", "role_change_ms", "manual_decision_ms", "manual_storage_ms")
 
@@ -71,7 +71,7 @@ def _reliability(assessment: Assessment) -> Iterator[Topic]:
     titles: dict[PartKind, Message] = {
         PartKind.SERVER: msg("Server hardware"),
         PartKind.SYSTEM: msg("Host operating system"),
-        PartKind.SITE: msg("Rack") if has_racks(design) else msg("Site"),
+        PartKind.SITE: SiteText(msg("Site"), msg("Rack")).in_document(design),
     }
     for kind, title in titles.items():
         figures = known.of(kind)

@@ -19,7 +19,7 @@ from designer.replica.sizing import replica_load
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
 from designer.report.sections.hld.operations import standby_name_services
 from designer.report.terms import medium_text
-from designer.storage.selection import has_racks
+from designer.storage.racks import SiteText
 
 _Row = tuple[Text, Message]
 
@@ -66,7 +66,7 @@ def client_topics(design: Design) -> Iterator[_Row]:
             msg("Layer 2, for tagged IP packets of {mtu} bytes.", mtu=str(max(mtus))) if mtus else None,
             msg("Redundant paths share no duct, carrier equipment or power.") if is_diverse else None,
         )
-        yield msg("Between the racks") if has_racks(design) else msg("From the carrier"), text
+        yield SiteText(msg("From the carrier"), msg("Between the racks")).in_document(design), text
     if design.switches:
         uplinks = Counter(cable.rate_mbit for cable in cables_of(design) if cable.use is CableUse.UPLINK)
         ports = tuple(msg("{n} × {rate}", n=count, rate=rate_text(rate)) for rate, count in uplinks.items())
@@ -215,9 +215,10 @@ def _name_services(design: Design) -> Message:
         return msg("A domain controller and a DNS server that do not depend on these servers.")
     if (standby := standby_name_services(design)) is not None:
         return sentences(msg("The domain, with a controller and DNS that the primary site reaches."), standby)
-    if has_racks(design):
-        return msg("A domain controller and a DNS server that each rack reaches when the other is lost.")
-    return msg("A domain controller and a DNS server that each site reaches when the other is lost.")
+    return SiteText(
+        msg("A domain controller and a DNS server that each site reaches when the other is lost."),
+        msg("A domain controller and a DNS server that each rack reaches when the other is lost."),
+    ).in_document(design)
 
 
 def _witnesses(design: Design) -> Iterator[_Row]:

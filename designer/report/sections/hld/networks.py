@@ -20,7 +20,7 @@ from designer.report.sections.topics import Topic, topics_table
 from designer.report.terms import NETWORK_ROLE
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.durations import heartbeat_between_sites
-from designer.storage.selection import has_racks
+from designer.storage.racks import SiteText
 from designer.topology.carriers import carriers_of
 
 _WAN = msg(
@@ -153,16 +153,17 @@ def _subnets(design: Design) -> Iterator[Message]:
         )
     elif clients and design.switches:
         yield msg("The VMs' subnet is stretched, so a VM keeps its IP address when it moves.")
-    elif clients and has_racks(design):
-        yield msg(
-            "The client subnet spans both racks, so a VM keeps its IP address when it moves. Its default gateway must "
-            "stay reachable when either rack is lost."
-        )
     elif clients:
-        yield msg(
-            "The client subnet spans both sites, so a VM keeps its IP address when it moves. Its default gateway must "
-            "stay reachable when either site is lost."
-        )
+        yield SiteText(
+            msg(
+                "The client subnet spans both sites, so a VM keeps its IP address when it moves. Its default gateway "
+                "must stay reachable when either site is lost."
+            ),
+            msg(
+                "The client subnet spans both racks, so a VM keeps its IP address when it moves. Its default gateway "
+                "must stay reachable when either rack is lost."
+            ),
+        ).in_document(design)
 
 
 def _paths(design: Design) -> Iterator[Message]:
@@ -173,24 +174,23 @@ def _paths(design: Design) -> Iterator[Message]:
         return
     delay_ms, threshold = heartbeat_between_sites(design)
     time = exact_duration_text(delay_ms * threshold * US_PER_MS)
-    if has_racks(design):
-        yield msg(
-            "A node in the other rack is declared down after {time} without a heartbeat, so any rerouting between the "
-            "racks must be faster than that.",
-            time=time,
-        )
-    else:
-        yield msg(
+    yield SiteText(
+        msg(
             "A node at the other site is declared down after {time} without a heartbeat, so any rerouting between the "
             "sites must be faster than that.",
             time=time,
-        )
+        ),
+        msg(
+            "A node in the other rack is declared down after {time} without a heartbeat, so any rerouting between the "
+            "racks must be faster than that.",
+            time=time,
+        ),
+    ).in_document(design)
     if len({link.route or link.id for link in design.network_links}) == 1:
-        yield (
-            msg("All cluster traffic between the racks takes one route; cutting it partitions the cluster.")
-            if has_racks(design)
-            else msg("All cluster traffic between the sites takes one route; cutting it partitions the cluster.")
-        )
+        yield SiteText(
+            msg("All cluster traffic between the sites takes one route; cutting it partitions the cluster."),
+            msg("All cluster traffic between the racks takes one route; cutting it partitions the cluster."),
+        ).in_document(design)
     else:
         yield msg(
             "The links take separate routes. The results hold only if these share no duct, carrier equipment or power."

@@ -18,7 +18,7 @@ from designer.replica.clusters import each_cluster
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.row_grouping import name_ranges
-from designer.storage.selection import has_racks
+from designer.storage.racks import SiteText
 
 _MOST_SIZES = 6
 
@@ -94,7 +94,7 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
     production = each_cluster(design)[0]
     yield msg("Normal operation"), tightest_pool(production, production.node_ids, production.vms)
     node_failures = survivors_after(design, FailureKind.NODE)
-    whole = msg("After a rack failure") if has_racks(design) else msg("After a site failure")
+    whole = SiteText(msg("After a site failure"), msg("After a rack failure")).in_document(design)
     whole = msg("Standby, after failover") if design.replica else whole
     for title, survivors, is_node in (
         (msg("After a node failure"), max(node_failures, key=lambda after: after.memory.gravity, default=None), True),

@@ -27,8 +27,8 @@ from designer.runbook.steps import is_plain_host
 from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.usage import volume_usage
-from designer.storage.lookup import kind_of, kinds_of, spans_racks
-from designer.storage.selection import has_racks
+from designer.storage.lookup import kind_of, kinds_of
+from designer.storage.racks import has_racks, spans_racks
 from designer.topology.carriers import carried_links, carriers_of
 
 _TYPED = Origin.TYPED

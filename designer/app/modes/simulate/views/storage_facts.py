@@ -24,7 +24,8 @@ from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of, unstretched_product, words_of
 from designer.storage.arbitration import lacks_preference
-from designer.storage.lookup import kind_for, pool_of, spans_racks
+from designer.storage.lookup import kind_for, pool_of
+from designer.storage.racks import spans_racks
 
 _PAIR_STATES = frozenset(state.value for state in PairState)
 _HEALTHY_PAIRS = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
