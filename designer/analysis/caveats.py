@@ -218,5 +218,5 @@ def caveats(design: Design, result: Result | None = None) -> tuple[Caveat, ...]:
 
 def caveats_note(design: Design, result: Result) -> Message | None:
     """Return the sentences that belong beside a result, or None if no caveat applies."""
-    found = caveats(design, result)
-    return sentences(*(caveat.text for caveat in found)) if found else None
+    applying = caveats(design, result)
+    return sentences(*(caveat.text for caveat in applying)) if applying else None

@@ -60,10 +60,10 @@ def _memoize(compute: Callable[[Design], _Result], ignoring: frozenset[str]) -> 
         before = entries
         if before and before[0][0] is design:
             return before[0][1]
-        found = next((entry for entry in before if is_same_to_rules(entry[0], design, ignoring)), None)
-        result = compute(design) if found is None else found[1]
+        hit = next((entry for entry in before if is_same_to_rules(entry[0], design, ignoring)), None)
+        result = compute(design) if hit is None else hit[1]
         # Re-key the entry to this design, so that the following calls hit the identity check above.
-        entries = ((design, result), *(entry for entry in before if entry is not found))[:_CACHE_SIZE]
+        entries = ((design, result), *(entry for entry in before if entry is not hit))[:_CACHE_SIZE]
         return result
 
     return cached

@@ -60,8 +60,8 @@ class Headroom:
 @cached_per_design
 def worst_headroom(design: Design) -> Headroom | None:
     """The headroom after the worst loss of one node or site; None where no VM could run after any loss."""
-    found = _of_two_clusters(design) if design.replica else _of_one_cluster(design)
-    return min(found, key=lambda room: (room.percent, -len(room.not_started), room.lost), default=None)
+    rooms = _of_two_clusters(design) if design.replica else _of_one_cluster(design)
+    return min(rooms, key=lambda room: (room.percent, -len(room.not_started), room.lost), default=None)
 
 
 def _of_two_clusters(design: Design) -> Iterator[Headroom]:

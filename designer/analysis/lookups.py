@@ -81,11 +81,11 @@ def swaps_roles(design: Design) -> bool:
 @cached_per_design
 def pairs_by_arrays(design: Design) -> dict[tuple[str, str], list[LunPair]]:
     """The replicated LUNs by the two arrays that hold them, whichever is R1; in the order of first use."""
-    found: dict[tuple[str, str], list[LunPair]] = {}
+    by_arrays: dict[tuple[str, str], list[LunPair]] = {}
     for lun in pairs(design):
         first, second = sorted(lun.arrays)
-        found.setdefault((first, second), []).append(lun)
-    return found
+        by_arrays.setdefault((first, second), []).append(lun)
+    return by_arrays
 
 
 def links_between(design: Design, arrays: tuple[str, str]) -> tuple[ReplicationLink, ...]:

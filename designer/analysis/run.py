@@ -85,13 +85,13 @@ class _RuleResults:
     by_rule: tuple[tuple[Rule, tuple[Finding, ...]], ...]
 
 
-def _cached_runner(heeds: frozenset[str], *, of_whole: bool) -> Callable[[Design], tuple[Finding, ...]]:
+def _cached_runner(inputs: frozenset[str], *, of_whole: bool) -> Callable[[Design], tuple[Finding, ...]]:
     """Build a runner for the rules that read exactly these fields; it re-runs them only when their input changes.
 
     After a rename, rules that passed are skipped unless they check names.
     """
-    rules = tuple(rule for rule in RULES if (rule.heeds, is_of_whole_design(rule)) == (heeds, of_whole))
-    ignored = FIGURES - heeds
+    rules = tuple(rule for rule in RULES if (rule.heeds, is_of_whole_design(rule)) == (inputs, of_whole))
+    ignored = FIGURES - inputs
 
     @cached_ignoring(*ignored, "name")
     def results(design: Design) -> _RuleResults:
@@ -104,8 +104,8 @@ def _cached_runner(heeds: frozenset[str], *, of_whole: bool) -> Callable[[Design
     def findings(design: Design) -> tuple[Finding, ...]:
         known = results(design)
         if is_same_to_rules(known.design, design, ignored):
-            return tuple(finding for _, found in known.by_rule for finding in found)
-        stale = (rule for rule, found in known.by_rule if found or rule.judges_names)
+            return tuple(finding for _, of_rule in known.by_rule for finding in of_rule)
+        stale = (rule for rule, of_rule in known.by_rule if of_rule or rule.judges_names)
         return tuple(finding for rule in stale for finding in rule.findings(design))
 
     return findings
@@ -118,8 +118,8 @@ def _passed_rules(reduced: Design) -> frozenset[str]:
 
 
 _RUNNERS = tuple(
-    (of_whole, _cached_runner(heeds, of_whole=of_whole))
-    for heeds, of_whole in dict.fromkeys((rule.heeds, is_of_whole_design(rule)) for rule in RULES)
+    (of_whole, _cached_runner(inputs, of_whole=of_whole))
+    for inputs, of_whole in dict.fromkeys((rule.heeds, is_of_whole_design(rule)) for rule in RULES)
 )
 
 
@@ -130,8 +130,8 @@ def _findings(design: Design, *, of_whole: bool = False) -> Iterator[Finding]:
 @cached_per_design
 def _sorted_findings(design: Design) -> tuple[Finding, ...]:
     of_clusters = joined_findings(design, _findings) if design.replica else _findings(design)
-    found = (*of_clusters, *_findings(design, of_whole=True))
-    return tuple(sorted(found, key=lambda finding: (finding.severity.rank, finding.rule, finding.subjects)))
+    findings = (*of_clusters, *_findings(design, of_whole=True))
+    return tuple(sorted(findings, key=lambda finding: (finding.severity.rank, finding.rule, finding.subjects)))
 
 
 def _with_waiver(finding: Finding, waivers: tuple[Waiver, ...], today: str) -> Finding:

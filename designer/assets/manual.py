@@ -63,15 +63,15 @@ def sections_with(words: str) -> Iterator[tuple[str, str]]:
         tokens = _parser().parse(_markdown(name))
         anchors = {id(heading): anchor for anchor, heading in _headings(tokens)}
         page, section = "", (name, name)
-        found: dict[tuple[str, str], None] = {}
+        sections: dict[tuple[str, str], None] = {}
         for token in tokens:
             text = _plain(token)
             if id(token) in anchors:
                 section = f"{name}#{anchors[id(token)]}", f"{page} › {text}" if page else text
                 page = page or text
             if sought in " ".join(text.casefold().split()):
-                found[section] = None
-        yield from found
+                sections[section] = None
+        yield from sections
 
 
 def _parser() -> MarkdownIt:

@@ -82,7 +82,7 @@ def sentences_in(message: Message) -> tuple[Message, ...]:
     """Undo ``sentences``, however deeply it was nested."""
     if message.text != _joining(len(message.params)):
         return (message,)
-    return tuple(one for _, part in message.params if isinstance(part, Message) for one in sentences_in(part))
+    return tuple(sentence for _, part in message.params if isinstance(part, Message) for sentence in sentences_in(part))
 
 
 def _joining(count: int) -> str:
@@ -100,9 +100,9 @@ class Translator:
 
     def knowing(self, own: Mapping[str, str]) -> "Translator":
         """Return a copy that also translates the user's own texts, given as plain strings."""
-        found = copy(self)
-        found._own = dict(own)  # noqa: SLF001 - it is a copy of this one
-        return found
+        translator = copy(self)
+        translator._own = dict(own)  # noqa: SLF001 - it is a copy of this one
+        return translator
 
     def render(self, message: Message | str) -> str:
         """Return the message in this language. A plain string stays as it is, unless the user translated it."""

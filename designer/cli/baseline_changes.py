@@ -26,18 +26,18 @@ def print_changes(
     known = {design.id for design in project.designs}
     olds = baseline.designs if design_ids is None else [_kept(project, baseline, name) for name in design_ids]
     pairs = [(old, project.design(old.id)) for old in olds if old.id in known]
-    found = [(old, new, difference(old, new), consequences(project, old, new)) for old, new in pairs]
+    compared = [(old, new, difference(old, new), consequences(project, old, new)) for old, new in pairs]
     if as_json:
         console.json(
             {
                 "format": FORMAT,
                 "baseline": {"id": baseline.id, "name": baseline.name, "date": baseline.date or None},
                 "gone": [old.id for old in olds if old.id not in known],
-                "designs": {new.id: _document(changes, follows) for _, new, changes, follows in found},
+                "designs": {new.id: _document(changes, follows) for _, new, changes, follows in compared},
             }
         )
         return
-    for old, new, changes, follows in found:
+    for old, new, changes, follows in compared:
         console.line("")
         console.say(msg("{label} since “{baseline}”:", label=new.label, baseline=baseline.name))
         texts = _texts(old, new, changes, follows)

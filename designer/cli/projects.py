@@ -49,8 +49,8 @@ def find_design(project: Project, text: str) -> Design:
 
 def find_vm(design: Design, text: str) -> VirtualMachine:
     """Find a VM by id, then by name. Raises ``UnknownElement``, listing the available ids."""
-    found = named(text, design.vms)
-    if found is None:
+    element = named(text, design.vms)
+    if element is None:
         known = _listed([vm.id for vm in design.vms])
         message = (
             msg("The design {design} has no VM “{id}”. Available: {known}.", design=design.label, id=text, known=known)
@@ -58,13 +58,13 @@ def find_vm(design: Design, text: str) -> VirtualMachine:
             else msg("The design {design} has no VM.", design=design.label)
         )
         raise UnknownElement("vm-unknown", message, subjects=(text,))
-    return found
+    return element
 
 
 def find_node(design: Design, text: str) -> Node:
     """Find a node by id, then by name. Raises ``UnknownElement``, listing the available ids."""
-    found = named(text, design.nodes)
-    if found is None:
+    element = named(text, design.nodes)
+    if element is None:
         known = _listed([node.id for node in design.nodes])
         message = (
             msg(
@@ -74,13 +74,13 @@ def find_node(design: Design, text: str) -> Node:
             else msg("The design {design} has no node.", design=design.label)
         )
         raise UnknownElement("node-unknown", message, subjects=(text,))
-    return found
+    return element
 
 
 def find_lun(design: Design, text: str) -> LunPair:
     """Find a LUN by id, then by name. Raises ``UnknownElement``, listing the available ids."""
-    found = named(text, design.luns)
-    if found is None:
+    element = named(text, design.luns)
+    if element is None:
         known = _listed([lun.id for lun in design.luns])
         message = (
             msg("The design {design} has no LUN “{id}”. Available: {known}.", design=design.label, id=text, known=known)
@@ -88,7 +88,7 @@ def find_lun(design: Design, text: str) -> LunPair:
             else msg("The design {design} has no LUN.", design=design.label)
         )
         raise UnknownElement("lun-unknown", message, subjects=(text,))
-    return found
+    return element
 
 
 _Named = TypeVar("_Named", bound=Element)

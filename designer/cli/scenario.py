@@ -100,11 +100,11 @@ def _with_start_time(scenario: Scenario, arguments: Namespace) -> Scenario:
 
 def _parse_clock(text: str) -> int:
     """Parse HH:MM into minutes after midnight."""
-    found = re.fullmatch(r"([01]?\d|2[0-3]):([0-5]\d)", text, re.ASCII)
-    if found is None:
+    match = re.fullmatch(r"([01]?\d|2[0-3]):([0-5]\d)", text, re.ASCII)
+    if match is None:
         message = msg("--clock must be a time from 00:00 to 23:59, not “{text}”.", text=shortened(text))
         raise UsageError("usage-clock", message)
-    return int(found[1]) * 60 + int(found[2])
+    return int(match[1]) * 60 + int(match[2])
 
 
 def _saved_scenario(arguments: Namespace, project: Project, design: Design) -> Scenario:
@@ -112,8 +112,8 @@ def _saved_scenario(arguments: Namespace, project: Project, design: Design) -> S
         raise UsageError("scenario-mixed", msg("--scenario cannot be combined with other migrations or failures."))
     name = arguments.scenario
     named = (scenario for scenario in project.scenarios if name in {scenario.id, scenario.name})
-    found = min(named, key=lambda scenario: scenario.design not in {None, design.id}, default=None)
-    if found is None:
+    saved = min(named, key=lambda scenario: scenario.design not in {None, design.id}, default=None)
+    if saved is None:
         known = tuple(scenario.id for scenario in project.scenarios)
         message = (
             msg("The project has no scenario “{name}”. Available: {known}.", name=shortened(name), known=known)
@@ -121,14 +121,14 @@ def _saved_scenario(arguments: Namespace, project: Project, design: Design) -> S
             else msg("Scenario “{name}” not found: the project has no scenarios.", name=shortened(name))
         )
         raise UnknownElement("scenario-unknown", message)
-    if found.design is not None and found.design != design.id:
+    if saved.design is not None and saved.design != design.id:
         message = msg(
             "The scenario {name} belongs to the design {wanted}: add --design {wanted}.",
-            name=found.name,
-            wanted=found.design,
+            name=saved.name,
+            wanted=saved.design,
         )
         raise UsageError("scenario-other-design", message)
-    return _with_start_time(found, arguments)
+    return _with_start_time(saved, arguments)
 
 
 def _movement(arguments: Namespace, design: Design) -> Movement | None:

@@ -106,8 +106,8 @@ def _check_gui() -> Iterator[Fact]:
     else:
         yield Fact(msg("System libraries"), msg("complete"))
         yield _check_bindings(version)
-    found = msg("present") if has_display() else msg("none; the commands work without one")
-    yield Fact(msg("Display"), found, State.FINE if has_display() else State.NOTE)
+    display = msg("present") if has_display() else msg("none; the commands work without one")
+    yield Fact(msg("Display"), display, State.FINE if has_display() else State.NOTE)
 
 
 def _check_bindings(version: str) -> Fact:

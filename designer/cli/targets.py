@@ -23,8 +23,8 @@ def _with_id(part: str, design: Design) -> str:
         return part
     kind = LossKind(word)
     name, mark, more = rest.partition("/" if kind in _SIDED else "~")
-    found = named(name.strip(), subjects(design, _SIDED.get(kind, kind)))
-    if found is None:
+    element = named(name.strip(), subjects(design, _SIDED.get(kind, kind)))
+    if element is None:
         return part
     side = named(more.strip(), design.arrays) if kind is LossKind.PROMOTE else None
-    return f"{word}:{found.id}{mark}{more if side is None else side.id}"
+    return f"{word}:{element.id}{mark}{more if side is None else side.id}"

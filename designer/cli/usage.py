@@ -152,17 +152,17 @@ def needs(command: str, what: str) -> Message:
 def _translate_error(command: str, message: str) -> Message:
     """Convert an argparse error into a translatable message."""
     help_line = f"{PROGRAM} {command} --help"
-    if found := re.fullmatch(r"the following arguments are required: (.+)", message):
-        return needs(command, found[1])
-    if found := re.fullmatch(r"unrecognized arguments: (.+)", message, re.DOTALL):
+    if match := re.fullmatch(r"the following arguments are required: (.+)", message):
+        return needs(command, match[1])
+    if match := re.fullmatch(r"unrecognized arguments: (.+)", message, re.DOTALL):
         return msg(
             "Unrecognised arguments for {command}: “{words}”; see {help}.",
             command=command,
-            words=shortened(found[1]),
+            words=shortened(match[1]),
             help=help_line,
         )
-    if found := re.fullmatch(r"argument ([^:]+): expected .+", message):
-        return msg("{option} requires a value; see {help}.", option=found[1], help=help_line)
-    if found := re.fullmatch(r"argument ([^:]+): ignored explicit argument .+", message, re.DOTALL):
-        return msg("{option} takes no value; see {help}.", option=found[1], help=help_line)
+    if match := re.fullmatch(r"argument ([^:]+): expected .+", message):
+        return msg("{option} requires a value; see {help}.", option=match[1], help=help_line)
+    if match := re.fullmatch(r"argument ([^:]+): ignored explicit argument .+", message, re.DOTALL):
+        return msg("{option} takes no value; see {help}.", option=match[1], help=help_line)
     return msg("Invalid arguments for {command}; see {help}.", command=command, help=help_line)

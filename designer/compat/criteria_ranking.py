@@ -70,7 +70,7 @@ def clearly_worst(criteria: Sequence[Criterion], place: int, others: Sequence[tu
 
     ``others`` holds the index and label of the designs to compare with.
     """
-    found = []
+    worst = []
     for criterion in criteria:
         lags = [(_lag(criterion, place, other), other, label) for other, label in others]
         widest = max((lag for lag, _, _ in lags), default=0.0)
@@ -82,8 +82,8 @@ def clearly_worst(criteria: Sequence[Criterion], place: int, others: Sequence[tu
             msg("{value} in {label}", value=_value_text(criterion, cell), label=label) for cell, label in ahead
         )
         text = msg("{criterion}: {value}, but {others}.", criterion=criterion.title, value=value, others=better)
-        found.append((widest, text))
-    return tuple(text for _, text in sorted(found, key=lambda entry: -entry[0]))
+        worst.append((widest, text))
+    return tuple(text for _, text in sorted(worst, key=lambda entry: -entry[0]))
 
 
 def _lag(criterion: Criterion, place: int, other: int) -> float:

@@ -14,8 +14,8 @@ from designer.resilience.failover.vm_failover import Failover
 
 def open_options(case: Case, vm: VirtualMachine, nodes: tuple[str, ...]) -> tuple[Option, ...]:
     """Return the VM's options on these nodes, in order, except a node that its group must leave."""
-    found = choices(case, vm, nodes).without(case.before.node_of(vm.id) if is_passed_on(case, vm) else None)
-    return tuple(found.in_order(preferred_owners(case.design, vm)))
+    offered = choices(case, vm, nodes).without(case.before.node_of(vm.id) if is_passed_on(case, vm) else None)
+    return tuple(offered.in_order(preferred_owners(case.design, vm)))
 
 
 def in_turns(case: Case, quorum: Quorum, vm: VirtualMachine, found: tuple[Option, ...]) -> Iterator[Iterable[Option]]:

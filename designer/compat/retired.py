@@ -57,12 +57,12 @@ def kept_for_same(compute: Callable[[Any, Sequence[Any]], Part]) -> Callable[[An
     @wraps(compute)
     def answered(owner: object, members: Sequence[object]) -> Part:
         key = (id(owner), *map(id, members))
-        found = known.get(key)
-        if found is None:
+        hit = known.get(key)
+        if hit is None:
             if len(known) >= _MAX_KEPT:
                 known.clear()
-            found = known[key] = ((owner, *members), compute(owner, members))
-        return found[1]
+            hit = known[key] = ((owner, *members), compute(owner, members))
+        return hit[1]
 
     return answered
 
@@ -101,7 +101,7 @@ def goodput_mbit(design: Design, way: MigrationPath, quality: Quality = NO_DEGRA
 def outcome_codes(*failures: tuple[Row, ...]) -> Table:
     """The legend of the outcome codes that occur in these matrices."""
     verdicts = [row.verdict for rows in failures for row in rows]
-    used = {one.outcome for verdict in verdicts for one in (verdict, *(branch for _, branch in verdict.branches))}
+    used = {case.outcome for verdict in verdicts for case in (verdict, *(branch for _, branch in verdict.branches))}
     rows = tuple(
         (Cell(outcome.value, tone_of(outcome), strong=True), Cell(MEANINGS[outcome], capital=True))
         for outcome in Outcome

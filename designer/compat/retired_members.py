@@ -62,8 +62,8 @@ def written_at(self: DisplayState, lun: LunPair) -> frozenset[str | None]:
 
 def ground_in(self: Condition, design: Design) -> Ground:
     """Return the same ground each time for one condition and design."""
-    ground: Ground = self.as_case(design).answers.setdefault(Ground, Ground())
-    return ground
+    caches: Ground = self.as_case(design).answers.setdefault(Ground, Ground())
+    return caches
 
 
 def _missed_us(self: Case) -> dict[tuple[str, ...], int]:

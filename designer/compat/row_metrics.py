@@ -45,8 +45,8 @@ def single_loss(design: Design, event: str) -> Loss | None:
 def of_kind(design: Design, rows: tuple[Row, ...], *kinds: LossKind) -> list[Row]:
     """Select the single-failure rows of the given kinds. "A site" is one of the cluster's two, never the third."""
     thirds = {Loss(LossKind.SITE, site.id) for site in design.sites if site.role is SiteRole.THIRD}
-    found = ((row, single_loss(design, row.event)) for row in rows)
-    return [row for row, loss in found if loss is not None and loss.kind in kinds and loss not in thirds]
+    losses = ((row, single_loss(design, row.event)) for row in rows)
+    return [row for row, loss in losses if loss is not None and loss.kind in kinds and loss not in thirds]
 
 
 def outcome_cell(row: Row | None, design: Design | None = None) -> Cell:

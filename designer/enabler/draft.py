@@ -71,7 +71,10 @@ class Draft:
     def obstacles_at(self, stage: Stage) -> tuple[Obstacle, ...]:
         """Return the stage's obstacles, after any that a later choice has raised at an earlier stage."""
         earlier = _STAGES[: _STAGES.index(stage)]
-        return (*(found for found in self.discovery.blocking if found.stage in earlier), *self.discovery.at(stage))
+        return (
+            *(obstacle for obstacle in self.discovery.blocking if obstacle.stage in earlier),
+            *self.discovery.at(stage),
+        )
 
     def command(self) -> Command:
         """Return the edits and the configuration as one undo step."""
@@ -152,7 +155,7 @@ class Draft:
         return replace(self, project=project, edits=edits, choices=replace(self.choices, groups=tuple(groups)))
 
 
-def _toggled(ids: tuple[str, ...], one: str, *, on: bool) -> tuple[str, ...]:
+def _toggled(ids: tuple[str, ...], element_id: str, *, on: bool) -> tuple[str, ...]:
     if on:
-        return ids if one in ids else (*ids, one)
-    return tuple(other for other in ids if other != one)
+        return ids if element_id in ids else (*ids, element_id)
+    return tuple(other for other in ids if other != element_id)

@@ -95,13 +95,17 @@ def find_obstacles(design: Design, choices: EnablerChoices | None = None) -> tup
     choices = choices or default_choices(design)
     after = configured(design, choices)
     ignored = _unselected(after, choices)
-    found = [*_missing_paths(after), *_missing_links(after), *_foreign_arrays(after), *_wrong_release(after)]
+    obstacles = [*_missing_paths(after), *_missing_links(after), *_foreign_arrays(after), *_wrong_release(after)]
     for rule in (rule for rule in RULES if rule.id in _STAGE_OF_RULE):
-        findings = [one for one in rule.findings(after) if not (one.subjects and ignored.issuperset(one.subjects))]
+        findings = [
+            finding
+            for finding in rule.findings(after)
+            if not (finding.subjects and ignored.issuperset(finding.subjects))
+        ]
         subjects = tuple(dict.fromkeys(subject for finding in findings for subject in finding.subjects))
         common = tuple(_fixes(design, rule.id, subjects)) if findings and rule.id in _FIXED_TOGETHER else None
-        found += (_from_finding(design, finding, common) for finding in findings)
-    return tuple(sorted(found, key=lambda obstacle: (list(Stage).index(obstacle.stage), not obstacle.blocking)))
+        obstacles += (_from_finding(design, finding, common) for finding in findings)
+    return tuple(sorted(obstacles, key=lambda obstacle: (list(Stage).index(obstacle.stage), not obstacle.blocking)))
 
 
 def _unselected(design: Design, choices: EnablerChoices) -> set[str]:

@@ -365,8 +365,10 @@ def _switch_effect(design: Design, passage: Passage) -> Message:
     """Tell which nodes lose all their cables with a switch, and which routes end on it."""
     switch, links = design.switch(passage.steps[0].subject), links_in(design, down_of(passage.after))
     nodes = design.nodes_in(switch.site)
-    cut = [one.id for one in nodes if one.nics and not any(links.adapter_works(one, nic.network) for nic in one.nics)]
-    cut += [one.id for one in nodes if not links.has_uplink(one)]
+    cut = [
+        node.id for node in nodes if node.nics and not any(links.adapter_works(node, nic.network) for nic in node.nics)
+    ]
+    cut += [node.id for node in nodes if not links.has_uplink(node)]
     routes = [link.id for link in design.network_links if switch.id in link.switches]
     return sentences(
         msg("Nodes without a network: {nodes}.", nodes=_names(design, cut)) if cut else None,
@@ -397,8 +399,8 @@ def _replication(design: Design, passage: Passage) -> Caption:
         Topic.RESYNC: msg("The copies are being resynchronized"),
         Topic.IN_SYNC: msg("Replication has caught up"),
     }
-    if passage.topic is Topic.REPLICATION_STOPS and (told := separation_caption(design, passage)) is not None:
-        return told
+    if passage.topic is Topic.REPLICATION_STOPS and (caption := separation_caption(design, passage)) is not None:
+        return caption
     if passage.topic is Topic.IN_SYNC:
         return titles[passage.topic], passage.steps[-1].text
     return titles[passage.topic], msg("This affects {luns}.", luns=_names(design, _subjects(passage)))
@@ -418,8 +420,8 @@ def _arbitration(_design: Design, passage: Passage) -> Caption:
 
 
 def _quorum(design: Design, passage: Passage) -> Caption:
-    told = zip((CLUSTER, STANDBY_CLUSTER), passage.after.quorums, strict=False)
-    living = [node_id for subject, quorum in told if subject in _subjects(passage) for node_id in quorum.living]
+    quorums = zip((CLUSTER, STANDBY_CLUSTER), passage.after.quorums, strict=False)
+    living = [node_id for subject, quorum in quorums if subject in _subjects(passage) for node_id in quorum.living]
     if not living:
         return msg("Quorum is lost: the cluster stops"), msg("No group of nodes has enough votes to run VMs.")
     return msg("The cluster has quorum"), msg("It runs on {nodes}.", nodes=_names(design, living))

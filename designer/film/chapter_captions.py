@@ -52,8 +52,8 @@ def chapter_caption(design: Design, chapter: Passage) -> Caption:
         for text in _aside(design, _about(chapter, topic))
     ]
     is_displaced = asides and (lead is Topic.BOOT or (lead is Topic.FAULT and _is_plain(design, chapter.parts[0])))
-    told = asides if is_displaced or detail is None else [detail, *asides]
-    return title, sentences(*told[:_MOST_SENTENCES]) if told else None
+    details = asides if is_displaced or detail is None else [detail, *asides]
+    return title, sentences(*details[:_MOST_SENTENCES]) if details else None
 
 
 def _is_plain(design: Design, fault: Passage) -> bool:
@@ -73,12 +73,14 @@ def _aside(design: Design, passage: Passage) -> Iterator[Message]:
     title, detail = caption_of(design, passage)
     separation = separation_caption(design, passage)
     if passage.topic is Topic.TAKEOVER:
-        told = new_source_text(design, passage)
+        remark = new_source_text(design, passage)
     elif passage.topic is Topic.IO_PAUSE:
-        told = msg("I/O pauses for up to {time}.", time=duration_text(max(step.duration_us for step in passage.steps)))
+        remark = msg(
+            "I/O pauses for up to {time}.", time=duration_text(max(step.duration_us for step in passage.steps))
+        )
     elif passage.topic is Topic.HEARTBEATS or separation is not None:
-        told = detail
+        remark = detail
     else:
-        told = msg("{title}.", title=passage.steps[-1].text if passage.topic is Topic.ARBITRATION else title)
-    if told is not None:
-        yield told
+        remark = msg("{title}.", title=passage.steps[-1].text if passage.topic is Topic.ARBITRATION else title)
+    if remark is not None:
+        yield remark

@@ -82,8 +82,8 @@ def one_per_chapter(passages: Sequence[Passage]) -> Iterator[Passage]:
     """Join the passages of each chapter. What follows the cluster's last reaction keeps its own passages."""
     for episode in _episodes(passages):
         end = max((at + 1 for at, passage in enumerate(episode) if passage.topic in _CHAPTERS), default=0)
-        for chapter, told in groupby(zip(episode[:end], _chapters(episode), strict=False), key=lambda pair: pair[1]):
-            parts = tuple(passage for passage, _ in told)
+        for chapter, run in groupby(zip(episode[:end], _chapters(episode), strict=False), key=lambda pair: pair[1]):
+            parts = tuple(passage for passage, _ in run)
             yield from _beats(parts) if chapter in _ONE_BEAT else parts
         yield from episode[end:]
 

@@ -44,7 +44,14 @@ class Migration:
 
     def procedure(self, state: ClusterState) -> Procedure | None:
         """Return the migration's procedure, if it is in progress."""
-        return next((found for found in state.procedures if found.subject == self.vm and found.kind in MOVEMENTS), None)
+        return next(
+            (
+                procedure
+                for procedure in state.procedures
+                if procedure.subject == self.vm and procedure.kind in MOVEMENTS
+            ),
+            None,
+        )
 
 
 def is_rolling_back(procedure: Procedure) -> bool:

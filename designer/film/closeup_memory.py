@@ -74,8 +74,8 @@ def memory_maps(
         elif any(stage.act is Act.CONNECT for stage in procedure.stages[: procedure.index + 1]):
             maps[migration.source], maps[migration.target] = _copying(procedure, vm.assigned_mib, time_us, volumes)
     return {
-        node: _uniform(Page.FREE) if state.node(node).condition is NodeCondition.DOWN else found
-        for node, found in maps.items()
+        node: _uniform(Page.FREE) if state.node(node).condition is NodeCondition.DOWN else pages
+        for node, pages in maps.items()
     }
 
 

@@ -38,8 +38,8 @@ def card_marks(
     room = max(inner - lettering.width(title, name_style), inner / 2)
     remark = lettering.line(note, Point(box.right - PADDING, y), style, anchor="end", room=room)
     name = lettering.line(title, Point(box.x + PADDING, y), name_style, room=inner - remark.width + 0.1)
-    ground = (Role.FAILED_TINT, Stroke(Role.FAILED, 1.6)) if failed else (Role.PANEL, Stroke(Role.LINE))
-    return card(box, 8, *ground), name, *((remark,) if remark.text else ())
+    look = (Role.FAILED_TINT, Stroke(Role.FAILED, 1.6)) if failed else (Role.PANEL, Stroke(Role.LINE))
+    return card(box, 8, *look), name, *((remark,) if remark.text else ())
 
 
 def surroundings(design: Design, layout: Layout, state: ClusterState, lettering: Lettering) -> Iterator[SceneItem]:
@@ -98,9 +98,9 @@ def _small_card(
     box: Rect, title: Message | str, note: Message | str, lettering: Lettering, *, failed: bool
 ) -> tuple[Mark, ...]:
     role, (x, y), room = Role.FAILED if failed else Role.FAINT, box.centre, box.width - 6
-    ground = card(box, 6, Role.PANEL, Stroke(Role.FAILED, 1.6) if failed else Stroke(Role.LINE))
+    box_mark = card(box, 6, Role.PANEL, Stroke(Role.FAILED, 1.6) if failed else Stroke(Role.LINE))
     return (
-        ground if failed else Group((ground,), opacity=0.6),
+        box_mark if failed else Group((box_mark,), opacity=0.6),
         lettering.line(title, Point(x, y - 2), Style(11, Face.MEDIUM, role), anchor="middle", room=room),
         lettering.line(note, Point(x, y + 11), Style(10, role=role), anchor="middle", room=room),
     )

@@ -54,7 +54,8 @@ class Overview:
         failed = {step.time_us: step.state for step in timeline.steps if step.kind is StepKind.FAULT}
         conditions = (condition_in(design, state) for state in (timeline.start, *failed.values()))
         whole = around(
-            compose(design, ruler, translator, options=self._options, condition=one).bounds for one in conditions
+            compose(design, ruler, translator, options=self._options, condition=condition).bounds
+            for condition in conditions
         )
         self._strip = CountStrip(whole, self._lettering) if has_counters else None
         self.bounds: Rect = whole.united(self._strip.bounds if self._strip else whole).grown(_MARGIN)

@@ -38,8 +38,8 @@ def _volume_pause(_design: Design, passage: Passage) -> Caption:
 
 
 def _volume_switch(design: Design, passage: Passage) -> Caption:
-    told = next((step for step in passage.steps if step.kind is StepKind.VOLUME_OWNER_CHANGED), passage.steps[0])
-    return told.text, new_source_text(design, passage) or told.why
+    switch = next((step for step in passage.steps if step.kind is StepKind.VOLUME_OWNER_CHANGED), passage.steps[0])
+    return switch.text, new_source_text(design, passage) or switch.why
 
 
 def new_source_text(design: Design, passage: Passage) -> Message | None:

@@ -267,14 +267,14 @@ def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
 
 def moving_vms(steps: tuple[Step, ...]) -> dict[str, Procedure]:
     """Return the first migration or move of each VM that has one during these steps."""
-    found: dict[str, Procedure] = {}
+    by_vm: dict[str, Procedure] = {}
     seen: tuple[Procedure, ...] = ()
     for step in steps:
         for procedure in exchanged(seen, step.state.procedures)[1]:
             if procedure.kind in MOVEMENTS:
-                found.setdefault(procedure.subject, procedure)
+                by_vm.setdefault(procedure.subject, procedure)
         seen = step.state.procedures
-    return found
+    return by_vm
 
 
 def movement_of(step: Step, before: ClusterState) -> Procedure | None:

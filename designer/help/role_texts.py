@@ -32,9 +32,9 @@ def counted(count: int, *, roles: bool) -> Message:
 
 def role_counts(roles: Iterable[VirtualMachine], *, spelled_out: bool = False) -> Message:
     """Count the roles by kind, as in "6 VMs and 1 file server"; ``spelled_out`` says "virtual machines"."""
-    found = Counter(role.kind for role in roles)
-    kinds = [kind for kind in WorkloadKind if found[kind]] or [WorkloadKind.VIRTUAL_MACHINE]
-    counts = tuple(_count(kind, found[kind], spelled_out=spelled_out) for kind in kinds)
+    by_kind = Counter(role.kind for role in roles)
+    kinds = [kind for kind in WorkloadKind if by_kind[kind]] or [WorkloadKind.VIRTUAL_MACHINE]
+    counts = tuple(_count(kind, by_kind[kind], spelled_out=spelled_out) for kind in kinds)
     return counts[0] if len(counts) == 1 else msg("{items}", items=counts)
 
 

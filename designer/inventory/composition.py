@@ -44,19 +44,19 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str) -> Draft:
     return replace(draft, origin=origin, estate=summarise(whole, part, draft, wishes, file=name))
 
 
-def _as_it_is(estate: Inventory, wishes: ImportOptions) -> Draft:
+def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
     """Make the hosts the nodes."""
-    wanted = tuple(machine for machine in estate.machines if not machine.is_powered_off or wishes.switched_off)
-    mapping = map_nodes(estate, wishes, wanted)
+    wanted = tuple(machine for machine in estate.machines if not machine.is_powered_off or options.switched_off)
+    mapping = map_nodes(estate, options, wanted)
     era, is_known = _era(mapping)
     copies = estate.cluster.pool_copies if mapping.at(SiteRole.SECONDARY) else None
-    workload = build_workload(estate, wishes, mapping, era, own_luns=copies is None)
-    design = _with_nodes(_skeleton(estate, mapping, era, wishes), mapping, era, wishes).evolve(
+    workload = build_workload(estate, options, mapping, era, own_luns=copies is None)
+    design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options).evolve(
         luns=workload.luns, vms=workload.vms, groups=workload.groups
     )
     design = design.evolve(layout=arrange(design))
     if copies is not None:
-        design = _on_pool(design, copies, wishes)
+        design = _on_pool(design, copies, options)
     assumptions = (
         *estate.assumptions,
         *mapping.assumptions,
@@ -66,9 +66,9 @@ def _as_it_is(estate: Inventory, wishes: ImportOptions) -> Draft:
     return Draft(estate.origin, design, (*mapping.lines, *workload.lines), assumptions)
 
 
-def _on_pool(design: Design, copies: Literal[2, 4], wishes: ImportOptions) -> Design:
+def _on_pool(design: Design, copies: Literal[2, 4], options: ImportOptions) -> Design:
     """Replace the default arrays with a campus cluster's pool."""
-    pooled = with_storage(design, StorageChoice(CAMPUS_PRODUCT, copies=copies), wishes.wording)
+    pooled = with_storage(design, StorageChoice(CAMPUS_PRODUCT, copies=copies), options.wording)
     return pooled.evolve(layout=arrange(pooled))
 
 
@@ -78,14 +78,14 @@ def _era(mapping: NodeMapping) -> tuple[Era, bool]:
     return (counts.most_common(1)[0][0], True) if counts else (ASSUMED_ERA, False)
 
 
-def _skeleton(estate: Inventory, mapping: NodeMapping, era: Era, wishes: ImportOptions) -> Design:
+def _skeleton(estate: Inventory, mapping: NodeMapping, era: Era, options: ImportOptions) -> Design:
     """Build the default sites, arrays, networks, links and witness for these node counts."""
     witness = estate.cluster.witness or WitnessPlace.NONE
     if witness is WitnessPlace.CLOUD and not facts(era).cloud_witness:
         witness = WitnessPlace.NONE
     primary, secondary = (len(mapping.at(role)) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
-    design = build(Blueprint(primary, secondary, vms=0, era=era, witness=witness, wording=wishes.wording))
-    if wishes.pseudonyms:
+    design = build(Blueprint(primary, secondary, vms=0, era=era, witness=witness, wording=options.wording))
+    if options.pseudonyms:
         return design
     names = dict(zip((site.id for site in design.sites), mapping.placement.names, strict=False))
     sites = tuple(
@@ -96,11 +96,11 @@ def _skeleton(estate: Inventory, mapping: NodeMapping, era: Era, wishes: ImportO
     return design.evolve(sites=sites, cluster=cluster)
 
 
-def _with_nodes(design: Design, mapping: NodeMapping, era: Era, wishes: ImportOptions) -> Design:
+def _with_nodes(design: Design, mapping: NodeMapping, era: Era, options: ImportOptions) -> Design:
     short = Counter(post.host.name.split(".")[0].casefold() for post in mapping.posts)
-    posts = {post.node_id: post for post in mapping.posts}
-    nodes = (_node(node, posts[node.id], era, short) for node in design.nodes)
-    if wishes.pseudonyms:
+    by_node = {post.node_id: post for post in mapping.posts}
+    nodes = (_node(node, by_node[node.id], era, short) for node in design.nodes)
+    if options.pseudonyms:
         nodes = (
             node.without_addresses().evolve(name=usual.name) for node, usual in zip(nodes, design.nodes, strict=True)
         )

@@ -14,22 +14,22 @@ from designer.planning.blueprint import MAX_VMS
 _MAX_NAME, _MAX_FILE = 120, 255
 
 
-def summarise(whole: Inventory, part: Inventory, draft: Draft, wishes: ImportOptions, *, file: str) -> EstateSummary:
+def summarise(whole: Inventory, part: Inventory, draft: Draft, options: ImportOptions, *, file: str) -> EstateSummary:
     """Summarise the ``whole`` inventory, of which ``part`` was chosen for the draft."""
     clusters = clusters_of(whole)
     shown = {
-        cluster.name: f"CLUSTER-{number}" if wishes.pseudonyms and cluster.name else cluster.name
+        cluster.name: f"CLUSTER-{number}" if options.pseudonyms and cluster.name else cluster.name
         for number, cluster in enumerate(clusters, start=1)
     }
     systems = Counter(sanitize_name(machine.system, _MAX_NAME) for machine in whole.machines)
     return EstateSummary(
-        file="" if wishes.pseudonyms else sanitize_name(re.split(r"[/\\]", file)[-1], _MAX_FILE),
+        file="" if options.pseudonyms else sanitize_name(re.split(r"[/\\]", file)[-1], _MAX_FILE),
         source=sanitize_name(whole.origin.product, _MAX_NAME),
         made=sanitize_name(whole.origin.made, _MAX_NAME),
         clusters=tuple(cluster.evolve(name=shown[cluster.name]) for cluster in clusters),
         hosts=tuple(
             HostSummary(
-                name=f"HOST-{number}" if wishes.pseudonyms else sanitize_name(host.name, _MAX_NAME),
+                name=f"HOST-{number}" if options.pseudonyms else sanitize_name(host.name, _MAX_NAME),
                 cluster=shown[host.cluster],
                 cores=_positive((host.sockets or 0) * (host.cores_per_socket or 0)),
                 memory_mib=_positive(host.memory_mib or 0),
@@ -37,7 +37,7 @@ def summarise(whole: Inventory, part: Inventory, draft: Draft, wishes: ImportOpt
             for number, host in enumerate(hosts_of(whole), start=1)
         ),
         systems=tuple(Count(name=name, count=count) for name, count in systems.most_common()),
-        left_out=tuple(group for group in _left_out(whole, part, draft, wishes) if group.vms),
+        left_out=tuple(group for group in _left_out(whole, part, draft, options) if group.vms),
     )
 
 
@@ -45,10 +45,10 @@ def _positive(value: int) -> int | None:
     return value if value > 0 else None
 
 
-def _left_out(whole: Inventory, part: Inventory, draft: Draft, wishes: ImportOptions) -> Iterator[LeftOut]:
+def _left_out(whole: Inventory, part: Inventory, draft: Draft, options: ImportOptions) -> Iterator[LeftOut]:
     lines = (line for line in draft.lines if line.subject is Subject.VM)
     skipped = [machine for machine, line in zip(part.machines, lines, strict=False) if line.element_id is None]
-    off = [machine for machine in skipped if machine.is_powered_off and not wishes.switched_off]
+    off = [machine for machine in skipped if machine.is_powered_off and not options.switched_off]
     others = LeftOutReason.LIMIT if len(draft.design.vms) >= MAX_VMS else LeftOutReason.HOST_SKIPPED
     yield LeftOut(reason=LeftOutReason.POWERED_OFF, vms=len(off), memory_mib=_mib(off))
     yield LeftOut(reason=others, vms=len(skipped) - len(off), memory_mib=_mib(skipped) - _mib(off))

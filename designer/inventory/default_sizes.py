@@ -10,9 +10,9 @@ from designer.inventory.inventory import Inventory, Machine
 from designer.model.design import Design
 
 
-def mostly_unknown(estate: Inventory, wishes: ImportOptions) -> dict[Field, int]:
+def mostly_unknown(estate: Inventory, options: ImportOptions) -> dict[Field, int]:
     """Return the sizes that at least half of the wanted VMs lack, and how many lack each."""
-    machines = _wanted(estate, wishes)
+    machines = _wanted(estate, options)
     unknown = {
         Field.MEMORY: sum(not machine.memory_mib for machine in machines),
         Field.VCPUS: sum(not machine.processors for machine in machines),
@@ -21,16 +21,16 @@ def mostly_unknown(estate: Inventory, wishes: ImportOptions) -> dict[Field, int]
     return {field: count for field, count in unknown.items() if 2 * count >= len(machines) > 0}
 
 
-def warnings_for(estate: Inventory, wishes: ImportOptions) -> tuple[Message, ...]:
+def warnings_for(estate: Inventory, options: ImportOptions) -> tuple[Message, ...]:
     """Return a warning for each open question, then the reader's warnings and those about defaults."""
-    asked = (question.warning(is_anonymous=wishes.pseudonyms) for question in estate.open_questions)
-    return (*asked, *estate.warnings, *_warnings(mostly_unknown(estate, wishes), len(_wanted(estate, wishes))))
+    asked = (question.warning(is_anonymous=options.pseudonyms) for question in estate.open_questions)
+    return (*asked, *estate.warnings, *_warnings(mostly_unknown(estate, options), len(_wanted(estate, options))))
 
 
-def with_warnings(draft: Draft, estate: Inventory, wishes: ImportOptions) -> Draft:
+def with_warnings(draft: Draft, estate: Inventory, options: ImportOptions) -> Draft:
     """Put the warnings before the assumptions, and take the headroom target off designs whose memory is made up."""
-    warnings = warnings_for(estate, wishes)
-    if Field.MEMORY in mostly_unknown(estate, wishes):
+    warnings = warnings_for(estate, options)
+    if Field.MEMORY in mostly_unknown(estate, options):
         first, *others = map(_without_headroom_target, draft.designs)
         draft = replace(draft, design=first, others=tuple(others))
     return replace(
@@ -38,8 +38,8 @@ def with_warnings(draft: Draft, estate: Inventory, wishes: ImportOptions) -> Dra
     )
 
 
-def _wanted(estate: Inventory, wishes: ImportOptions) -> list[Machine]:
-    return [machine for machine in estate.machines if not machine.is_powered_off or wishes.switched_off]
+def _wanted(estate: Inventory, options: ImportOptions) -> list[Machine]:
+    return [machine for machine in estate.machines if not machine.is_powered_off or options.switched_off]
 
 
 def _warnings(unknown: dict[Field, int], total: int) -> Iterator[Message]:

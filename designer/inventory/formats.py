@@ -101,11 +101,11 @@ def _list_source(contents: Contents) -> str:
 def _read_as(candidate: Format, part: Contents, choices: ColumnChoices, *, is_named: bool) -> Reading | None:
     has_choices = choices != NO_CHOICES
     if candidate.kind is Kind.HYPER_V and part.sheet_names and (has_choices or not hyperv.is_cmdlet_output(part)):
-        found = PlainList(part, choices)
-        found.check_choices()
-        if not found.is_recognised:
+        listing = PlainList(part, choices)
+        listing.check_choices()
+        if not listing.is_recognised:
             return None
-        return EstateReading(part.name, with_matched_hosts(found.inventory(_list_source(part))), found.mapping)
+        return EstateReading(part.name, with_matched_hosts(listing.inventory(_list_source(part))), listing.mapping)
     check = candidate.accepts if is_named and candidate.accepts else candidate.recognises
     if not check(part):
         return None

@@ -98,9 +98,9 @@ def _posts(sites: Mapping[SiteRole, Sequence[Host]]) -> tuple[MappedHost, ...]:
     )
 
 
-def _lines(hosts: Iterable[Host], placement: Placement, posts: Iterable[MappedHost]) -> tuple[Line, ...]:
+def _lines(hosts: Iterable[Host], placement: Placement, mapped: Iterable[MappedHost]) -> tuple[Line, ...]:
     """List the outcome for each host, in inventory order."""
-    by_name = {post.host.name: post for post in posts}
+    by_name = {post.host.name: post for post in mapped}
     lines = []
     for host in hosts:
         place = " · ".join(dict.fromkeys(filter(None, (host.site, host.datacenter, host.cluster)))) or host.hardware
@@ -117,11 +117,11 @@ def _lines(hosts: Iterable[Host], placement: Placement, posts: Iterable[MappedHo
 
 def _with_unlisted(hosts: tuple[Host, ...], machines: Iterable[Machine]) -> tuple[Host, ...]:
     """Add hosts that are only referenced by VMs, including powered-off ones."""
-    found = {host.name: host for host in hosts}
+    by_name = {host.name: host for host in hosts}
     for machine in machines:
-        if machine.host and machine.host not in found:
-            found[machine.host] = Host(machine.host, datacenter=machine.datacenter, cluster=machine.cluster)
-    return tuple(found.values())
+        if machine.host and machine.host not in by_name:
+            by_name[machine.host] = Host(machine.host, datacenter=machine.datacenter, cluster=machine.cluster)
+    return tuple(by_name.values())
 
 
 def _fill_missing_values(sites: dict[SiteRole, list[Host]]) -> list[Message]:

@@ -98,16 +98,16 @@ def _keep_known_sites(hosts: Sequence[Host], proposed: Placement, known: Known) 
     )
 
 
-def _by_patterns(hosts: Sequence[Host], wishes: ImportOptions) -> Placement:
-    for pattern in (*wishes.primary, *wishes.secondary):
+def _by_patterns(hosts: Sequence[Host], options: ImportOptions) -> Placement:
+    for pattern in (*options.primary, *options.secondary):
         if not any(matches(host, (pattern,)) for host in hosts):
             raise errors.unmatched(pattern)
     roles: dict[str, SiteRole | None] = {}
     for host in hosts:
-        first, second = matches(host, wishes.primary), matches(host, wishes.secondary)
-        if first or (not wishes.primary and not second):
+        first, second = matches(host, options.primary), matches(host, options.secondary)
+        if first or (not options.primary and not second):
             roles[host.name] = SiteRole.PRIMARY
-        elif second or not wishes.secondary:
+        elif second or not options.secondary:
             roles[host.name] = SiteRole.SECONDARY
         else:
             roles[host.name] = None

@@ -25,11 +25,11 @@ def is_virtual(hardware: str) -> bool:
 
 def era_of(system: str) -> Era | None:
     """Parse the Windows Server version from an OS name; None for any other system."""
-    found = re.search(r"windows.*?server.*?\b(20\d\d)\b(\s*r2)?", system, re.IGNORECASE)
-    found = found or re.search(r"hyper-v server.*?\b(20\d\d)\b(\s*r2)?", system, re.IGNORECASE)
-    if found is None:
+    match = re.search(r"windows.*?server.*?\b(20\d\d)\b(\s*r2)?", system, re.IGNORECASE)
+    match = match or re.search(r"hyper-v server.*?\b(20\d\d)\b(\s*r2)?", system, re.IGNORECASE)
+    if match is None:
         return None
-    word = f"{found[1]}{'r2' if found[2] else ''}"
+    word = f"{match[1]}{'r2' if match[2] else ''}"
     if word == "2008r2" and re.search(r"\bsp1\b|service pack 1|\b7601\b", system, re.IGNORECASE):
         word = "2008r2sp1"
     return next((era for era in Era if era.value == word), None)

@@ -34,7 +34,7 @@ def known_in(designs: Iterable[Design]) -> Known:
     vms: dict[str, str] = {}
     for design in designs:
         nodes |= {node.name.casefold(): node.id for node in design.nodes if _NODE.fullmatch(node.id)}
-        vms |= {vm.name.casefold(): found[1] for vm in design.vms if (found := _VM.fullmatch(vm.id)) is not None}
+        vms |= {vm.name.casefold(): match[1] for vm in design.vms if (match := _VM.fullmatch(vm.id)) is not None}
     return Known(nodes, vms)
 
 
@@ -53,9 +53,9 @@ def in_former_order(hosts: Sequence[Host], role: SiteRole, known: Known) -> list
     """Order a site's hosts so that known ones keep their ids; new ones fill the gaps in order."""
     places: dict[int, Host] = {}
     for host in hosts:
-        found = _NODE.fullmatch(_id_before(host, known))
-        if found is not None and found[1] == _LETTERS[role] and int(found[2]) <= len(hosts):
-            places.setdefault(int(found[2]), host)
+        match = _NODE.fullmatch(_id_before(host, known))
+        if match is not None and match[1] == _LETTERS[role] and int(match[2]) <= len(hosts):
+            places.setdefault(int(match[2]), host)
     settled = {host.name for host in places.values()}
     others = iter([host for host in hosts if host.name not in settled])
     return [places.get(number) or next(others) for number in range(1, len(hosts) + 1)]

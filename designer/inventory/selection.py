@@ -26,12 +26,12 @@ def cluster_of(estate: Inventory) -> Callable[[Machine], str]:
 
 def hosts_of(estate: Inventory) -> tuple[Host, ...]:
     """Return the listed hosts and those that only VMs name. A host without a cluster is in that of its VMs."""
-    found = {host.name: host for host in estate.hosts}
+    by_name = {host.name: host for host in estate.hosts}
     for machine in estate.machines:
-        host = found.get(machine.host) or Host(machine.host)
+        host = by_name.get(machine.host) or Host(machine.host)
         if machine.host and not host.cluster:
-            found[host.name] = replace(host, cluster=machine.cluster)
-    return tuple(replace(host, cluster=sanitize_name(host.cluster, _MAX_NAME)) for host in found.values())
+            by_name[host.name] = replace(host, cluster=machine.cluster)
+    return tuple(replace(host, cluster=sanitize_name(host.cluster, _MAX_NAME)) for host in by_name.values())
 
 
 def clusters_of(estate: Inventory) -> tuple[ClusterSummary, ...]:
@@ -57,15 +57,15 @@ def _summary(name: str, hosts: int, machines: Sequence[Machine]) -> ClusterSumma
     )
 
 
-def chosen(estate: Inventory, wishes: ImportOptions) -> Inventory:
+def chosen(estate: Inventory, options: ImportOptions) -> Inventory:
     """Move the hosts and VMs that were not chosen to the skipped entries.
 
     Raises ``DesignerError`` for a name or pattern that matches nothing.
     """
-    if not wishes.clusters and not wishes.excluded:
+    if not options.clusters and not options.excluded:
         return estate
-    cluster, clusters = cluster_of(estate), _chosen_clusters(estate, wishes.clusters)
-    excluded, unmatched = _matching((machine.name for machine in estate.machines), wishes.excluded)
+    cluster, clusters = cluster_of(estate), _chosen_clusters(estate, options.clusters)
+    excluded, unmatched = _matching((machine.name for machine in estate.machines), options.excluded)
     if unmatched is not None:
         raise DesignerError("inventory-vm-unknown", msg("No VM matches “{pattern}”.", pattern=unmatched))
     machines, skipped = [], []
@@ -87,9 +87,9 @@ def chosen(estate: Inventory, wishes: ImportOptions) -> Inventory:
 
 def _chosen_clusters(estate: Inventory, patterns: Sequence[str]) -> set[str]:
     names = [cluster.name for cluster in clusters_of(estate)]
-    found, unmatched = _matching(names, patterns or ("*",))
+    clusters, unmatched = _matching(names, patterns or ("*",))
     if unmatched is None:
-        return found
+        return clusters
     known = tuple(filter(None, names))[:_MAX_LISTED]
     raise DesignerError(
         "inventory-cluster-unknown",
@@ -101,22 +101,22 @@ def _chosen_clusters(estate: Inventory, patterns: Sequence[str]) -> set[str]:
 
 def _matching(names: Iterable[str], patterns: Sequence[str]) -> tuple[set[str], str | None]:
     """Return the matching names and the first pattern without a match. An exact name is not read as a pattern."""
-    known, found = set(names), set[str]()
+    known, matched = set(names), set[str]()
     for pattern in patterns:
         folded = pattern.casefold()
         hits = {pattern} if pattern in known else {name for name in known if fnmatchcase(name.casefold(), folded)}
         if not hits:
-            return found, pattern
-        found |= hits
-    return found, None
+            return matched, pattern
+        matched |= hits
+    return matched, None
 
 
-def with_guests(estate: Inventory, wishes: ImportOptions) -> Inventory:
+def with_guests(estate: Inventory, options: ImportOptions) -> Inventory:
     """Reclassify the servers that the user marked as VMs."""
     guests = {
         host.name: host.as_machine
         for host in estate.hosts
-        if host.as_machine is not None and matches(host, wishes.guests)
+        if host.as_machine is not None and matches(host, options.guests)
     }
     hosts = tuple(host for host in estate.hosts if host.name not in guests)
     return replace(estate, hosts=hosts, machines=(*estate.machines, *guests.values())) if guests else estate

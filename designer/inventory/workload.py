@@ -75,7 +75,7 @@ class _RoundRobin:
         for post in crew.posts:
             for place in {post.host.cluster, post.host.site, post.host.datacenter} - {""}:
                 at[place].append(post)
-        self._at = {place: cycle(posts) for place, posts in at.items()}
+        self._at = {place: cycle(hosts) for place, hosts in at.items()}
 
     def post_for(self, machine: Machine) -> MappedHost:
         """Return the next node in the VM's cluster or datacenter, else at the primary site."""
@@ -118,18 +118,18 @@ def build_workload(
 
 
 def _place_vms(
-    machines: Sequence[Machine], estate: Inventory, wishes: ImportOptions, crew: NodeMapping
+    machines: Sequence[Machine], estate: Inventory, options: ImportOptions, crew: NodeMapping
 ) -> list[_PlacedVm]:
     """Assign each VM its node and number."""
-    hosts, spare, rules = {post.host.name: post for post in crew.posts}, _RoundRobin(crew), _rules(estate, wishes)
+    hosts, spare, rules = {post.host.name: post for post in crew.posts}, _RoundRobin(crew), _rules(estate, options)
     digits = max(len(str(len(estate.machines))), 2)
-    numbers = numbers_of([machine.name for machine in machines], wishes.known, digits)
+    numbers = numbers_of([machine.name for machine in machines], options.known, digits)
     return [
         _PlacedVm(
             machine,
             hosts.get(machine.host) or spare.post_for(machine),
             number,
-            not wishes.pseudonyms,
+            not options.pseudonyms,
             tuple(rules[rule] for rule in machine.apart),
         )
         for machine, number in zip(machines, numbers, strict=True)
@@ -159,17 +159,17 @@ def _line(placed: _PlacedVm) -> Line:
     return Line(Subject.VM, placed.machine.name, placed.vm_id, placed.post.role, next(iter(notes), None))
 
 
-def _rules(estate: Inventory, wishes: ImportOptions) -> dict[str, str]:
+def _rules(estate: Inventory, options: ImportOptions) -> dict[str, str]:
     """Map anti-affinity rules to their class names in the design."""
-    found = dict.fromkeys(rule for machine in estate.machines for rule in machine.apart)
+    names = dict.fromkeys(rule for machine in estate.machines for rule in machine.apart)
     return {
-        rule: f"apart-{number}" if wishes.pseudonyms else sanitize_name(rule, _MAX_DETAIL)
-        for number, rule in enumerate(found, start=1)
+        rule: f"apart-{number}" if options.pseudonyms else sanitize_name(rule, _MAX_DETAIL)
+        for number, rule in enumerate(names, start=1)
     }
 
 
-def _skip_reason(machine: Machine, wishes: ImportOptions, taken: int, *, is_lost: bool) -> Message | None:
-    if machine.is_powered_off and not wishes.switched_off:
+def _skip_reason(machine: Machine, options: ImportOptions, taken: int, *, is_lost: bool) -> Message | None:
+    if machine.is_powered_off and not options.switched_off:
         return msg("powered off")
     if is_lost:
         return msg("its host was skipped")
@@ -226,34 +226,38 @@ def _group(placed: _PlacedVm, local: Sequence[str], index: int, crew: NodeMappin
 def _assumptions(housed: Sequence[_PlacedVm], *, own_luns: bool) -> list[Message]:
     """List the assumptions about the VMs, naming those with missing values."""
     machines = [placed.machine for placed in housed]
-    found = []
+    assumptions = []
     if machines and own_luns:
-        found.append(
+        assumptions.append(
             msg("Each VM has one dedicated LUN, sized to the total of its disks and replicated to the other site.")
         )
     if machines:
-        found.append(msg("During a live migration, each VM changes 10 MiB of its memory per second, the default."))
+        assumptions.append(
+            msg("During a live migration, each VM changes 10 MiB of its memory per second, the default.")
+        )
     if unsized := [placed.name for placed in housed if placed.machine.disk_mib is None]:
-        found.append(
+        assumptions.append(
             msg("VMs with unknown disk sizes get a {size} GiB LUN: {vms}.", size=_DEFAULT_GIB, vms=_few(unsized))
             if own_luns
             else msg("VMs with unknown disk sizes count with {size} GiB: {vms}.", size=_DEFAULT_GIB, vms=_few(unsized))
         )
     if moved := [placed.name for placed in housed if placed.machine.host not in {"", placed.post.host.name}]:
-        found.append(msg("VMs of hosts beyond the node limit run on the other nodes: {vms}.", vms=_few(moved)))
+        assumptions.append(msg("VMs of hosts beyond the node limit run on the other nodes: {vms}.", vms=_few(moved)))
     if unsized := [placed.name for placed in housed if not placed.machine.memory_mib]:
-        found.append(msg("VMs with unknown memory get {size} MiB: {vms}.", size=USUAL_MIB, vms=_few(unsized)))
+        assumptions.append(msg("VMs with unknown memory get {size} MiB: {vms}.", size=USUAL_MIB, vms=_few(unsized)))
     if unsized := [placed.name for placed in housed if not placed.machine.processors]:
-        found.append(msg("VMs with an unknown CPU count get {n} vCPUs: {vms}.", n=_DEFAULT_VCPUS, vms=_few(unsized)))
+        assumptions.append(
+            msg("VMs with an unknown CPU count get {n} vCPUs: {vms}.", n=_DEFAULT_VCPUS, vms=_few(unsized))
+        )
     if any(machine.active_mib is not None and not is_dynamic(machine) for machine in machines):
-        found.append(
+        assumptions.append(
             msg(
                 "Memory demand and minimum memory are estimated from measured use, plus 20 % for the minimum; they "
                 "apply once Dynamic Memory is enabled."
             )
         )
     dynamic = [placed for placed in housed if is_dynamic(placed.machine)]
-    return [*found, *_dynamic_memory_assumptions(dynamic), *_current_state_assumptions(housed)]
+    return [*assumptions, *_dynamic_memory_assumptions(dynamic), *_current_state_assumptions(housed)]
 
 
 def _current_state_assumptions(housed: Sequence[_PlacedVm]) -> Iterator[Message]:

@@ -19,10 +19,10 @@ _MAX_LENGTH = 200
 
 
 def _normalise_field(text: str) -> str:
-    found = [_normalise_address(word) for word in _words(text)]
-    if None in found:
+    addresses = [_normalise_address(word) for word in _words(text)]
+    if None in addresses:
         raise PydanticCustomError("ip_address", "no IP address")
-    return ", ".join(dict.fromkeys(filter(None, found)))
+    return ", ".join(dict.fromkeys(filter(None, addresses)))
 
 
 def _words(text: str) -> list[str]:
@@ -62,9 +62,9 @@ def extract_addresses(text: str) -> str:
     Link-local addresses (169.254.x.x, fe80::x) are skipped.
     """
     words = (_normalise_address(word) for word in _words(text))
-    found = dict.fromkeys(word for word in words if word and word != _DHCP and not ip_address(word).is_link_local)
-    while len(shown := ", ".join(found)) > _MAX_LENGTH:
-        found.popitem()
+    addresses = dict.fromkeys(word for word in words if word and word != _DHCP and not ip_address(word).is_link_local)
+    while len(shown := ", ".join(addresses)) > _MAX_LENGTH:
+        addresses.popitem()
     return shown
 
 

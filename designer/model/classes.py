@@ -26,10 +26,10 @@ class Grouping:
     @cached_property
     def members(self) -> Mapping[str, tuple[str, ...]]:
         """The ids in each class, by representative."""
-        found: dict[str, list[str]] = {}
+        by_first: dict[str, list[str]] = {}
         for member, first in self.of.items():
-            found.setdefault(first, []).append(member)
-        return {first: tuple(members) for first, members in found.items()}
+            by_first.setdefault(first, []).append(member)
+        return {first: tuple(members) for first, members in by_first.items()}
 
     @cached_property
     def counts(self) -> Mapping[str, int]:
@@ -64,7 +64,9 @@ class Classes:
     def vm_kinds(self) -> Grouping:
         """Like :attr:`vms`, but the preferred owners may differ, as they do where the VMs of a node spread out."""
         luns, by_make = self._lun_keys(), {group.make: group for group in self._groups}
-        kinds = Grouping.by_key((make, (group.behaviour, group.possible_owners)) for make, group in by_make.items()).of
+        kinds = Grouping.by_key(
+            (definition, (group.behaviour, group.possible_owners)) for definition, group in by_make.items()
+        ).of
         groups = {group.vm: kinds[group.make] for group in self._groups}
         return Grouping.by_key(
             (vm.id, vm.id if vm.id in self._arbiter_hosts else (vm.make, groups.get(vm.id), *map(luns.get, vm.luns)))

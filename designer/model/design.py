@@ -182,7 +182,9 @@ class Design(Frozen):
     @cached_property
     def classes(self) -> Classes:
         """The equivalence classes of the VMs, the LUNs and the nodes."""
-        hosts = frozenset(one.hosted_by for one in (self.witness, *self.mediators) if one and one.hosted_by)
+        hosts = frozenset(
+            arbiter.hosted_by for arbiter in (self.witness, *self.mediators) if arbiter and arbiter.hosted_by
+        )
         return Classes(self.vms, self.groups, self.luns, self.nodes, self.san_links, hosts)
 
     @cached_property
@@ -224,26 +226,26 @@ class Design(Frozen):
 
     @cached_property
     def _vms_by_node(self) -> dict[str, list[VirtualMachine]]:
-        found: dict[str, list[VirtualMachine]] = {node.id: [] for node in self.nodes}
+        vms: dict[str, list[VirtualMachine]] = {node.id: [] for node in self.nodes}
         for vm in self.vms:
-            found[vm.node].append(vm)
-        return found
+            vms[vm.node].append(vm)
+        return vms
 
     @cached_property
     def _luns_by_array(self) -> dict[str, list[LunPair]]:
-        found: dict[str, list[LunPair]] = {array.id: [] for array in self.arrays}
-        found |= {pool.id: [] for pool in self.pools}
+        luns: dict[str, list[LunPair]] = {array.id: [] for array in self.arrays}
+        luns |= {pool.id: [] for pool in self.pools}
         for lun in self.luns:
             for copy in lun.copies:
-                found[copy.array].append(lun)
-        return found
+                luns[copy.array].append(lun)
+        return luns
 
     @cached_property
     def _san_links_by_node(self) -> dict[str, list[SanLink]]:
-        found: dict[str, list[SanLink]] = {}
+        links: dict[str, list[SanLink]] = {}
         for link in self.san_links:
-            found.setdefault(link.node, []).append(link)
-        return found
+            links.setdefault(link.node, []).append(link)
+        return links
 
     def elements(self) -> Iterator[Element]:
         """Every element, collection by collection in the order of :data:`COLLECTIONS`, the witness last."""
@@ -271,8 +273,8 @@ class Design(Frozen):
 
     def store(self, store_id: str) -> Array | StoragePool:
         """The array or pool with this id; raises :class:`UnknownElement`."""
-        found = self.by_id.get(store_id)
-        return found if isinstance(found, StoragePool) else self.array(store_id)
+        element = self.by_id.get(store_id)
+        return element if isinstance(element, StoragePool) else self.array(store_id)
 
     def site_of(self, store_id: str) -> str:
         """The id of the store's site; empty for a pool that spans racks."""
@@ -309,8 +311,8 @@ class Design(Frozen):
     @property
     def routes(self) -> tuple[NetworkLink, ...]:
         """The IP links that end on switches, if there are several."""
-        found = tuple(link for link in self.network_links if link.switches)
-        return found if len(found) > 1 else ()
+        links = tuple(link for link in self.network_links if link.switches)
+        return links if len(links) > 1 else ()
 
     def group_of(self, vm_id: str) -> ResourceGroup | None:
         """Return the VM's resource group, or None if the VM is not clustered."""

@@ -32,9 +32,9 @@ class Waiver(Frozen):
 
 def remaining_waivers(waivers: Sequence[Waiver], present: Container[str]) -> tuple[Waiver, ...]:
     """Narrow the waivers to the subjects that are present; a waiver goes with its last subject."""
-    found: dict[tuple[str, tuple[str, ...]], Waiver] = {}
+    merged: dict[tuple[str, tuple[str, ...]], Waiver] = {}
     for waiver in waivers:
         subjects = tuple(subject for subject in waiver.subjects if subject in present)
         if subjects or not waiver.subjects:
-            found.setdefault((waiver.rule, subjects), waiver.evolve(subjects=subjects))
-    return tuple(found.values())
+            merged.setdefault((waiver.rule, subjects), waiver.evolve(subjects=subjects))
+    return tuple(merged.values())

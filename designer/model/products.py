@@ -72,12 +72,12 @@ def native_product(family: ArrayFamily) -> StorageProduct:
 
 def needed_licences(design: Design, array_id: str) -> tuple[ReplicationLicence, ...]:
     """Return the licences that the array needs for its pairs. Active-active replication is always synchronous."""
-    family, found = design.array(array_id).family, set()
+    family, needed = design.array(array_id).family, set()
     for lun in design.luns_on(array_id):
         product = product_for(lun.technology, family)
         if lun.r2 is not None and family in product.families:
-            found.add(product.licence(ReplicationMode.SYNC if product.arbitration else lun.mode))
-    return tuple(licence for licence in ReplicationLicence if licence in found)
+            needed.add(product.licence(ReplicationMode.SYNC if product.arbitration else lun.mode))
+    return tuple(licence for licence in ReplicationLicence if licence in needed)
 
 
 def switching_of(lun: LunPair) -> Switching:

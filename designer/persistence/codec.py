@@ -38,10 +38,10 @@ def encode(project: Project) -> bytes:
     the file would otherwise be very large.
     """
     document = _plain(project)
-    found = _canonical_json(document)
-    if project.kept_baselines and len(found) > _MAX_BYTES_WITH_FULL_BASELINES:
+    encoded = _canonical_json(document)
+    if project.kept_baselines and len(encoded) > _MAX_BYTES_WITH_FULL_BASELINES:
         return _canonical_json(compress_baselines(document))
-    return found
+    return encoded
 
 
 def encode_on_one_line(project: Project) -> bytes:
@@ -186,11 +186,11 @@ class _StrictJsonError(Exception):
 
 def _reject_duplicates(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     """Build a JSON object, rejecting duplicate keys."""
-    found = dict(pairs)
-    if len(found) != len(pairs):
+    members = dict(pairs)
+    if len(members) != len(pairs):
         twice = Counter(key for key, _ in pairs).most_common(1)[0][0]
         raise _StrictJsonError(msg("the field “{field}” appears twice in the same object.", field=_shortened(twice)))
-    return found
+    return members
 
 
 def _refuse_constant(constant: str) -> NoReturn:

@@ -47,8 +47,8 @@ def has_discarded(folder: Path) -> bool:
 
 def find_discarded(folder: Path) -> tuple[Discarded, ...]:
     """List the readable discarded work, most recently discarded first."""
-    found = ((_discard_time(path), read_journal(path)) for path in _discarded_paths(folder))
-    readable = [Discarded(work, at_s) for at_s, work in found if work is not None]
+    journals = ((_discard_time(path), read_journal(path)) for path in _discarded_paths(folder))
+    readable = [Discarded(work, at_s) for at_s, work in journals if work is not None]
     return tuple(sorted(readable, key=lambda entry: (-entry.at_s, entry.work.journal.name)))
 
 

@@ -36,17 +36,17 @@ def recover_fragments(text: str) -> _Document | None:
             designs[-1][key] = value
     # After a gap, register entries and scenarios have the same indentation as variants.
     designs = [design for design in designs if "cluster" in design or not design.keys().isdisjoint(("nodes", "sites"))]
-    rest = {found[1]: value for found, _, value in _read(text, fields)}
+    rest = {match[1]: value for match, _, value in _read(text, fields)}
     return rest | {"designs": designs} if designs else None
 
 
 def _variant_fields(text: str) -> Iterator[tuple[range, str, object]]:
     """Yield (span, key, value) for variant fields in order; list elements come singly, identified by their keys."""
     kinds = {name: set(get_args(Design.model_fields[name].annotation)[0].model_fields) for name in _LISTS}
-    for found, span, value in _read(text, list(_VARIANT_FIELD.finditer(text))):
-        if found[1] in Design.model_fields and (found[1] not in kinds or value == []):
-            yield span, found[1], value
-        elif found[1] is None and isinstance(value, dict):
+    for match, span, value in _read(text, list(_VARIANT_FIELD.finditer(text))):
+        if match[1] in Design.model_fields and (match[1] not in kinds or value == []):
+            yield span, match[1], value
+        elif match[1] is None and isinstance(value, dict):
             fitting = [name for name, fields in kinds.items() if value.keys() <= fields]
             if fitting:
                 yield span, min(fitting, key=lambda name: len(kinds[name])), value
@@ -60,9 +60,9 @@ def _read(text: str, starts: list[re.Match[str]]) -> Iterator[tuple[re.Match[str
     """Yield (match, span, value) for each start whose value is complete before the next start."""
     decoder = json.JSONDecoder(parse_constant=lambda _: None)
     ends = (*(start.start() for start in starts[1:]), len(text))
-    for found, end in zip(starts, ends, strict=False):
+    for match, end in zip(starts, ends, strict=False):
         try:
-            value, length = decoder.raw_decode(text[found.end() : end])
+            value, length = decoder.raw_decode(text[match.end() : end])
         except (ValueError, RecursionError):
             continue
-        yield found, range(found.start(), found.end() + length), value
+        yield match, range(match.start(), match.end() + length), value

@@ -150,7 +150,7 @@ def find_recoverable(folder: Path, *, in_use: frozenset[Path] = frozenset()) -> 
     Skips those in ``in_use``, those of running processes, unreadable ones and those identical to their file. A journal
     older than its file is still offered, because another program may have written the file.
     """
-    found = [
+    journals = [
         recoverable
         for path in sorted(folder.glob(f"*{JOURNAL_SUFFIX}"))
         if path not in in_use
@@ -158,7 +158,7 @@ def find_recoverable(folder: Path, *, in_use: frozenset[Path] = frozenset()) -> 
         and not is_present(folder, recoverable.run)
         and _has_unsaved_work(recoverable)
     ]
-    return tuple(sorted(found, key=lambda work: (-work.written_at, work.journal.name)))
+    return tuple(sorted(journals, key=lambda work: (-work.written_at, work.journal.name)))
 
 
 def read_journal(path: Path) -> Recoverable | None:

@@ -114,9 +114,9 @@ def _parsed(text: str, dropped: list[Message]) -> _Document | None:
 
 
 def _as_document(text: str, dropped: list[Message], cut_lines: list[str]) -> _Document | None:
-    found = json.loads(text, parse_constant=_no_number)
+    parsed = json.loads(text, parse_constant=_no_number)
     dropped += [msg("A line that could not be read: {line}", line=_short(line)) for line in cut_lines]
-    return found if isinstance(found, dict) else None
+    return parsed if isinstance(parsed, dict) else None
 
 
 def _recover_partial(text: str, dropped: list[Message]) -> _Document | None:
@@ -134,12 +134,12 @@ def _recover_partial(text: str, dropped: list[Message]) -> _Document | None:
         return _report_missing_fields(pieces, dropped)
     for cut, closing in reversed(_cuts(text, limit)[-200:]):
         try:
-            found = json.loads(text[:cut] + closing, parse_constant=_no_number)
+            parsed = json.loads(text[:cut] + closing, parse_constant=_no_number)
         except (json.JSONDecodeError, RecursionError):
             continue
         line = text.count("\n", 0, cut) + 1
         dropped.append(msg("Everything after line {line}, where the file is truncated", line=line))
-        return found if isinstance(found, dict) else None
+        return parsed if isinstance(parsed, dict) else None
     return None
 
 
@@ -164,7 +164,7 @@ def _report_missing_fields(pieces: _Document, dropped: list[Message]) -> _Docume
 def _cuts(text: str, limit: int) -> list[tuple[int, str]]:
     """List the offsets before ``limit`` where a value ends, each with the closing brackets needed there."""
     open_brackets: list[str] = []
-    found: list[tuple[int, str]] = []
+    cuts: list[tuple[int, str]] = []
     place = 0
     while place < min(limit + 1, len(text)):
         sign = text[place]
@@ -176,11 +176,11 @@ def _cuts(text: str, limit: int) -> list[tuple[int, str]]:
         elif sign in "}]":
             if not open_brackets or open_brackets.pop() != sign:
                 break
-            found.append((place + 1, "".join(reversed(open_brackets))))
+            cuts.append((place + 1, "".join(reversed(open_brackets))))
         elif sign == ",":
-            found.append((place, "".join(reversed(open_brackets))))
+            cuts.append((place, "".join(reversed(open_brackets))))
         place += 1
-    return found
+    return cuts
 
 
 def _end_of_string(text: str, start: int) -> int:
@@ -437,9 +437,9 @@ def _name(value: object) -> str:
     """Return the name, label, id or text; empty if there is none."""
     if isinstance(value, Mapping):
         for key in ("name", "label", "id", "element", "link", "text", "rule"):
-            found = value.get(key)
-            if isinstance(found, str) and found:
-                return _short(found)
+            name = value.get(key)
+            if isinstance(name, str) and name:
+                return _short(name)
     return ""
 
 

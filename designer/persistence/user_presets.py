@@ -28,8 +28,8 @@ def load_user_presets(path: Path) -> tuple[UserPreset, ...]:
         listed = document["presets"] if document["format"] == _FORMAT else []
     except (OSError, ValueError, KeyError, TypeError, RecursionError):
         return ()
-    found = [_preset(entry) for entry in listed[:_MAX_PRESETS]] if isinstance(listed, list) else []
-    return tuple(preset for preset in found if preset is not None)
+    presets = [_preset(entry) for entry in listed[:_MAX_PRESETS]] if isinstance(listed, list) else []
+    return tuple(preset for preset in presets if preset is not None)
 
 
 def save_user_presets(path: Path, presets: tuple[UserPreset, ...]) -> None:

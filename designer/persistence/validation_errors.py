@@ -51,7 +51,7 @@ def _name_of(value: Any) -> str:  # noqa: ANN401 - the parts of any JSON documen
     if not isinstance(value, Mapping):
         return ""
     candidates = (value.get(key) for key in ("name", "label", "id", "element"))
-    return next((found for found in candidates if isinstance(found, str) and found), "")
+    return next((name for name in candidates if isinstance(name, str) and name), "")
 
 
 def _shortened(text: Message | str) -> Message | str:

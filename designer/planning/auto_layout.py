@@ -146,8 +146,8 @@ def _witness_site(design: Design) -> str | None:
 
 def _arbiters(design: Design, site_id: str) -> list[str]:
     """Return the ids of the mediator and the witness, top first, if they are at this site."""
-    found = [mediator.id for mediator in design.mediators if mediator.site == site_id]
-    return [*found, design.witness.id] if design.witness is not None and _witness_site(design) == site_id else found
+    ids = [mediator.id for mediator in design.mediators if mediator.site == site_id]
+    return [*ids, design.witness.id] if design.witness is not None and _witness_site(design) == site_id else ids
 
 
 def _has_external_witness(design: Design) -> bool:

@@ -317,10 +317,10 @@ def _next_name(model: str, taken: set[str]) -> str:
 def _san_links(design: Design, nodes: tuple[Node, ...]) -> tuple[SanLink, ...]:
     """Keep the SAN links of existing nodes; added nodes copy those of the site's last node."""
     taken = set(design.by_id)
-    found: list[SanLink] = []
+    links: list[SanLink] = []
     for node in nodes:
         if design.find(node.id) is not None:
-            found += (link for link in design.san_links if link.node == node.id)
+            links += (link for link in design.san_links if link.node == node.id)
             continue
         model = design.nodes_in(node.site)[-1].id
         for link in design.san_links:
@@ -328,8 +328,8 @@ def _san_links(design: Design, nodes: tuple[Node, ...]) -> tuple[SanLink, ...]:
                 link_id = link.id.replace(model, node.id)
                 link_id = next_id(f"san-{node.id}-", taken) if link_id in taken else link_id
                 taken.add(link_id)
-                found.append(link.evolve(id=link_id, node=node.id))
-    return tuple(found)
+                links.append(link.evolve(id=link_id, node=node.id))
+    return tuple(links)
 
 
 def _distribute_vms(design: Design, nodes: tuple[Node, ...]) -> tuple[VirtualMachine, ...]:

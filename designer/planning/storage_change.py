@@ -225,9 +225,9 @@ class _Change:
 
     def _new_id(self, wanted: str) -> str:
         wanted = wanted[:60]
-        found = next_id(f"{wanted}-", self._taken) if wanted in self._taken else wanted
-        self._taken.add(found)
-        return found
+        new_id = next_id(f"{wanted}-", self._taken) if wanted in self._taken else wanted
+        self._taken.add(new_id)
+        return new_id
 
     def _arrays(self) -> tuple[Array, ...]:
         """Keep the arrays that offer the product, replace the others' hardware, and add those that are missing."""

@@ -151,8 +151,8 @@ def with_second_site(design: Design, words: DefaultNames) -> Design:
     taken = set(design.by_id)
 
     def free(wanted: str) -> str:
-        taken.add(found := next_id(f"{wanted}-", taken) if wanted in taken else wanted)
-        return found
+        taken.add(free_id := next_id(f"{wanted}-", taken) if wanted in taken else wanted)
+        return free_id
 
     home = next(site for site in design.sites if site.role is SiteRole.PRIMARY)
     site = Site(id=free("site-s"), name=words.secondary_site, role=SiteRole.SECONDARY)
@@ -189,7 +189,9 @@ def as_one_cluster(design: Design) -> Design:
     quorum = design.cluster.quorum.evolve(preferred_site=home_id if prefers else None, core_group_site=home_id)
     return design.evolve(
         cluster=design.cluster.evolve(replica=None, quorum=quorum),
-        networks=tuple(one if is_addressed(design, one) else one.evolve(stretched=True) for one in design.networks),
+        networks=tuple(
+            network if is_addressed(design, network) else network.evolve(stretched=True) for network in design.networks
+        ),
         network_links=tuple(lan),
         groups=tuple(_everywhere(design, group, turn) for turn, group in enumerate(design.groups)),
     )

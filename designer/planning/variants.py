@@ -95,7 +95,9 @@ def with_workload_of(design: Design, source: Design) -> Design:
         groups=groups,
         luns=luns,
         witness=witness.evolve(hosted_by=None) if witness is not None and witness.hosted_by in gone else witness,
-        mediators=tuple(one.evolve(hosted_by=None) if one.hosted_by in gone else one for one in design.mediators),
+        mediators=tuple(
+            mediator.evolve(hosted_by=None) if mediator.hosted_by in gone else mediator for mediator in design.mediators
+        ),
         notes=tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes),
         waivers=remaining_waivers(design.waivers, design.by_id.keys() - gone),
     )
@@ -224,7 +226,7 @@ class _Disks:
 
     def _own_lun(self, vm: VirtualMachine, original: LunPair) -> LunPair | None:
         """Copy a LUN of the source onto this design's storage; None if it has no such storage."""
-        fits = original.arrays <= {store.id for store in self._design.arrays} | {one.id for one in self._design.pools}
+        fits = original.arrays <= {store.id for store in self._design.arrays} | {pool.id for pool in self._design.pools}
         if not self._models and not fits:
             return None
         model = self._writable_near(vm, self._models or [original])[0]

@@ -195,7 +195,9 @@ class _Site:
             vms=vms,
             groups=tuple(on_nodes(group, self._node_ids) for group in groups),
             networks=tuple(map(self._network, whole.networks)),
-            switches=tuple(one if one.peer in switches else one.evolve(peer=None) for one in switches.values()),
+            switches=tuple(
+                switch if switch.peer in switches else switch.evolve(peer=None) for switch in switches.values()
+            ),
             san_links=tuple(
                 link.evolve(carried_by=None)
                 for link in whole.san_links

@@ -89,4 +89,4 @@ def _packed(items: list[str], per_line: int) -> Iterator[str]:
 
 
 def _filled(line: str, values: Row) -> str:
-    return _VARIABLE.sub(lambda found: values.get(found[1], found[0]), line)
+    return _VARIABLE.sub(lambda match: values.get(match[1], match[0]), line)

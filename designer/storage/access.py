@@ -103,7 +103,7 @@ class Access(Generic[Truth]):
     def _has_replication_adapter(self, node: Node) -> Truth:
         """Whether one of the node's replication adapters works. A node without any uses the cluster networks."""
         own = [nic.network for nic in node.nics if NetworkRole.REPLICATION in self._design.network(nic.network).roles]
-        return self._logic.some(self.reach.adapter_works(node, one) for one in own) if own else self._logic.true
+        return self._logic.some(self.reach.adapter_works(node, network) for network in own) if own else self._logic.true
 
 
 @memoize_recent

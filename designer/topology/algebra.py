@@ -52,15 +52,15 @@ BOOLEANS: Algebra[bool] = _Booleans()
 
 def first_match(logic: Algebra[Truth], rules: Iterable[tuple[_Key, Truth]]) -> dict[_Key, Truth]:
     """Return when each result applies, if the first rule that holds decides. Impossible results are left out."""
-    found: dict[_Key, Truth] = {}
+    conditions: dict[_Key, Truth] = {}
     undecided = logic.true
     for result, holds in rules:
         if (applies := logic.both(undecided, holds)) != logic.false:
-            found[result] = logic.either(applies, found.get(result, logic.false))
+            conditions[result] = logic.either(applies, conditions.get(result, logic.false))
             undecided = logic.both(undecided, logic.negation(holds))
             if undecided == logic.false:
                 break
-    return found
+    return conditions
 
 
 def reachable_from(
@@ -71,12 +71,12 @@ def reachable_from(
     A worklist algorithm: a vertex is visited again whenever a new way to it is found. Vertices that are never reached
     are left out.
     """
-    found, waiting = {source: logic.true}, [source]
+    reached, waiting = {source: logic.true}, [source]
     while waiting:
         vertex = waiting.pop(0)
         for target, works in edges.get(vertex, ()):
-            known = found.get(target, logic.false)
-            if (more := logic.either(known, logic.both(found[vertex], works))) != known:
-                found[target] = more
+            known = reached.get(target, logic.false)
+            if (more := logic.either(known, logic.both(reached[vertex], works))) != known:
+                reached[target] = more
                 waiting.append(target)
-    return found
+    return reached

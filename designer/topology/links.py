@@ -103,7 +103,7 @@ class Links(Generic[Truth]):
 
     def host_paths(self, node: Node) -> dict[str, Truth]:
         """Return, for each array that the node is wired to, whether it and a path to it work. The node may be down."""
-        logic, up, found = self.logic, self.up, dict[str, Truth]()
+        logic, up, paths = self.logic, self.up, dict[str, Truth]()
         for link in self.design.san_links_of(node.id):
             needs = [up("fabrics", node.site), up("arrays", link.array), up("links", link.id)]
             if self.design.uses_iscsi:
@@ -116,8 +116,8 @@ class Links(Generic[Truth]):
             # If one fabric or storage processor of the site has failed, assume that a single path depended on it.
             if link.paths < 2 or adapters < 2:
                 needs.append(up("paths", node.site))
-            found[link.array] = logic.either(logic.every(needs), found.get(link.array, logic.false))
-        return found
+            paths[link.array] = logic.either(logic.every(needs), paths.get(link.array, logic.false))
+        return paths
 
     def _far_path(self, link: SanLink) -> list[Truth]:
         """Return what a Fibre Channel path needs between the sites. Inter-switch links pass no Ethernet switch."""

@@ -42,16 +42,18 @@ class Adapters(Generic[Truth]):
     def __init__(self, design: Design, logic: Algebra[Truth], up: IsUp[Truth]) -> None:
         self.networks = tuple(network.id for network in design.networks if network.is_clustered) or ("",)
         self.any_works: dict[str, Truth] = {}
-        found: dict[tuple[str, tuple[str, ...], tuple[_Segment, ...]], list[Node]] = {}
+        classes: dict[tuple[str, tuple[str, ...], tuple[_Segment, ...]], list[Node]] = {}
         for node in design.nodes:
             own = {nic.network: up("nics", (node.id, nic.network)) for nic in node.nics if nic.network in self.networks}
             own = own if node.nics else dict.fromkeys(self.networks, logic.true)
             self.any_works[node.id] = logic.some(own.values())
             networks = tuple(sorted(network for network, works in own.items() if works != logic.false))
-            segments = tuple((network, one) for network in networks for one in segments_of(design, node, network))
-            found.setdefault((node.site, networks, segments), []).append(node)
+            segments = tuple(
+                (network, segment) for network in networks for segment in segments_of(design, node, network)
+            )
+            classes.setdefault((node.site, networks, segments), []).append(node)
         self.classes = tuple(
-            NodeClass(site, networks, tuple(nodes), segments) for (site, networks, segments), nodes in found.items()
+            NodeClass(site, networks, tuple(nodes), segments) for (site, networks, segments), nodes in classes.items()
         )
         self.class_of = {node.id: at for at, node_class in enumerate(self.classes) for node in node_class.nodes}
 
@@ -74,7 +76,7 @@ class Reach(Links[Truth]):
     def connected(self) -> dict[str, Truth]:
         """Whether each node is up and on some cluster network, by node id in design order."""
         logic, up, adapters = self.logic, self.up, self._adapters.any_works
-        cabled = [logic.some(up("switches", segment) for _, segment in one.segments) for one in self.classes]
+        cabled = [logic.some(up("switches", segment) for _, segment in group.segments) for group in self.classes]
         return {
             node.id: logic.every(
                 (up("nodes", node.id), up("sites", node.site), adapters[node.id], cabled[self.class_of[node.id]])
@@ -85,12 +87,12 @@ class Reach(Links[Truth]):
     @cached_property
     def any_connected(self) -> list[Truth]:
         """For each class, whether one of its nodes is connected."""
-        return [self.logic.some(self.connected[node.id] for node in one.nodes) for one in self.classes]
+        return [self.logic.some(self.connected[node.id] for node in group.nodes) for group in self.classes]
 
     @cached_property
     def hears(self) -> list[tuple[Truth, ...]]:
         """For each two classes, whether their connected nodes exchange heartbeats, directly or through others."""
-        indices, found = range(len(self.classes)), []
+        indices, rows = range(len(self.classes)), []
         edges = self._edges()
         relays: dict[_Vertex, list[tuple[_Vertex, Truth]]] = {
             at: [(segment, self.logic.both(works, self.any_connected[at])) for segment, works in edges.get(at, ())]
@@ -99,8 +101,8 @@ class Reach(Links[Truth]):
         for source in indices:
             # The source is taken to have a connected node; other classes relay only if they have one.
             reached = reachable_from(self.logic, source, edges | relays | {source: edges.get(source, [])})
-            found.append(tuple(reached.get(other, self.logic.false) for other in indices))
-        return found
+            rows.append(tuple(reached.get(other, self.logic.false) for other in indices))
+        return rows
 
     def partition(self, node_class: int) -> dict[str, Truth]:
         """Return, by node id, whether the node is in the partition of this class's connected nodes."""
@@ -109,7 +111,7 @@ class Reach(Links[Truth]):
 
     def in_partition_that(self, holds: Callable[[Mapping[str, Truth]], Truth]) -> dict[str, Truth]:
         """Return, by node id, whether the node is in a partition whose members satisfy ``holds``."""
-        logic, found = self.logic, {}
+        logic, by_node = self.logic, {}
         by_heard = {heard: at for at, heard in enumerate(self.hears)}
         results = {heard: holds(self.partition(at)) for heard, at in by_heard.items()}
         for heard, node_class in zip(self.hears, self.classes, strict=True):
@@ -118,8 +120,8 @@ class Reach(Links[Truth]):
                 alone = self.is_isolated(node)
                 if alone != logic.false:
                     alone = logic.both(alone, holds({node.id: logic.true}))
-                found[node.id] = logic.either(logic.both(self.connected[node.id], together), alone)
-        return found
+                by_node[node.id] = logic.either(logic.both(self.connected[node.id], together), alone)
+        return by_node
 
     def _edges(self) -> dict[_Vertex, list[tuple[_Vertex, Truth]]]:
         """Join each class to its segments, and segments to each other. No edge leads into a failed switch."""
@@ -167,8 +169,8 @@ def partitions(design: Design, down: Down) -> tuple[tuple[str, ...], ...]:
     relevant = Down(nodes=down.nodes, sites=down.sites, links=down.links, nics=down.nics, switches=down.switches)
     reach = reach_in(design, relevant)
     heard = [tuple(map(and_, row, reach.any_connected)) for row in reach.hears]  # equal within a partition
-    found: dict[str | tuple[bool, ...], list[str]] = {}
+    members: dict[str | tuple[bool, ...], list[str]] = {}
     for node_id, is_connected in reach.connected.items():
         if node_id not in down.nodes:
-            found.setdefault(heard[reach.class_of[node_id]] if is_connected else node_id, []).append(node_id)
-    return tuple(map(tuple, found.values()))
+            members.setdefault(heard[reach.class_of[node_id]] if is_connected else node_id, []).append(node_id)
+    return tuple(map(tuple, members.values()))

@@ -24,7 +24,7 @@ class Approximation:
 
 def approximations(availability: Availability) -> tuple[Approximation, ...]:
     """List the approximations that were used for this design's annual downtime."""
-    lived, found = availability.study.lived, list[Approximation]()
+    lived, made = availability.study.lived, list[Approximation]()
     if not lived.judge.vms:
         return ()
     if availability.study.standby is not None:
@@ -33,15 +33,15 @@ def approximations(availability: Availability) -> tuple[Approximation, ...]:
             "that is faster than the repair and the standby site is available. Failback and resynchronization are not "
             "counted, so it errs low."
         )
-        found.append(Approximation("replica-failover", text, msg("approximation"), None))
+        made.append(Approximation("replica-failover", text, msg("approximation"), None))
     if lived.takes_limits_lightly:
         text = msg(
             "The downtime leaves out VMs that stay off for lack of memory, so it errs low, by an unknown amount."
         )
-        found.append(Approximation("memory-limits", text, msg("simplified estimate"), None))
+        made.append(Approximation("memory-limits", text, msg("simplified estimate"), None))
     elif lived.forces_after_few_failures:
         text = msg("VMs that find no memory after forced quorum are counted for up to two simultaneous failures.")
-        found.append(Approximation("forced-quorum-memory", text, None, None))
+        made.append(Approximation("forced-quorum-memory", text, None, None))
     if borrowed := availability.solution.minutes.approximated:
         # Downtime is concave in the recovery time, so doubling that time at most doubles it.
         bound = bound_text(borrowed)
@@ -50,19 +50,19 @@ def approximations(availability: Availability) -> tuple[Approximation, ...]:
             "{bound} a year, unless their recovery takes more than twice as long.",
             bound=bound,
         )
-        found.append(Approximation("recovery-times", text, msg("rare failures ±{bound}", bound=bound), borrowed))
+        made.append(Approximation("recovery-times", text, msg("rare failures ±{bound}", bound=bound), borrowed))
     if lived.blocks or lived.fewest_ignored is not None:
         text = msg(
             "States with very many failed nodes are simplified; together they last less than {bound} a year.",
             bound=bound_text(_LEAST_BOUND_MINUTES),
         )
-        found.append(Approximation("many-failures", text, None, _LEAST_BOUND_MINUTES))
-    return tuple(found)
+        made.append(Approximation("many-failures", text, None, _LEAST_BOUND_MINUTES))
+    return tuple(made)
 
 
-def with_remarks(text: Message, found: tuple[Approximation, ...]) -> Message:
+def with_remarks(text: Message, applied: tuple[Approximation, ...]) -> Message:
     """Append the approximations' remarks to a figure's label."""
-    for approximation in found:
+    for approximation in applied:
         if approximation.remark is not None:
             text = msg("{label}; {remark}", label=text, remark=approximation.remark)
     return text

@@ -77,7 +77,7 @@ def assess_downtime(design: Design, reliability: Reliability, assumptions: Assum
     The exact unavailability and the importance measures are 0 and there are no pairs; :func:`completed` adds them.
     """
     study = Study(design, reliability, assumptions)
-    found = Availability(
+    availability = Availability(
         design=design.id,
         solution=study.solve(with_exact=False),
         single_points=study.explained(single_points(study.lived, study.probabilities(), each_cluster(design)[0])),
@@ -87,12 +87,14 @@ def assess_downtime(design: Design, reliability: Reliability, assumptions: Assum
     )
     for structure in (study.structure, study.lived):
         structure.diagram.clear_caches()
-    return found
+    return availability
 
 
-def completed(found: Availability, most_pairs: int = MOST_PAIRS) -> Availability:
+def completed(availability: Availability, most_pairs: int = MOST_PAIRS) -> Availability:
     """Add the exact unavailability, the importance measures and the likeliest pairs to :func:`assess_downtime`."""
-    return replace(found, solution=found.study.solve(), pairs=found.study.likeliest_pairs(most_pairs))
+    return replace(
+        availability, solution=availability.study.solve(), pairs=availability.study.likeliest_pairs(most_pairs)
+    )
 
 
 class Study:
@@ -157,12 +159,12 @@ class Study:
 
     def figures(self, changed: Figures | None = None) -> dict[str, tuple[float, float]]:
         """Return the base MTTF and MTTR of every component, with overrides. Raises ``KeyError`` for an unknown id."""
-        found = dict(self._base)
+        by_part = dict(self._base)
         for part, hours in (changed or {}).items():
-            if part not in found:
+            if part not in by_part:
                 raise KeyError(part)
-            found[part] = hours
-        return found
+            by_part[part] = hours
+        return by_part
 
     def probabilities(self, changed: Figures | None = None) -> dict[str, float]:
         """Return the unavailability of every variable."""
@@ -214,10 +216,10 @@ class Study:
 
     def _rates(self, changed: Figures | None = None) -> list[Rates]:
         """Return the rates of every variable, recomputing only those with changed components."""
-        found, figures = list(self._base_rates), self.figures(changed)
+        rates, figures = list(self._base_rates), self.figures(changed)
         for at in {self._variable_of[part] for part in changed or ()}:
-            found[at] = rates_by(self.wiring.variables[at], figures)
-        return found
+            rates[at] = rates_by(self.wiring.variables[at], figures)
+        return rates
 
     @cached_property
     def _base_rates(self) -> tuple[Rates, ...]:

@@ -31,13 +31,13 @@ def transition_states(
     diagram: Bdd, root: int, crossings: tuple[Crossing, ...], down: list[float], *, paths: ShortestPaths | None = None
 ) -> _States:
     """Return the likeliest state after each transition that ends in a recovery."""
-    found: _States = {}
+    states: _States = {}
     recovered = tuple(crossing for crossing in crossings if crossing.change is not Change.OUT)
     for (variable, change), others in likeliest_states(diagram, root, recovered, down, paths=paths).items():
         struck = others | {variable}
         is_there = diagram.value(root, struck.__contains__) == LEVEL_AFTER[change]
-        found[variable, change] = struck if is_there else others  # else the repair triggers the transition
-    return found
+        states[variable, change] = struck if is_there else others  # else the repair triggers the transition
+    return states
 
 
 class Durations:
@@ -76,9 +76,9 @@ class Durations:
             return self._hours_of(vms, exchanged, self._states)
         often = self._frequencies
         main = max(often, key=often.__getitem__)
-        found = self._hours_of(vms, exchanged, (key for key in often if key not in self.rare))
-        shift = found[main] - self.hours[main]
-        return {key: found.get(key, max(0.0, hours + shift)) for key, hours in self.hours.items()}
+        computed = self._hours_of(vms, exchanged, (key for key in often if key not in self.rare))
+        shift = computed[main] - self.hours[main]
+        return {key: computed.get(key, max(0.0, hours + shift)) for key, hours in self.hours.items()}
 
     @cached_property
     def rare(self) -> frozenset[tuple[int, Change]]:

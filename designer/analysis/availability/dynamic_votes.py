@@ -86,14 +86,14 @@ def is_tractable(study: Study) -> bool:
 def _minutes(course: "_Transitions") -> Minutes:
     """Compute annual downtime by recovery phase; truncated states count as the mean of the others."""
     count = len(course.judge.vms)
-    found = dict.fromkeys(("repair", "failover", "restart", "manual"), 0.0)
+    minutes = dict.fromkeys(("repair", "failover", "restart", "manual"), 0.0)
     for _, vms in course.study.structure.levels:
         chain = explore((*course.first, _RUNS), _RecoveryPhases(course, vms).moves_from)
         shares = stationary(chain, lambda state: len(state[0]))
         for share, (_, _, (kind, _)) in zip(shares, chain.states, strict=True):
             if kind:
-                found[kind] += float(share) * MINUTES_PER_YEAR * len(vms) / count
-    return Minutes(**found)
+                minutes[kind] += float(share) * MINUTES_PER_YEAR * len(vms) / count
+    return Minutes(**minutes)
 
 
 def _more_down(down: list[float], most: int) -> float:

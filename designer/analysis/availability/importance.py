@@ -83,12 +83,12 @@ def single_points(structure: Structure, down: dict[str, float], design: Design |
     """
     endings = {} if design is None else _harmful_endings(structure, design)
     variables = structure.wiring.variables
-    found: list[_RankedCutSet] = [
+    cut_sets: list[_RankedCutSet] = [
         (-down[variable.id], (at,))
         for at, variable in enumerate(variables)
         if at in endings or (_stops_alone(structure, at) and _has_single_cause(variable))
     ]
-    return tuple(_cause(structure, ids, -weight, endings.get(ids[0])) for weight, ids in _by_event(structure, found))
+    return tuple(_cause(structure, ids, -weight, endings.get(ids[0])) for weight, ids in _by_event(structure, cut_sets))
 
 
 def _harmful_endings(structure: Structure, design: Design) -> dict[int, Verdict]:
@@ -110,7 +110,7 @@ def pairs(structure: Structure, down: dict[str, float], most: int, follows: Desi
     it uses dynamic quorum: the votes are then adjusted between the first failure and the second.
     """
     variables = structure.wiring.variables
-    found: list[_RankedCutSet] = [
+    cut_sets: list[_RankedCutSet] = [
         (-down[variable.id], (at,))
         for at, variable in enumerate(variables)
         if _stops_alone(structure, at) and not _has_single_cause(variable)
@@ -118,20 +118,20 @@ def pairs(structure: Structure, down: dict[str, float], most: int, follows: Desi
     harmless = dict.fromkeys(at for at in range(len(variables)) if not _stops_alone(structure, at))
     for first in harmless:
         _, together = structure.diagram.with_one_more(structure.stopped, frozenset({first}))
-        found += [
+        cut_sets += [
             (-down[variables[first].id] * down[variables[other].id], (first, other))
             for other in together
             if other > first and other in harmless
         ]
-    found = sorted(_by_event(structure, found))
+    cut_sets = sorted(_by_event(structure, cut_sets))
     if follows is None:
-        return tuple(_cause(structure, ids, -weight) for weight, ids in found[:most])
+        return tuple(_cause(structure, ids, -weight) for weight, ids in cut_sets[:most])
     reduced = structure.reduced(follows)
     in_turn = _in_turn(follows)
     sieve = None if reduced is follows else _in_turn(reduced)
     causes = (
         _cause(structure, ids, -weight) if len(ids) == 1 else _sequential_cause(structure, ids, -weight, in_turn)
-        for weight, ids in found
+        for weight, ids in cut_sets
         if len(ids) == 1 or sieve is None or _stopping_order(structure, ids, sieve) is not None
     )
     return tuple(islice((cause for cause in causes if cause is not None), most))
@@ -143,14 +143,14 @@ def _in_turn(design: Design) -> _InTurn:
     return lambda first, second: evaluate_in_turn(design, (first, second), verdict_of)
 
 
-def _by_event(structure: Structure, found: list[_RankedCutSet]) -> list[_RankedCutSet]:
+def _by_event(structure: Structure, cut_sets: list[_RankedCutSet]) -> list[_RankedCutSet]:
     """Merge cut sets that describe the same event, keeping the position and variables of the first.
 
     Their probabilities are added (rare-event approximation).
     """
     variables = structure.wiring.variables
     joined: dict[tuple[str, ...], _RankedCutSet] = {}
-    for weight, ids in found:
+    for weight, ids in cut_sets:
         event = tuple(variables[at].event for at in ids)
         before, first = joined.get(event, (0.0, ids))
         joined[event] = (before + weight, first)
@@ -161,10 +161,10 @@ def _sequential_cause(
     structure: Structure, struck: tuple[int, ...], probability: float, in_turn: _InTurn
 ) -> Cause | None:
     """Return the pair in the order that stops some VM; None if the cluster survives both orders."""
-    found = _stopping_order(structure, struck, in_turn)
-    if found is None:
+    order = _stopping_order(structure, struck, in_turn)
+    if order is None:
         return None
-    instants, verdict = found
+    instants, verdict = order
     if verdict is None:
         return _cause(structure, struck, probability)
     names = tuple(structure.wiring.variables[at].event for at in struck)

@@ -133,19 +133,19 @@ class _Simulation:
         self._steps.take(codes, out=states, mode="clip")
         states.cumsum(out=states)
         np.right_shift(states, np.uint64(64 - _PLACE_BITS), out=places.view(np.uint64))
-        found = self._known.take(places)
-        unknown = np.flatnonzero(found == _UNKNOWN)
+        hours = self._known.take(places)
+        unknown = np.flatnonzero(hours == _UNKNOWN)
         for at in unknown:
             # An earlier iteration may have filled the same slot.
             if self._known[places[at]] == _UNKNOWN and int(states[at]) & _COUNT <= self._most:
                 self._known[places[at]] = self._is_stopped(codes, int(at), int(states[at]) & _COUNT)
         if len(unknown):
-            found = self._known.take(places)
+            hours = self._known.take(places)
         counts = np.bitwise_and(states, np.uint64(_COUNT), out=places.view(np.uint64))
         for at in np.flatnonzero(counts > np.uint64(self._most)):
-            found[at] = self._is_deep_stopped(codes, int(at), int(states[at]))
+            hours[at] = self._is_deep_stopped(codes, int(at), int(states[at]))
         # No unknown entry is left, so the bytes can be viewed as booleans, which are searched ten times as fast.
-        stopped = np.flatnonzero(found.view(np.bool_))
+        stopped = np.flatnonzero(hours.view(np.bool_))
         if not len(stopped):
             return np.zeros(0)
         # Outages are rare: look only at their starts and ends.
@@ -282,9 +282,9 @@ class _EventSampler:
                 keys <<= self._bits
                 keys |= code
                 keys[1::2] ^= 1
-        found = self._keys[:count]
-        found.sort()
-        return found
+        events = self._keys[:count]
+        events.sort()
+        return events
 
     def _sample_size(self, first: float, second: float, at: float) -> int:
         """Return how many events almost always suffice to fill the rest of the span."""

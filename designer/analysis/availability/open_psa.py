@@ -127,15 +127,15 @@ def _indented(lines: list[str], depth: int) -> list[str]:
 def _names(wanted: Iterable[str], *, taken: Iterable[str]) -> Mapping[str, str]:
     """Map each text to a name of letters, digits, ``-`` and ``_`` that is unique ignoring case."""
     used = {reserved.lower() for reserved in taken}
-    found: dict[str, str] = {}
+    names: dict[str, str] = {}
     for text in wanted:
         name, number = _identifier(text), 1
         while name.lower() in used:
             number += 1
             name = f"{_identifier(text)}_{number}"
         used.add(name.lower())
-        found[text] = name
-    return found
+        names[text] = name
+    return names
 
 
 def _identifier(text: str) -> str:

@@ -72,7 +72,7 @@ ALL_YEAR = Minutes(repair=float(MINUTES_PER_YEAR))
 
 def asymmetric_nodes(blocks: Iterable[Block], rates: Sequence[Rates]) -> frozenset[str]:
     """Return the nodes whose rates differ from those of most nodes in their block."""
-    found: set[str] = set()
+    asymmetric: set[str] = set()
     for block in blocks:
         even: list[tuple[list[Rates], list[str]]] = []
         for node_id, variables in zip(block.nodes, block.variables, strict=True):
@@ -83,8 +83,8 @@ def asymmetric_nodes(blocks: Iterable[Block], rates: Sequence[Rates]) -> frozens
             else:
                 like.append(node_id)
         most = max((nodes for _, nodes in even), key=len)
-        found.update(node_id for _, nodes in even if nodes is not most for node_id in nodes)
-    return frozenset(found)
+        asymmetric.update(node_id for _, nodes in even if nodes is not most for node_id in nodes)
+    return frozenset(asymmetric)
 
 
 class Outages:
@@ -152,13 +152,13 @@ class Outages:
 
         The last node represents its block, because few variables are tested below it.
         """
-        design, found = self.lived.judge.design, dict[int, int]()
+        design, stand_ins = self.lived.judge.design, dict[int, int]()
         apart = self._odd.union(design.vm(vm_id).node for vm_id in vms) if self.lived.blocks else self._odd
         for block in self.lived.blocks:
             left = [own for node_id, own in zip(block.nodes, block.variables, strict=True) if node_id not in apart]
             for own in left[:-1]:
-                found.update(zip(own, left[-1], strict=True))
-        return found
+                stand_ins.update(zip(own, left[-1], strict=True))
+        return stand_ins
 
     @cached_property
     def below(self) -> Passes:
@@ -255,12 +255,12 @@ class _Group:
     @cached_property
     def _all_triggers(self) -> dict[Change, tuple[tuple[int, int], ...]]:
         """For each transition, every variable that can trigger it, with the index of its representative."""
-        found = {}
+        triggers = {}
         for change, movers in self._triggers.items():
             place = {variable: at for at, variable in enumerate(movers)}
             others = {symmetric: place[like] for symmetric, like in self._representatives.items() if like in place}
-            found[change] = tuple(sorted((place | others).items()))
-        return found
+            triggers[change] = tuple(sorted((place | others).items()))
+        return triggers
 
     @cached_property
     def _indices(self) -> dict[Change, tuple[tuple[int, int, int], ...]]:
@@ -323,8 +323,8 @@ class _Group:
                     shares[at] = shares[at] + cost
                     if key in borrowed:
                         approximated = approximated + cost
-        found = Minutes(sums[Change.OUT], sums[Change.FAILOVER], sums[Change.RESTART], sums[Change.MANUAL])
-        return replace(found, approximated=approximated), shares
+        minutes = Minutes(sums[Change.OUT], sums[Change.FAILOVER], sums[Change.RESTART], sums[Change.MANUAL])
+        return replace(minutes, approximated=approximated), shares
 
     def _criticalities(self, change: Change, reach: "Below", below: "Below") -> list[float]:
         """Return, for each trigger, the probability that it is critical for the transition."""
@@ -333,8 +333,8 @@ class _Group:
             import numpy as np  # noqa: PLC0415 - already loaded
 
             movers, nodes, whens = self._index_arrays[change]
-            found: list[float] = np.bincount(movers, reach.take(nodes) * below.take(whens), count).tolist()
-            return found
+            criticalities: list[float] = np.bincount(movers, reach.take(nodes) * below.take(whens), count).tolist()
+            return criticalities
         chances = [0.0] * count
         for mover, node, when in self._indices[change]:
             chances[mover] += reach[node] * below[when]
@@ -407,15 +407,15 @@ class _SymmetricGroup:
     @cached_property
     def _by_hours(self) -> tuple[tuple[Hours, list[str]], ...]:
         """Home nodes grouped by recovery times, which differ because the VMs of a node start in turn."""
-        found: list[tuple[Hours, list[str]]] = []
+        groups: list[tuple[Hours, list[str]]] = []
         for home, vms in self._at.items():
             hours = self._group.durations.on_symmetric_node(vms, self._exchanged(home))
-            same = next((homes for known, homes in found if known == hours), None)
+            same = next((homes for known, homes in groups if known == hours), None)
             if same is None:
-                found.append((hours, [home]))
+                groups.append((hours, [home]))
             else:
                 same.append(home)
-        return tuple(found)
+        return tuple(groups)
 
     def _exchanged(self, home: str) -> dict[int, int]:
         """Return the variable swap between this home node and the representative."""

@@ -91,13 +91,13 @@ class Patching:
     @cached_property
     def _exposure(self) -> dict[int, tuple[float, Counter[float]]]:
         """The outages from each variable's failure, summed over all windows."""
-        found: dict[int, tuple[float, Counter[float]]] = {}
+        exposure: dict[int, tuple[float, Counter[float]]] = {}
         for window in self._windows:
             for at, stops in window.further:
-                lasting, waits = found.get(at, (0.0, Counter()))
+                lasting, waits = exposure.get(at, (0.0, Counter()))
                 waits.update(stops.waits)
-                found[at] = (lasting + stops.lasting, waits)
-        return found
+                exposure[at] = (lasting + stops.lasting, waits)
+        return exposure
 
     def _window(self, node_id: str) -> _Window:
         design, loss = self._design, Loss(LossKind.NODE, node_id)
@@ -149,7 +149,7 @@ class Patching:
     def _further(self, away: Loss, condition: Condition) -> tuple[tuple[int, _Stops], ...]:
         """Return the outage that each variable's failure causes while the node is offline, omitting harmless ones."""
         known: dict[tuple[Loss, ...], _Stops] = {}
-        found = []
+        further = []
         for at in self._candidate_variables(away.id):
             losses = tuple(loss for loss in self._structure.losses({at}.__contains__) if loss != away)
             if not losses:
@@ -157,8 +157,8 @@ class Patching:
             if losses not in known:
                 known[losses] = self._stops(self._outcomes(losses, condition))
             if known[losses].lasting or known[losses].waits:
-                found.append((at, known[losses]))
-        return tuple(found)
+                further.append((at, known[losses]))
+        return tuple(further)
 
     def _outcomes(self, losses: tuple[Loss, ...], condition: Condition) -> tuple[VmVerdict, ...]:
         *earlier, last = instants = instants_of(self._design, losses)

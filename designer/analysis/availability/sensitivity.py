@@ -87,14 +87,14 @@ def parameters(study: Study, solution: Solution, most: int = MOST) -> tuple[Para
         titles.setdefault(key, []).append(result.part.title)
     design = study.structure.judge.design
     costly = sorted((key for key, cost in costs.items() if cost > 0.0), key=lambda key: -costs[key])[:most]
-    found = []
+    of_parts = []
     for kind, element in costly:
         named, *others = titles[kind, element]
         title = msg("{part}, {element}", part=PARTS[kind], element=design.name_of(element)) if others else named
-        found.append(Parameter(study.reliability.of(kind, element), element, title))
+        of_parts.append(Parameter(study.reliability.of(kind, element), element, title))
     joint = dict.fromkeys(COMMON_CAUSES[part.kind] for part in study.wiring.parts if part.strikes is FailureScope.ALL)
     assumed = (AssumptionKind.COVERAGE, AssumptionKind.PATCHING, *joint) if design.vms else ()
-    return (*found, *(Parameter(study.reliability.assumed(kind), "", ASSUMED[kind]) for kind in assumed))
+    return (*of_parts, *(Parameter(study.reliability.assumed(kind), "", ASSUMED[kind]) for kind in assumed))
 
 
 def tornado(study: Study, solution: Solution, most: int = MOST) -> tuple[Swing, ...]:

@@ -86,11 +86,11 @@ class Standby:
     def _single_points(self) -> tuple[int, ...]:
         """The variables whose failure alone leaves a replica without a node that could start it."""
         clusters = clusters_of(self._design)
-        verdict_of, found = first_verdicts(clusters.standby), []
+        verdict_of, points = first_verdicts(clusters.standby), []
         for at, variable in enumerate(self.wiring.variables):
             if losses := in_cluster(clusters.standby, self.wiring.losses_when({variable.id})):
                 verdict = verdict_of(losses)
                 hosts = replica_hosts(clusters, verdict.after, verdict.quorum)
                 if not all(map(hosts.get, self.hours)):
-                    found.append(at)
-        return tuple(found)
+                    points.append(at)
+        return tuple(points)

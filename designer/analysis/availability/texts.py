@@ -109,8 +109,8 @@ def plausibility_warning(typed: PartFigures, shipped: PartFigures) -> Message | 
 def plausibility_warnings(counted: Reliability, shipped: Reliability) -> tuple[Message, ...]:
     """Return the plausibility warnings for all entered values."""
     typed = [figures for figures in (*counted.parts, *(figures for _, figures in counted.own)) if figures.is_typed]
-    found = (plausibility_warning(figures, shipped.of(figures.kind)) for figures in typed)
-    return tuple(text for text in found if text is not None)
+    warnings = (plausibility_warning(figures, shipped.of(figures.kind)) for figures in typed)
+    return tuple(text for text in warnings if text is not None)
 
 
 def hours_text(value: float) -> Message:

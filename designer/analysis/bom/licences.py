@@ -33,7 +33,7 @@ LICENCE_LABELS: dict[ReplicationLicence, str] = {
     ReplicationLicence.SRDF_METRO: "SRDF/Metro",
 }
 ENABLER_LABELS: dict[EnablerProduct, str] = {
-    one.enabler: one.label for one in PRODUCTS if one.enabler is not EnablerProduct.NONE
+    product.enabler: product.label for product in PRODUCTS if product.enabler is not EnablerProduct.NONE
 }
 _WINDOWS_SERVER = re.compile(r"^$|windows(?! (?:xp|vista|7|8|10|11)\b)", re.IGNORECASE)
 """A guest OS that is not named counts as Windows Server."""

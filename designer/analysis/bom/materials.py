@@ -82,13 +82,13 @@ def arrays(design: Design) -> tuple[Lot[Array], ...]:
 
 def lines(design: Design) -> tuple[Lot[ReplicationLink | NetworkLink], ...]:
     """Return one lot per link. A link carried by another is omitted unless it has its own price."""
-    found: list[ReplicationLink | NetworkLink] = [
+    links: list[ReplicationLink | NetworkLink] = [
         link
         for link in design.replication_links
         if not carriers_of(design, link) or (link.cost, link.cost_per_year) != (None, None)
     ]
-    found += design.network_links
-    return tuple(Lot((link,)) for link in found)
+    links += design.network_links
+    return tuple(Lot((link,)) for link in links)
 
 
 def circuits_of(design: Design, link: ReplicationLink | NetworkLink) -> tuple[Cable, ...]:
@@ -152,7 +152,7 @@ def own_disks_gib(design: Design) -> dict[str, int]:
     """
     if design.is_stretched:
         return {}
-    disks, found = disks_gib(design), {}
+    disks, sizes_gib = disks_gib(design), {}
     history = {vm.id: history_share(design.replica, vm) if design.replica else 0 for vm in design.vms}
     logs = {vm.id: LOG_LIMIT_PERCENT / 100 for vm in replicated_vms(design)}
     for host in (clusters_of(design).primary, clusters_of(design).failed_over) if design.replica else (design,):
@@ -161,8 +161,8 @@ def own_disks_gib(design: Design) -> dict[str, int]:
             disks[vm.id] * (1 + (logs if design.vm(vm.id).node == vm.node else history).get(vm.id, 0)) for vm in local
         )
         if used:
-            found[host.nodes[0].id] = ceil(used * 100 / VOLUME_FILL_PERCENT / 10) * 10
-    return found
+            sizes_gib[host.nodes[0].id] = ceil(used * 100 / VOLUME_FILL_PERCENT / 10) * 10
+    return sizes_gib
 
 
 def fabric_sites(design: Design) -> tuple[Site, ...]:
@@ -192,4 +192,4 @@ def _lots(parts: Iterable[_Part], alike: Callable[[_Part], Hashable]) -> tuple[L
     lots: dict[Hashable, list[_Part]] = {}
     for part in parts:
         lots.setdefault(alike(part), []).append(part)
-    return tuple(Lot(tuple(found)) for found in lots.values())
+    return tuple(Lot(tuple(parts_of_lot)) for parts_of_lot in lots.values())

@@ -140,19 +140,19 @@ def _load(design: Design, load: LinkLoad) -> Iterator[SizingRow]:
 
 
 def _processors(design: Design) -> Iterator[SizingRow]:
-    found = processor_count(design)
+    count = processor_count(design)
     most = msg("No VMs are placed yet.")
-    if found.worst_node is not None:
+    if count.worst_node is not None:
         most = msg(
             "{vcpus} vCPUs in total. The highest ratio after a failure is on {node}: {ratio} per logical processor.",
-            vcpus=found.vcpus,
-            node=design.name_of(found.worst_node),
-            ratio=Decimal(found.worst_ratio, 2),
+            vcpus=count.vcpus,
+            node=design.name_of(count.worst_node),
+            ratio=Decimal(count.worst_ratio, 2),
         )
-    cores = msg_n("{n} core", "{n} cores", found.cores)
+    cores = msg_n("{n} core", "{n} cores", count.cores)
     yield SizingRow(
         msg("CPUs"),
-        msg("{cpus}, {cores} in total", cpus=msg_n("{n} CPU", "{n} CPUs", found.sockets), cores=cores),
+        msg("{cpus}, {cores} in total", cpus=msg_n("{n} CPU", "{n} CPUs", count.sockets), cores=cores),
         most,
         (),
         is_short=False,

@@ -42,7 +42,10 @@ def far_io_mib_s(design: Design, luns: Sequence[LunPair]) -> tuple[float, float]
 def far_bandwidth(design: Design, links: Sequence[ReplicationLink]) -> tuple[int, bool]:
     """Return the Mbit/s of the routes or inter-switch links with the far paths, and whether ``links`` use them too."""
     if design.uses_iscsi:
-        fabrics, sites = {one.id for one in iscsi_networks(design) if one.stretched}, {*sites_of(design, links[0])}
+        fabrics, sites = (
+            {network.id for network in iscsi_networks(design) if network.stretched},
+            {*sites_of(design, links[0])},
+        )
         between = (line for line in design.network_links if {line.a, line.b} == sites)
         routes = [line for line in between if fabrics.intersection(line.networks or fabrics)]
         is_shared = any(line in routes for link in links for line in carriers_of(design, link))

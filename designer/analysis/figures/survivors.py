@@ -87,7 +87,9 @@ def after_losses(design: Design) -> tuple[Placement, ...]:
 @cached_per_design
 def distinct_loads(design: Design) -> tuple[tuple[Node, tuple[VirtualMachine, ...]], ...]:
     """Return the distinct (node, VMs) combinations before and after the planned failures."""
-    loads = dict.fromkeys(chain(_initial_loads(design).items(), *(found.loads for found in _after_losses(design))))
+    loads = dict.fromkeys(
+        chain(_initial_loads(design).items(), *(placement.loads for placement in _after_losses(design)))
+    )
     return tuple((design.node(node_id), design.vms_by_id(vm_ids)) for node_id, vm_ids in loads)
 
 
@@ -158,8 +160,8 @@ class _PlacementIds:
     left_out: tuple[str, ...]
 
 
-def _placements(design: Design, found: tuple[_PlacementIds, ...]) -> tuple[Placement, ...]:
-    loads = {vms: design.vms_by_id(vms) for vms in {vms for placement in found for _, vms in placement.loads}}
+def _placements(design: Design, by_ids: tuple[_PlacementIds, ...]) -> tuple[Placement, ...]:
+    loads = {vms: design.vms_by_id(vms) for vms in {vms for placement in by_ids for _, vms in placement.loads}}
     nodes = {node.id: node for node in design.nodes}
     return tuple(
         Placement(
@@ -167,19 +169,19 @@ def _placements(design: Design, found: tuple[_PlacementIds, ...]) -> tuple[Place
             tuple((nodes[node], loads[vms]) for node, vms in placement.loads),
             design.vms_by_id(placement.left_out),
         )
-        for placement in found
+        for placement in by_ids
     )
 
 
 @cached_ignoring(*PLACEMENT_NEUTRAL_FIELDS)
 def _after_losses(design: Design) -> tuple[_PlacementIds, ...]:
-    start, found = _initial_loads(design), []
+    start, placements = _initial_loads(design), []
     for lost, rest, instant in losses(design):
         loads = tuple((node.id, start[node.id]) for node in rest)
         # If no VM has to move, quorum does not affect memory usage.
         all_stay = sum(len(load) for _, load in loads) == len(design.vms)
-        found.append(_PlacementIds(lost, loads, ()) if all_stay else _place_after(design, lost, rest, instant))
-    return tuple(found)
+        placements.append(_PlacementIds(lost, loads, ()) if all_stay else _place_after(design, lost, rest, instant))
+    return tuple(placements)
 
 
 def _place_after(design: Design, lost: str, rest: tuple[Node, ...], instant: Instant) -> _PlacementIds:
@@ -208,7 +210,10 @@ def _evaluated(design: Design, instant: Instant) -> _Places:
 def _placed(design: Design, ahead: Mapping[str, Prospect], *, has_quorum: bool) -> _Places:
     """Place whole classes on their first choice if all fit there, and otherwise one VM at a time."""
     if not (_bonds(design).of or any(prospect.in_vain for prospect in ahead.values())):
-        firsts = {vm_id: one.stays or next((way.node for way in chain(*one.turns)), "") for vm_id, one in ahead.items()}
+        firsts = {
+            vm_id: prospect.stays or next((way.node for way in chain(*prospect.turns)), "")
+            for vm_id, prospect in ahead.items()
+        }
         granted = _first_choices(design).granted({vm_id: node_id for vm_id, node_id in firsts.items() if node_id})
         if granted is not None:
             return granted, ()
@@ -286,7 +291,7 @@ def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
     held, reduced = held_mib(design), design.reduced
     brought = {vm.id: max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib for vm in design.vms}
     ways, choices = _candidates(reduced).unharmed, FirstChoices(design, lambda vm: brought[vm.id])
-    homes, found = {vm.id: vm.node for vm in reduced.vms}, []
+    homes, placements = {vm.id: vm.node for vm in reduced.vms}, []
     for lost, rest, _ in losses(design):
         left = frozenset(ids(rest))
         away = {
@@ -295,8 +300,8 @@ def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
         running = None
         if all(away.values()) and not settled(design).left_out:
             running = choices.granted(homes | {first: open_ways[0].node for first, open_ways in away.items()})
-        found.append(_of_places(lost, rest, _drained(design, away, brought) if running is None else (running, ())))
-    return tuple(found)
+        placements.append(_of_places(lost, rest, _drained(design, away, brought) if running is None else (running, ())))
+    return tuple(placements)
 
 
 def _drained(design: Design, away: Mapping[str, Sequence[Option]], brought: Mapping[str, int]) -> _Places:

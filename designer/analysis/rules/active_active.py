@@ -161,8 +161,8 @@ def unsupported_host_paths(design: Design) -> Iterator[Observation]:
     """ST45: where one array serves a volume and the other stands by, every node needs paths to both."""
     for product, arbitration in _arbitrated(design):
         arrays = {lun.arrays for lun in arbitrated_volumes(design) if product_of(design, lun) == product}
-        lacking = [node for node in design.nodes if not all(one <= _wired(design, node.id) for one in arrays)]
-        remote = [node for node in design.nodes if any(one <= _wired(design, node.id) for one in arrays)]
+        lacking = [node for node in design.nodes if not all(pair <= _wired(design, node.id) for pair in arrays)]
+        remote = [node for node in design.nodes if any(pair <= _wired(design, node.id) for pair in arrays)]
         unverified = Limit(None, product.sources, Standing.TO_VERIFY)
         if lacking and HostPaths.LOCAL not in arbitration.host_paths:
             yield Observation(

@@ -39,10 +39,10 @@ from designer.topology.iscsi import iscsi_networks
 def replication_too_far(design: Design) -> Iterator[Observation]:
     """ST13: the maximum supported RTT of the storage product."""
     for arrays, luns in pairs_by_arrays(design).items():
-        found = _strictest_rtt_limit(design, arrays, luns)
-        if found is None:
+        strictest = _strictest_rtt_limit(design, arrays, luns)
+        if strictest is None:
             continue
-        product, mode, most = found
+        product, mode, most = strictest
         for link in (link for link in links_between(design, arrays) if link.rtt_us > most.value):
             name, rtt, limit = replication_label(product, mode), round_trip_text(link), milliseconds_text(most.value)
             yield Observation(

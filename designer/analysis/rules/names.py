@@ -50,10 +50,10 @@ _Named = Node | VirtualMachine
 
 def _duplicates(keyed: Iterable[tuple[str, _Named]]) -> Iterator[list[_Named]]:
     """Yield the groups of elements that share a key, in order of first occurrence."""
-    found: dict[str, list[_Named]] = {}
+    by_name: dict[str, list[_Named]] = {}
     for key, element in keyed:
-        found.setdefault(key, []).append(element)
-    return (alike for alike in found.values() if len(alike) > 1)
+        by_name.setdefault(key, []).append(element)
+    return (alike for alike in by_name.values() if len(alike) > 1)
 
 
 RULES: tuple[Rule, ...] = (

@@ -148,7 +148,9 @@ def product_not_offered(design: Design) -> Iterator[Observation]:
                 "{product} is not available for {arrays} ({families}).",
                 product=label,
                 arrays=named(design, arrays),
-                families=tuple(FAMILY_LABELS[one] for one in dict.fromkeys(design.array(a).family for a in arrays)),
+                families=tuple(
+                    FAMILY_LABELS[family] for family in dict.fromkeys(design.array(a).family for a in arrays)
+                ),
             ),
             msg("Choose a storage product that these arrays offer, or other arrays."),
         )

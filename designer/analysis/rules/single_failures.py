@@ -175,9 +175,9 @@ def _harms(
 def _reported_subjects(design: Design, cause: Cause, severity: Severity) -> frozenset[str]:
     """Return the subjects of the specific findings about this cause that are at least this severe."""
     rules = (_RULE_BY_ID[rule] for rule in _SPECIFIC_RULES.get(cause, ()))
-    findings = (found for rule in rules for found in rule.findings(design))
+    findings = (finding for rule in rules for finding in rule.findings(design))
     return frozenset(
-        subject for found in findings if found.severity.rank <= severity.rank for subject in found.subjects
+        subject for finding in findings if finding.severity.rank <= severity.rank for subject in finding.subjects
     )
 
 

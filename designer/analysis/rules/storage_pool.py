@@ -57,7 +57,7 @@ def _for_campus(check: Callable[[Design, StoragePool], Iterable[Observation]]) -
 def _for_each_pool(check: Callable[[Design, StoragePool], Iterable[Observation]]) -> Check:
     @wraps(check)
     def checked(design: Design) -> Iterable[Observation]:
-        return (found for pool in design.pools for found in check(design, pool))
+        return (observation for pool in design.pools for observation in check(design, pool))
 
     return checked
 

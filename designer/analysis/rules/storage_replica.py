@@ -89,7 +89,9 @@ def replica_not_over_smb(design: Design) -> Iterator[Observation]:
                     "Storage Replica cannot use {links} ({protocols}): it replicates from node to node over SMB, on an "
                     "IP network.",
                     links=tuple(link.name for link in links),
-                    protocols=tuple(name_of_choice(one) for one in dict.fromkeys(link.protocol for link in links)),
+                    protocols=tuple(
+                        name_of_choice(protocol) for protocol in dict.fromkeys(link.protocol for link in links)
+                    ),
                 ),
                 msg("Set the protocol to SMB. If replication shares the inter-site LAN, select that as its carrier."),
             )

@@ -50,19 +50,19 @@ def run(arguments: Namespace, console: Console) -> int:
     project, design = open_design(arguments.file, arguments.design)
     counting = msg("Calculating availability:")
     console.progress(counting, 0.0)
-    found = assess_downtime(design, reliability(project.reliability))
-    found = completed(found, MOST_PAIRS if arguments.json else _MAX_PAIRS)
+    availability = assess_downtime(design, reliability(project.reliability))
+    availability = completed(availability, MOST_PAIRS if arguments.json else _MAX_PAIRS)
     console.progress(counting, 1.0)
     if arguments.open_psa is not None:
-        console.put_after_answer(PreparedOutput(open_psa(found.study).encode(), arguments.open_psa))
+        console.put_after_answer(PreparedOutput(open_psa(availability.study).encode(), arguments.open_psa))
     playing = msg("Running Monte Carlo simulation:")
-    chance = estimate(found.study, progress=lambda share: console.progress(playing, share))
-    spread = uncertainty(found.study)
-    course = solve_markov(found.study, design) if is_tractable(found.study) else None
+    chance = estimate(availability.study, progress=lambda share: console.progress(playing, share))
+    spread = uncertainty(availability.study)
+    course = solve_markov(availability.study, design) if is_tractable(availability.study) else None
     if arguments.json:
-        console.json(_document(found, chance, spread, console) | {"history": _history(course)})
+        console.json(_document(availability, chance, spread, console) | {"history": _history(course)})
     else:
-        _print_result(design, found, console, chance=chance, spread=spread, course=course)
+        _print_result(design, availability, console, chance=chance, spread=spread, course=course)
     if arguments.open_psa is not None:
         console.note(msg("Fault tree written to {file}.", file=arguments.open_psa))
     return 0
@@ -87,12 +87,12 @@ def _history(course: MarkovResult | None) -> dict[str, object] | None:
     }
 
 
-def _document(found: Availability, chance: Estimate, spread: Range, console: Console) -> dict[str, object]:
-    minutes = found.solution.minutes
-    assumed = found.assumptions
+def _document(availability: Availability, chance: Estimate, spread: Range, console: Console) -> dict[str, object]:
+    minutes = availability.solution.minutes
+    assumed = availability.assumptions
     return {
         "format": FORMAT,
-        "design": found.design,
+        "design": availability.design,
         "unavailability": minutes.unavailability,
         "minutes_per_year": {
             "repair": minutes.repair,
@@ -104,10 +104,10 @@ def _document(found: Availability, chance: Estimate, spread: Range, console: Con
         },
         "low": min(spread.low, minutes.unavailability),
         "high": max(spread.high, minutes.unavailability),
-        "single_points": [cause.ids[0] for cause in found.single_points],
-        "components": [_component(component, console) for component in found.solution.parts],
+        "single_points": [cause.ids[0] for cause in availability.single_points],
+        "components": [_component(component, console) for component in availability.solution.parts],
         "methods": {
-            "exact": found.solution.exact,
+            "exact": availability.solution.exact,
             "monte_carlo": {
                 "mean": chance.mean,
                 "ci_low": chance.ci_low,
@@ -120,7 +120,7 @@ def _document(found: Availability, chance: Estimate, spread: Range, console: Con
         "high_minutes_per_year": max(spread.high_minutes, minutes.total),
         "causes": [
             {"ids": list(cause.ids), "probability": cause.probability, "text": console.text(cause.sentence)}
-            for cause in (*found.single_points, *found.pairs)
+            for cause in (*availability.single_points, *availability.pairs)
         ],
         "approximations": [
             {
@@ -128,7 +128,7 @@ def _document(found: Availability, chance: Estimate, spread: Range, console: Con
                 "bound_minutes_per_year": approximation.bound_minutes,
                 "text": console.text(approximation.text),
             }
-            for approximation in approximations(found)
+            for approximation in approximations(availability)
         ],
         "assumptions": {
             # Kept from when all kinds had the same share; the maximum equals it if they still do.
@@ -137,9 +137,11 @@ def _document(found: Availability, chance: Estimate, spread: Range, console: Con
             "coverage": assumed.coverage,
             "windows_per_year": assumed.windows_per_year,
             "window_h": assumed.window_h,
-            "votes": "configured" if found.study.lived is found.study.structure else "in force while all runs",
-            "texts": [console.text(text) for text in assumption_texts(found)],
-            "figures": [_assumption(figure) for figure in found.study.reliability.assumptions],
+            "votes": "configured"
+            if availability.study.lived is availability.study.structure
+            else "in force while all runs",
+            "texts": [console.text(text) for text in assumption_texts(availability)],
+            "figures": [_assumption(figure) for figure in availability.study.reliability.assumptions],
         },
     }
 
@@ -182,25 +184,25 @@ def _component(component: PartResult, console: Console) -> dict[str, object]:
 
 def _print_result(
     design: Design,
-    found: Availability,
+    availability: Availability,
     console: Console,
     *,
     chance: Estimate,
     spread: Range,
     course: MarkovResult | None,
 ) -> None:
-    if design.vms and not found.study.structure.judge.design.vms:
+    if design.vms and not availability.study.structure.judge.design.vms:
         console.say(msg("No VM runs at the primary site, so there is no downtime to calculate."))
         return
     if not design.vms:
         console.say(msg("The design {design} has no VMs, so there is no downtime to calculate.", design=design.label))
         return
-    left_out = left_out_text(found)
+    left_out = left_out_text(availability)
     if left_out is not None:
         console.say(left_out)
-        if not found.study.structure.judge.vms:
+        if not availability.study.structure.judge.vms:
             return
-    minutes = found.solution.minutes
+    minutes = availability.solution.minutes
     console.say(
         msg(
             "{design}: mean annual downtime per VM is {minutes}, availability {available}; the 90\u00a0% uncertainty "
@@ -212,7 +214,7 @@ def _print_result(
             high=minutes_text(max(spread.high_minutes, minutes.total)),
         )
     )
-    for text in approximation_texts(found):
+    for text in approximation_texts(availability):
         console.say(text)
     console.line("")
     rows = [
@@ -228,25 +230,25 @@ def _print_result(
     if course is not None:
         console.line("")
         console.say(sentences(markov_check_text(minutes, course.minutes), markov_bound_text(course.high - course.low)))
-    _print_causes(found, console)
-    _print_components(found, console)
-    for text in plausibility_warnings(found.study.reliability, reliability()):
+    _print_causes(availability, console)
+    _print_components(availability, console)
+    for text in plausibility_warnings(availability.study.reliability, reliability()):
         console.line("")
         console.say(text)
     console.line("")
     console.say(msg("Assumptions:"))
-    for text in assumption_texts(found):
+    for text in assumption_texts(availability):
         console.item(text)
-    _print_cross_check(found, chance, console)
+    _print_cross_check(availability, chance, console)
 
 
-def _print_cross_check(found: Availability, chance: Estimate, console: Console) -> None:
+def _print_cross_check(availability: Availability, chance: Estimate, console: Console) -> None:
     console.line("")
     console.say(exact_meaning())
     console.say(
         msg(
             "Exact: {exact}. Monte Carlo over {years} years: {mean}, between {low} and {high} at {sure} confidence.",
-            exact=share_text(found.solution.exact),
+            exact=share_text(availability.solution.exact),
             years=round(chance.years),
             mean=share_text(chance.mean),
             low=share_text(chance.ci_low),
@@ -256,23 +258,23 @@ def _print_cross_check(found: Availability, chance: Estimate, console: Console) 
     )
 
 
-def _print_causes(found: Availability, console: Console) -> None:
+def _print_causes(availability: Availability, console: Console) -> None:
     console.line("")
-    if found.single_points:
+    if availability.single_points:
         console.say(msg("Single points of failure (a VM is down until repair or manual intervention):"))
-        for cause in found.single_points:
+        for cause in availability.single_points:
             console.item(cause.sentence)
     else:
         console.say(msg("No single failure takes a VM down until repair or manual intervention."))
-    if found.pairs:
+    if availability.pairs:
         console.line("")
         console.say(msg("Most likely double failures that do:"))
-        for cause in found.pairs:
+        for cause in availability.pairs:
             console.item(cause.sentence)
 
 
-def _print_components(found: Availability, console: Console) -> None:
-    worst = costly_parts(found)
+def _print_components(availability: Availability, console: Console) -> None:
+    worst = costly_parts(availability)
     if not worst:
         return
     console.line("")

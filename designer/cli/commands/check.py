@@ -86,13 +86,13 @@ def _pack_facts(pack: Pack, console: Console) -> dict[str, object]:
     return {"id": pack.id, "title": console.text(pack.title), "rules": [rule.id for rule in pack.rules]}
 
 
-def _flip_facts(found: VersionChange, console: Console) -> dict[str, object]:
+def _flip_facts(flip: VersionChange, console: Console) -> dict[str, object]:
     return {
-        "era": found.era.value,
-        "pack": None if found.pack is None else _pack_facts(found.pack, console),
-        "taken_along": [console.text(change) for change in found.taken_along],
-        "appear": [_facts(finding, console) for finding in found.appear],
-        "disappear": [_facts(finding, console) for finding in found.disappear],
+        "era": flip.era.value,
+        "pack": None if flip.pack is None else _pack_facts(flip.pack, console),
+        "taken_along": [console.text(change) for change in flip.taken_along],
+        "appear": [_facts(finding, console) for finding in flip.appear],
+        "disappear": [_facts(finding, console) for finding in flip.disappear],
     }
 
 
@@ -116,13 +116,13 @@ def _print_findings(design: Design, findings: tuple[Finding, ...], console: Cons
     )
 
 
-def _print_flips(found: VersionChange, console: Console) -> None:
+def _print_flips(change: VersionChange, console: Console) -> None:
     console.line("")
-    if found.taken_along:
-        console.say(msg("On {os}, with {changes}:", os=facts(found.era).label, changes=found.taken_along))
-    if not found.appear and not found.disappear:
-        console.say(msg("No finding would appear or disappear on {os}.", os=facts(found.era).label))
-    for title, findings in ((msg("Would appear:"), found.appear), (msg("Would disappear:"), found.disappear)):
+    if change.taken_along:
+        console.say(msg("On {os}, with {changes}:", os=facts(change.era).label, changes=change.taken_along))
+    if not change.appear and not change.disappear:
+        console.say(msg("No finding would appear or disappear on {os}.", os=facts(change.era).label))
+    for title, findings in ((msg("Would appear:"), change.appear), (msg("Would disappear:"), change.disappear)):
         if findings:
             console.line("")
             console.say(title)

@@ -95,7 +95,7 @@ def _document(project: Project, comparison: Comparison, console: Console) -> dic
             "reasons": [console.text(reason) for reason in recommended.reasons],
             "price": [console.text(price) for price in recommended.price],
             "instead": {
-                ground.question.value: ground.instead for ground in recommended.grounds if ground.instead is not None
+                reason.question.value: reason.instead for reason in recommended.grounds if reason.instead is not None
             },
             "not_accepted": [question.value for question in recommended.dismissed],
             "paragraph": console.text(recommended.paragraph),
@@ -185,17 +185,17 @@ def _answer_text(answer: Answer, width: int, console: Console) -> str:
 
 
 def _print_recommendation(project: Project, comparison: Comparison, console: Console) -> None:
-    found = comparison.recommendation
-    if found is None:
+    recommendation = comparison.recommendation
+    if recommendation is None:
         return
-    title = msg("{label} ranks first:", label=project.design(found.design).label)
-    _print_section(title, sentences(found.deciding, found.price_request), (), console)
-    if found.gives_up:
-        _print_section(msg("{title}:", title=msg("What you give up")), sentences(*found.gives_up), (), console)
-    if improvement := comparison.suggestion or found.takeover:
+    title = msg("{label} ranks first:", label=project.design(recommendation.design).label)
+    _print_section(title, sentences(recommendation.deciding, recommendation.price_request), (), console)
+    if recommendation.gives_up:
+        _print_section(msg("{title}:", title=msg("What you give up")), sentences(*recommendation.gives_up), (), console)
+    if improvement := comparison.suggestion or recommendation.takeover:
         _print_section(msg("Possible improvement:"), improvement.sentence, (), console)
-    if found.risks:
-        risks = tuple(risk.sentence for risk in main_risks(found.risks, _MOST_RISKS))
+    if recommendation.risks:
+        risks = tuple(risk.sentence for risk in main_risks(recommendation.risks, _MOST_RISKS))
         _print_section(msg("The worst risks that remain:"), None, risks, console)
     if choice := architects_choice(project, comparison):
         title = msg("The architect recommends {label}:", label=project.design(choice.design).label)

@@ -41,32 +41,34 @@ def run(arguments: Namespace, console: Console) -> int:
     refuse_onto_input(arguments.output, arguments.file)
     project, design = open_design(arguments.file, arguments.design)
     choices = default_choices(design, FailoverPolicy(arguments.policy) if arguments.policy else None)
-    found = discover(design, choices)
-    needless = next((obstacle for obstacle in found.obstacles if obstacle.code == "not-needed"), None)
+    discovery = discover(design, choices)
+    needless = next((obstacle for obstacle in discovery.obstacles if obstacle.code == "not-needed"), None)
     if needless:  # no failure: a script can run the command on any design and go on with its output
-        found = Discovery(found.nodes, ())
+        discovery = Discovery(discovery.nodes, ())
     after = design
-    if not found.blocking:
+    if not discovery.blocking:
         result = project if needless else ConfigureEnabler(design.id, choices).apply(project)
         after = result.design(design.id)
         console.put_after_answer(PreparedOutput(encode(result), arguments.output, keep_backup=True))
     if arguments.json:
-        output = None if found.blocking else arguments.output
-        console.json(_document(project, design, after, found, output=output) | {"needed": needless is None})
+        output = None if discovery.blocking else arguments.output
+        console.json(_document(project, design, after, discovery, output=output) | {"needed": needless is None})
     elif needless:
         console.say(needless.message)
         console.say(msg("{file} is an unchanged copy of the project.", file=arguments.output))
     else:
-        _print_discovery(console, design, found)
-        for obstacle in found.obstacles:
+        _print_discovery(console, design, discovery)
+        for obstacle in discovery.obstacles:
             _print_obstacle(console, project, obstacle)
-        if found.blocking:
+        if discovery.blocking:
             console.say(
-                msg_n("{n} obstacle; nothing was written.", "{n} obstacles; nothing was written.", len(found.blocking))
+                msg_n(
+                    "{n} obstacle; nothing was written.", "{n} obstacles; nothing was written.", len(discovery.blocking)
+                )
             )
         else:
             _print_changes(console, design, after, arguments.output)
-    return 1 if found.blocking else 0
+    return 1 if discovery.blocking else 0
 
 
 def _installed(before: Design, after: Design) -> list[str]:
@@ -77,9 +79,9 @@ def _changed_groups(before: Design, after: Design) -> list[str]:
     return [group.id for group in after.groups if group != before.find(group.id)]
 
 
-def _print_discovery(console: Console, design: Design, found: Discovery) -> None:
+def _print_discovery(console: Console, design: Design, discovery: Discovery) -> None:
     rows = []
-    for view in found.nodes:
+    for view in discovery.nodes:
         node = design.name_of(view.node)
         for seen in view.arrays:
             counts = (seen.paths, len(seen.luns), sum(lun.writable for lun in seen.luns))
@@ -131,7 +133,7 @@ def _print_changes(console: Console, before: Design, after: Design, output: str)
 
 
 def _document(
-    project: Project, before: Design, after: Design, found: Discovery, *, output: str | None
+    project: Project, before: Design, after: Design, discovery: Discovery, *, output: str | None
 ) -> dict[str, object]:
     enabler = after.cluster.enabler
     policies = {group.vm: policy_of(after, group).value for group in after.groups}
@@ -145,7 +147,7 @@ def _document(
         "policy": enabler.policy.value,
         "installed": _installed(before, after),
         "configured": _changed_groups(before, after),
-        "nodes": [_node(view) for view in found.nodes],
+        "nodes": [_node(view) for view in discovery.nodes],
         "services": [
             {
                 "id": service.vm,
@@ -158,8 +160,8 @@ def _document(
             }
             for service in detect_services(after)
         ],
-        "obstacles": [_obstacle(project, obstacle) for obstacle in found.blocking],
-        "warnings": [_obstacle(project, obstacle) for obstacle in found.obstacles if not obstacle.blocking],
+        "obstacles": [_obstacle(project, obstacle) for obstacle in discovery.blocking],
+        "warnings": [_obstacle(project, obstacle) for obstacle in discovery.obstacles if not obstacle.blocking],
     }
 
 

@@ -45,57 +45,59 @@ def run(arguments: Namespace, console: Console) -> int:
                 most=MOST_VMS,
             )
         )
-    found = _explore(clusters, arguments.faults, arguments.executor, console)
+    findings = _explore(clusters, arguments.faults, arguments.executor, console)
     if arguments.json:
-        console.json(_document(design, vm_ids, arguments.faults, found))
+        console.json(_document(design, vm_ids, arguments.faults, findings))
     else:
-        _print_result(design, found, console)
-    return 1 if found.violations or found.dead_ends else 0
+        _print_result(design, findings, console)
+    return 1 if findings.violations or findings.dead_ends else 0
 
 
 def _explore(clusters: tuple[Design, ...], faults: int, executor: str, console: Console) -> Findings:
     work = tuple(task for cluster in clusters for task in tasks(cluster, faults=faults))
-    found = Findings()
+    findings = Findings()
     done, whole = 0, sum(task.weight for task in work)
     for task, part in zip(work, parallel_map(explore_task, work, executor), strict=True):
-        found, done = found.plus(part), done + task.weight
+        findings, done = findings.plus(part), done + task.weight
         console.progress(msg("Exploring {design}:", design=task.design.label), done / whole)
-    return found
+    return findings
 
 
-def _document(design: Design, vm_ids: tuple[str, ...], faults: int, found: Findings) -> dict[str, object]:
+def _document(design: Design, vm_ids: tuple[str, ...], faults: int, findings: Findings) -> dict[str, object]:
     return {
         "format": FORMAT,
         "design": design.id,
         "faults": faults,
         "vms": list(vm_ids),
         "vms_left_out": len(design.vms) - len(vm_ids),
-        "states": len(found.states),
-        "transitions": found.transitions,
-        "runs": found.runs,
-        "violations": list(found.violations),
-        "dead_ends": list(found.dead_ends),
-        "outcomes": dict(found.outcomes),
+        "states": len(findings.states),
+        "transitions": findings.transitions,
+        "runs": findings.runs,
+        "violations": list(findings.violations),
+        "dead_ends": list(findings.dead_ends),
+        "outcomes": dict(findings.outcomes),
     }
 
 
-def _print_result(design: Design, found: Findings, console: Console) -> None:
+def _print_result(design: Design, findings: Findings, console: Console) -> None:
     console.say(
         msg(
             "{design}: {states}, {transitions}, {runs} completed.",
             design=design.label,
-            states=msg_n("{n} state", "{n} states", len(found.states)),
-            transitions=msg_n("{n} transition", "{n} transitions", found.transitions),
-            runs=msg_n("{n} run", "{n} runs", found.runs),
+            states=msg_n("{n} state", "{n} states", len(findings.states)),
+            transitions=msg_n("{n} transition", "{n} transitions", findings.transitions),
+            runs=msg_n("{n} run", "{n} runs", findings.runs),
         )
     )
     console.line("")
-    rows: list[tuple[Message | str, ...]] = [(str(count), RUN_OUTCOME[Outcome(name)]) for name, count in found.outcomes]
+    rows: list[tuple[Message | str, ...]] = [
+        (str(count), RUN_OUTCOME[Outcome(name)]) for name, count in findings.outcomes
+    ]
     console.table((msg("runs"), msg("outcome")), rows, right=(0,))
     console.line("")
-    if not found.violations and not found.dead_ends:
+    if not findings.violations and not findings.dead_ends:
         console.say(msg("No invariant is violated, and every run ends in a defined outcome."))
-    for violation in found.violations:
+    for violation in findings.violations:
         console.say(msg("Invariant violated (a bug in the program): {what}", what=violation))
-    for dead_end in found.dead_ends:
+    for dead_end in findings.dead_ends:
         console.say(msg("A run does not finish (a bug in the program): {what}", what=dead_end))

@@ -78,7 +78,7 @@ def target_of(arguments: Namespace) -> Target | None:
         raise UsageError("usage-sizing", message)
     products, usual = arguments.storage or (), Target()
     nodes, product = variants_of(arguments.nodes, products), next(iter(products), None)
-    if arguments.volumes and product and not any(one.uses_csv for one in products):
+    if arguments.volumes and product and not any(chosen.uses_csv for chosen in products):
         message = msg(
             "{option} does not apply to {product}, because {reason}; leave it out.",
             option="--volumes",

@@ -83,8 +83,8 @@ def run(arguments: Namespace, console: Console) -> int:
     name = shortened_name(arguments.inventory)
     contents = Contents(name, read_bytes(Path(arguments.inventory), name, MOST_BYTES, too_large))
     kind = None if arguments.kind == _AUTO else Kind(arguments.kind)
-    found, reading = read(contents, kind, column_choices(arguments))
-    wishes = ImportOptions(
+    file_format, reading = read(contents, kind, column_choices(arguments))
+    options = ImportOptions(
         primary=tuple(arguments.primary),
         secondary=tuple(arguments.secondary),
         guests=tuple(arguments.as_vm),
@@ -96,28 +96,28 @@ def run(arguments: Namespace, console: Console) -> int:
         excluded=tuple(arguments.exclude_vm),
         target=target,
     )
-    if isinstance(reading, DrawnReading) and (target is not None or wishes.clusters or wishes.excluded):
+    if isinstance(reading, DrawnReading) and (target is not None or options.clusters or options.excluded):
         message = msg("--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=name)
         raise UsageError("usage-sizing", message)
-    draft = reading.drafted(wishes)
-    title = found.product if arguments.anonymise else Path(arguments.inventory).stem
-    project = _project(draft, found, title, console)
+    draft = reading.drafted(options)
+    title = file_format.product if arguments.anonymise else Path(arguments.inventory).stem
+    project = _project(draft, file_format, title, console)
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
     if arguments.json:
-        console.json(_document(draft, found, arguments.output, console) | mapping_document(mapping_of(reading)))
+        console.json(_document(draft, file_format, arguments.output, console) | mapping_document(mapping_of(reading)))
     else:
         print_mapping(mapping_of(reading), console)
         _print_summary(draft, arguments.output, console)
     return 0
 
 
-def _project(draft: Draft, found: Format, title: str, console: Console) -> Project:
+def _project(draft: Draft, file_format: Format, title: str, console: Console) -> Project:
     own = console.translator
     description = console.text(describe(draft))
     first, *others = (design.evolve(description=design.description or description) for design in draft.designs)
     command = ImportDesign(
         first,
-        found.product,
+        file_format.product,
         tuple(console.text(assumption) for assumption in draft.assumptions),
         translations_of((describe(draft), *draft.assumptions), own, others_than(own.language)),
         others=tuple(others),
@@ -126,11 +126,11 @@ def _project(draft: Draft, found: Format, title: str, console: Console) -> Proje
     return command.apply(new_project(title, default_names_in(own)))
 
 
-def _document(draft: Draft, found: Format, file: str, console: Console) -> dict[str, object]:
+def _document(draft: Draft, file_format: Format, file: str, console: Console) -> dict[str, object]:
     return {
         "format": FORMAT,
         "file": file,
-        "kind": found.kind.value,
+        "kind": file_format.kind.value,
         "design": draft.design.id,
         "label": draft.design.label,
         "nodes": [node.id for node in draft.design.nodes],

@@ -338,8 +338,8 @@ def parse_variants(text: str) -> tuple[tuple[int, int], ...]:
 
 def parse_nodes(text: str) -> tuple[int, int]:
     """Parse ``2+1`` into the node counts of the primary and the secondary site."""
-    found = re.fullmatch(r"(\d{1,4})\+(\d{1,4})", text, re.ASCII)
-    counts = (int(found[1]), int(found[2])) if found else (0, 0)
+    match = re.fullmatch(r"(\d{1,4})\+(\d{1,4})", text, re.ASCII)
+    counts = (int(match[1]), int(match[2])) if match else (0, 0)
     if counts[0] < 1 or max(counts) > MAX_NODES_PER_SITE:
         message = msg(
             "--nodes must be two numbers up to {most}, such as 2+1, or 3+0 for one site, not “{text}”.",

@@ -57,11 +57,11 @@ def run(arguments: Namespace, console: Console) -> int:
     ):
         points.append(point)
         console.progress(msg("Evaluating {n} variants:", n=len(wanted)), number / len(wanted))
-    found = sweep_of(points)
+    sweep = sweep_of(points)
     if arguments.json:
-        console.json(_document(design, arguments.max, found, console))
+        console.json(_document(design, arguments.max, sweep, console))
     else:
-        _print_front(design, found, console)
+        _print_front(design, sweep, console)
     return 0
 
 
@@ -72,8 +72,8 @@ def _parse_products(text: str) -> tuple[str, ...]:
 
 def _max_nodes_parser(name: str) -> Callable[[str], tuple[int, int]]:
     def read(text: str) -> tuple[int, int]:
-        found = re.fullmatch(r"(\d{1,3})\+(\d{1,3})", text.strip(), re.ASCII)
-        pair = tuple(int(part) for part in found.groups()) if found else (0, 0)
+        match = re.fullmatch(r"(\d{1,3})\+(\d{1,3})", text.strip(), re.ASCII)
+        pair = tuple(int(part) for part in match.groups()) if match else (0, 0)
         if all(1 <= count <= MAX_NODES_PER_SITE for count in pair):
             return pair[0], pair[1]
         raise UsageError(
@@ -89,20 +89,20 @@ def _max_nodes_parser(name: str) -> Callable[[str], tuple[int, int]]:
     return read
 
 
-def _document(design: Design, most: tuple[int, int], found: Sweep, console: Console) -> dict[str, object]:
-    front = set(found.front)
+def _document(design: Design, most: tuple[int, int], sweep: Sweep, console: Console) -> dict[str, object]:
+    front = set(sweep.front)
     own = next((product.id for product in products_of(design)), None)
     return {
         "format": FORMAT,
         "design": design.id,
         "max": f"{most[0]}+{most[1]}",
-        "price": found.price,
+        "price": sweep.price,
         "downtime": DOWNTIME,
         "points": [
             _point(number, point, number in front, console) | {"storage": point.shape.storage or own}
-            for number, point in enumerate(found.points)
+            for number, point in enumerate(sweep.points)
         ],
-        "front": list(found.front),
+        "front": list(sweep.front),
     }
 
 
@@ -126,14 +126,14 @@ def _point(number: int, point: Point, in_front: bool, console: Console) -> dict[
     }
 
 
-def _print_front(design: Design, found: Sweep, console: Console) -> None:
+def _print_front(design: Design, sweep: Sweep, console: Console) -> None:
     console.say(
         msg_n(
             "{design}: {n} variant evaluated; {front} Pareto-optimal for downtime and cost:",
             "{design}: {n} variants evaluated; {front} Pareto-optimal for downtime and cost:",
-            len(found.points),
+            len(sweep.points),
             design=design.label,
-            front=len(found.front),
+            front=len(sweep.front),
         )
     )
     console.line("")
@@ -148,9 +148,9 @@ def _print_front(design: Design, found: Sweep, console: Console) -> None:
         msg("LAN failure"),
         msg("errors"),
     )
-    console.table(head, [_row(found.points[index]) for index in found.front], right=(3, 4, 8))
+    console.table(head, [_row(sweep.points[index]) for index in sweep.front], right=(3, 4, 8))
     console.line("")
-    console.say(found.price_reason)
+    console.say(sweep.price_reason)
 
 
 def _row(point: Point) -> tuple[Message | str, ...]:

@@ -22,10 +22,10 @@ class Axis:
     def share(self, value: float) -> float:
         """Return the value's position on the axis, clamped to 0 to 1."""
         if self.is_log:
-            found = (log10(max(value, self.low)) - log10(self.low)) / (log10(self.high) - log10(self.low))
+            fraction = (log10(max(value, self.low)) - log10(self.low)) / (log10(self.high) - log10(self.low))
         else:
-            found = (value - self.low) / (self.high - self.low)
-        return min(max(found, 0.0), 1.0)
+            fraction = (value - self.low) / (self.high - self.low)
+        return min(max(fraction, 0.0), 1.0)
 
 
 def linear_axis(values: Iterable[float], *, from_zero: bool = True, whole: bool = False, most: int = 5) -> Axis:

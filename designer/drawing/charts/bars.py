@@ -127,8 +127,8 @@ def hatching(rect: Rect, hatch: Hatch) -> Path | None:
 def filled(rect: Rect, kind: Kind) -> tuple[Mark, ...]:
     """Fill the rectangle with a series' colour and hatching."""
     lines = hatching(rect, kind.hatch)
-    ground = area(rectangle(rect), kind.role)
-    return (ground,) if lines is None else (ground, lines)
+    fill = area(rectangle(rect), kind.role)
+    return (fill,) if lines is None else (fill, lines)
 
 
 def scale(lettering: Lettering, axis: Axis, unit: Message | str, track: Rect) -> SceneItem:
@@ -168,12 +168,12 @@ def _steps(first: float, end: float) -> list[float]:
 
 
 def _rising(rect: Rect) -> list[tuple[Point, Point]]:
-    found = []
+    segments = []
     for start in _steps(rect.x - rect.height + 1.0, rect.right):
         low, high = max(0.0, rect.x - start), min(rect.height, rect.right - start)
         if high - low > 0.5:
-            found.append((Point(start + low, rect.bottom - low), Point(start + high, rect.bottom - high)))
-    return found
+            segments.append((Point(start + low, rect.bottom - low), Point(start + high, rect.bottom - high)))
+    return segments
 
 
 def _row(lettering: Lettering, bar: Bar, box: Rect, width: float) -> SceneItem:
@@ -181,9 +181,9 @@ def _row(lettering: Lettering, bar: Bar, box: Rect, width: float) -> SceneItem:
     base = baseline(box.centre.y, _NAME.size)
     name = lettering.line(bar.name, Point(0.0, base), _NAME, room=box.x - _GAP + _ROUNDING)
     figure = lettering.line(bar.figure, Point(width, base), _FIGURE, anchor="end")
-    ground = Path(rounded_rectangle(box, 3.0), Role.TRACK)
+    track = Path(rounded_rectangle(box, 3.0), Role.TRACK)
     hint = bar.name if name.text != bar.name else None
-    return _item(f"row:{bar.element}", bar.element, (ground, name, figure), SITE_Z, hint=hint)
+    return _item(f"row:{bar.element}", bar.element, (track, name, figure), SITE_Z, hint=hint)
 
 
 def _parts(lettering: Lettering, bar: Bar, chart: BarChart, box: Rect) -> list[SceneItem]:

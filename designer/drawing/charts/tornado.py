@@ -67,13 +67,13 @@ def _row(lettering: Lettering, swing: Swing, box: Rect, width: float, *, is_chos
     """Draw a row's name and track; the whole row is clickable."""
     style = _CHOSEN if is_chosen else _NAME
     name = lettering.line(swing.lever.title, Point(0.0, baseline(box.centre.y, style.size)), style, room=box.x - _GAP)
-    ground = Path(rounded_rectangle(box, 2.0), Role.PRIMARY_TINT if is_chosen else Role.TRACK)
+    track = Path(rounded_rectangle(box, 2.0), Role.PRIMARY_TINT if is_chosen else Role.TRACK)
     whole = Rect(0.0, box.centre.y - ROW / 2, width, ROW)
-    return [_item(f"row:{swing.lever.key}", swing.lever.key, (ground, name), SITE_Z, _hint(swing), area=whole)]
+    return [_item(f"row:{swing.lever.key}", swing.lever.key, (track, name), SITE_Z, _hint(swing), area=whole)]
 
 
 def _halves(swing: Swing, base: float, axis: Axis, box: Rect) -> list[SceneItem]:
-    found = []
+    halves = []
     for kind, low, high in (
         (_BETTER, swing.good_minutes, min(base, swing.bad_minutes)),
         (_WORSE, max(base, swing.good_minutes), swing.bad_minutes),
@@ -82,8 +82,8 @@ def _halves(swing: Swing, base: float, axis: Axis, box: Rect) -> list[SceneItem]
         if right - left > 0.05:
             marks = filled(Rect(left, box.y, right - left, box.height), kind)
             key = f"{'better' if kind is _BETTER else 'worse'}:{swing.lever.key}"
-            found.append(_item(key, swing.lever.key, marks, SYMBOL_Z, _hint(swing)))
-    return found
+            halves.append(_item(key, swing.lever.key, marks, SYMBOL_Z, _hint(swing)))
+    return halves
 
 
 def _marker_line(key: str, x: float, track: Rect, stroke: Stroke) -> SceneItem:

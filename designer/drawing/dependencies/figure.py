@@ -70,8 +70,8 @@ def tree_figure(
     if not tree.resources:
         return TreeFigure(Scene(), {})
     levels = _levels(tree)
-    lines = [found for resource in reversed(tree.resources) for found in _lines(resource)]
-    vertices, items, parts = [], [], {found.part.key: found.part for found in lines}
+    lines = [edge for resource in reversed(tree.resources) for edge in _lines(resource)]
+    vertices, items, parts = [], [], {edge.part.key: edge.part for edge in lines}
     for resource in tree.resources:
         rank, box = _RANKS * levels[resource.id], Part("box", resource.id)
         height = 14 + _LEADING * (len(_name_lines(lettering, resource, Point(0, 0))) + 1)
@@ -80,7 +80,7 @@ def tree_figure(
         for part in _junctions(resource):
             vertices.append(Vertex(part.key, rank + 1 + (part.kind == "or"), _JUNCTION_WIDTH, _JUNCTION_HEIGHT))
             parts[part.key] = part
-    layers = lay_out(vertices, [(found.start, found.end) for found in lines])
+    layers = lay_out(vertices, [(edge.start, edge.end) for edge in lines])
     for resource in tree.resources:
         hint = tree.describe(resource)
         for part in (Part("box", resource.id), *_junctions(resource)):
@@ -93,7 +93,7 @@ def tree_figure(
             items.append(
                 SceneItem(part.key, resource.id, SYMBOL_Z, marks, rectangle(rect), bounds_of(marks), hint=hint)
             )
-    items += (_line_item(tree, found, lines, layers) for found in lines)
+    items += (_line_item(tree, edge, lines, layers) for edge in lines)
     if with_legend:
         items.append(_legend(lettering, lines, Scene(tuple(items)).bounds))
     return TreeFigure(ordered(items), parts)
@@ -216,9 +216,9 @@ def _line_item(tree: DependencyTree, drawn: _Line, lines: Sequence[_Line], layer
 def _legend(lettering: Lettering, lines: Sequence[_Line], drawn: Rect) -> SceneItem:
     """Explain the numbers and the kinds of line in use, in rows no wider than the tree."""
     entries: list[tuple[Message, Stroke | None]] = [(msg("online order"), None)]
-    if any(found.is_built_in for found in lines):
+    if any(edge.is_built_in for edge in lines):
         entries.append((msg("built-in dependency"), _BUILT_IN))
-    if not all(found.is_built_in for found in lines):
+    if not all(edge.is_built_in for edge in lines):
         entries.append((msg("added dependency"), _ADDED))
     marks: list[Mark] = []
     x, y = drawn.x, drawn.bottom + 24

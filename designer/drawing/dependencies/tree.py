@@ -51,8 +51,8 @@ class DependencyTree:
         return next((resource for resource in self.resources if resource.id == resource_id), None)
 
     def name_of(self, resource_id: str) -> str:
-        found = self.find(resource_id)
-        return resource_id if found is None else found.name
+        resource = self.find(resource_id)
+        return resource_id if resource is None else resource.name
 
     def clause_text(self, clause: Dependency) -> Message | str:
         return _joined((f"[{self.name_of(provider)}]" for provider in clause.providers), is_or=True)

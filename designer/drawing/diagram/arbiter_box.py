@@ -103,9 +103,9 @@ def box_items(
         texts = (msg("{name} · {facts}", name=place, facts=state), state) if box.ids[1:] else (state,)
     style, room = replace(_FACTS, role=Role.FAILED) if failed else _FACTS, rect.width - _INSET
     at = Point(rect.width / 2, baseline(0.7 * rect.height, lettering.size(style)))
-    ground = Role.FAILED_TINT if role is Role.FAILED else TINT_OF[role]
+    tint = Role.FAILED_TINT if role is Role.FAILED else TINT_OF[role]
     frame = (
-        card(Rect(0, 0, rect.width, rect.height), RADIUS, ground, Stroke(role, lettering.weight)),
+        card(Rect(0, 0, rect.width, rect.height), RADIUS, tint, Stroke(role, lettering.weight)),
         lettering.line(lettering.fitting(texts, style, room), at, style, anchor="middle", room=room),
     )
     first, *others = _names(box, rect, [arbiter.id for arbiter in failed], lettering)

@@ -135,6 +135,6 @@ def _stroke_of(marks: Iterable[Mark]) -> Stroke | None:
     for mark in marks:
         if isinstance(mark, Path) and mark.stroke is not None:
             return mark.stroke
-        if isinstance(mark, Group) and (found := _stroke_of(mark.marks)) is not None:
-            return found
+        if isinstance(mark, Group) and (stroke := _stroke_of(mark.marks)) is not None:
+            return stroke
     return None

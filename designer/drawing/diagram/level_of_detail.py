@@ -129,7 +129,7 @@ def _leading_words(name: str) -> list[str]:
 
 def _short_forms(name: str) -> list[str]:
     """Return the name and its first or last whole words, longest first; none starts in the middle of a phrase."""
-    rests = (name[found.end() :] for found in _WORD_BREAK.finditer(name))
+    rests = (name[match.end() :] for match in _WORD_BREAK.finditer(name))
     endings = (rest for rest in rests if " " not in rest or not rest[0].islower())
     return sorted(filter(None, (*_leading_words(name), *endings)), key=len, reverse=True)
 

@@ -24,8 +24,8 @@ def node_groups(design: Design, placing: Placing, lettering: Lettering) -> NodeG
         return {}
     equals: dict[tuple[object, ...], list[Node]] = {}
     for node in design.nodes:
-        make = (node.site, node.memory_mib, node.sockets, node.cores_per_socket, node.votes, node.drives)
-        equals.setdefault(make, []).append(node)
+        spec = (node.site, node.memory_mib, node.sockets, node.cores_per_socket, node.votes, node.drives)
+        equals.setdefault(spec, []).append(node)
     large = (nodes for nodes in equals.values() if len(nodes) > LONGEST_ROW)
     return {nodes[0].id: tuple(nodes) for nodes in large if _form_block(nodes, placing)}
 

@@ -65,7 +65,7 @@ def _facing_sans(wiring: Wiring, single: Iterable[SanLink]) -> dict[str, tuple[P
     pairs: dict[tuple[str, str], list[str]] = {}
     for link in single:
         pairs.setdefault((link.node, link.array), []).append(link.id)
-    found: dict[str, tuple[Port, Port]] = {}
+    facing: dict[str, tuple[Port, Port]] = {}
     for (node, array), links in pairs.items():
         for number, link_id in enumerate(links, 1):
             share = number / (len(links) + 1)
@@ -76,8 +76,8 @@ def _facing_sans(wiring: Wiring, single: Iterable[SanLink]) -> dict[str, tuple[P
             if ports is None or ports[0].side == "bottom":
                 break
             if wiring.router.is_free((ports[0].point, ports[1].point)):
-                found[link_id] = ports
-    return found
+                facing[link_id] = ports
+    return facing
 
 
 def _is_array_below(wiring: Wiring, link: SanLink) -> bool:
@@ -111,7 +111,7 @@ def _san_orders(wiring: Wiring, links: Iterable[SanLink]) -> dict[tuple[str, boo
     for link in links:
         key = _san_order(wiring, link, wiring.placing.cards[link.array])
         ports.setdefault((link.array, _is_array_below(wiring, link)), []).append((key, link.id))
-    return {side: [link_id for _, link_id in sorted(found)] for side, found in ports.items()}
+    return {side: [link_id for _, link_id in sorted(on_side)] for side, on_side in ports.items()}
 
 
 def _san_ports(wiring: Wiring, link: SanLink, of_node: list[str], *, place: int, count: int) -> tuple[Port, Port]:

@@ -49,7 +49,7 @@ def wire_sans(wiring: Wiring) -> None:
     done: set[str] = set()
     junctions = {}
     for array in design.arrays:
-        own = [link for found in near.values() for link in found if link.array == array.id]
+        own = [link for of_site in near.values() for link in of_site if link.array == array.id]
         junctions[array.id], paths = _bus_paths(wiring, array.id, own)
         _wire_bus(wiring, paths)
         done.update(link.id for link in paths)

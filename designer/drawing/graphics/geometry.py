@@ -89,11 +89,11 @@ class Rect:
 
 def around(rectangles: Iterable[Rect]) -> Rect:
     """Return the bounding box of the rectangles; an empty one at the origin if there are none."""
-    found = list(rectangles)
-    if not found:
+    rects = list(rectangles)
+    if not rects:
         return Rect(0, 0, 0, 0)
-    left, top = min([r.x for r in found]), min([r.y for r in found])
-    right, bottom = max([r.x + r.width for r in found]), max([r.y + r.height for r in found])
+    left, top = min([r.x for r in rects]), min([r.y for r in rects])
+    right, bottom = max([r.x + r.width for r in rects]), max([r.y + r.height for r in rects])
     return Rect(left, top, right - left, bottom - top)
 
 
@@ -312,8 +312,8 @@ def _halves(cubic: tuple[float, ...]) -> tuple[tuple[float, ...], tuple[float, .
 
 def joined(curves: Iterable[Curve]) -> Curve:
     """Concatenate the curves (non-zero winding)."""
-    found = tuple(curves)
-    return Curve("".join(c.verbs for c in found), tuple(value for c in found for value in c.coordinates))
+    parts = tuple(curves)
+    return Curve("".join(c.verbs for c in parts), tuple(value for c in parts for value in c.coordinates))
 
 
 def distance(start: Point, end: Point) -> float:

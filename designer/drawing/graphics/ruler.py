@@ -103,7 +103,7 @@ def elided(
 
 def _tail_length(name: str, kept: int) -> int:
     """Names differ at either end or in their last number, so keep half, or enough to show that number."""
-    numbered = len(found[0]) if (found := re.search(r"\d+\D*$", name)) else 0
+    numbered = len(match[0]) if (match := re.search(r"\d+\D*$", name)) else 0
     return max((kept + 1) // 2, numbered if numbered < kept - 1 else 0)
 
 
@@ -118,11 +118,11 @@ def wrapped(
     def fits(line: str) -> bool:
         return ruler.width(line, size, face) <= width
 
-    found = [part for paragraph in text.split("\n") for part in _wrap_paragraph(paragraph, fits)]
-    if lines is not None and len(found) > lines:
-        rest = " ".join(found[lines - 1 :])
-        found = [*found[: lines - 1], rest + ELLIPSIS if fits(rest) else rest]
-    return tuple(elided(ruler, part, width, size=size, face=face) for part in found)
+    rows = [part for paragraph in text.split("\n") for part in _wrap_paragraph(paragraph, fits)]
+    if lines is not None and len(rows) > lines:
+        rest = " ".join(rows[lines - 1 :])
+        rows = [*rows[: lines - 1], rest + ELLIPSIS if fits(rest) else rest]
+    return tuple(elided(ruler, part, width, size=size, face=face) for part in rows)
 
 
 def _wrap_paragraph(text: str, fits: Callable[[str], bool]) -> list[str]:

@@ -84,11 +84,11 @@ class Scene:
 
     @cached_property
     def _by_element(self) -> dict[str, list[SceneItem]]:
-        found: dict[str, list[SceneItem]] = {}
+        items: dict[str, list[SceneItem]] = {}
         for item in self.items:
             for element_id in dict.fromkeys((item.element_id, *item.members)):
-                found.setdefault(element_id, []).append(item)
-        return found
+                items.setdefault(element_id, []).append(item)
+        return items
 
     def items_of(self, element_id: str) -> tuple[SceneItem, ...]:
         """Return all items of the element, bottom first."""

@@ -57,13 +57,13 @@ def badges_of(design: Design, scene: Scene, findings: Iterable[FindingLike]) -> 
     Elements without a symbol use a stand-in: a LUN its array, a group its VM. A VM uses its node, since a badge would
     cover its name.
     """
-    found: dict[str, list[FindingLike]] = {}
+    by_item: dict[str, list[FindingLike]] = {}
     for finding in findings:
         if not finding.waived and finding.severity != SEVERITIES[-1]:
             keys = (_key_of(design, scene, subject) for subject in _most_telling_first(design, finding.subjects))
             if key := next(filter(None, keys), None):
-                found.setdefault(key, []).append(finding)
-    return tuple(_badge(item.key, found[item.key]) for item in scene.items if item.key in found)
+                by_item.setdefault(key, []).append(finding)
+    return tuple(_badge(item.key, by_item[item.key]) for item in scene.items if item.key in by_item)
 
 
 def findings_overlay(

@@ -89,12 +89,12 @@ def marked_differences(
 
 def missing_from(before: Scene, names: Mapping[str, str]) -> tuple[Missing, ...]:
     """Look up the named elements' positions in the earlier scene, skipping links and elements not drawn."""
-    found = []
+    missing = []
     for element, name in names.items():
         symbol = before.symbol_of(element)
         if symbol is not None and not symbol.is_line:
-            found.append(Missing(element, name, symbol.bounds))
-    return tuple(found)
+            missing.append(Missing(element, name, symbol.bounds))
+    return tuple(missing)
 
 
 def _empty_frames(lettering: Lettering, scene: Scene, missing: Sequence[Missing], chosen: str) -> list[SceneItem]:

@@ -177,9 +177,9 @@ def _resync_progress(design: Design, intervals: Sequence[Interval]) -> dict[str,
     progress = {repair.subject: round(repair.fraction, 2) for repair in repairs}
     for link in design.replication_links:
         pairs = [lun.id for lun in design.luns if {copy.array for copy in lun.copies} == {link.a, link.b}]
-        found = [shares[pair_id] for pair_id in pairs if pair_id in shares]
-        if found:
-            progress[link.id] = round(fsum(found) / len(found), 2)
+        of_link = [shares[pair_id] for pair_id in pairs if pair_id in shares]
+        if of_link:
+            progress[link.id] = round(fsum(of_link) / len(of_link), 2)
     return progress
 
 

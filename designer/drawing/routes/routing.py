@@ -118,8 +118,8 @@ class Router:
         best: tuple[float, tuple[Point, ...]] | None = None
         for start, end in choices:
             if best is None or best[0] >= _lower_bound(start, end):
-                found = self._best(start, end, room)
-                best = found if best is None else min(best, found)
+                route = self._best(start, end, room)
+                best = route if best is None else min(best, route)
             if best[0] <= distance(start.point, end.point) + 0.01:
                 break
         if best is not None and best[0] >= _HIT_COST and room:

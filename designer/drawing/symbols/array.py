@@ -51,11 +51,11 @@ def array_card(look: ArrayLook, lettering: Lettering) -> tuple[Mark, ...]:
         )
     ]
     words = msg_in("state of an element", "failed") if down else look.role
-    role, ground = (Role.FAILED, Role.FAILED_TINT) if down else (Role.REPLICATION, Role.REPLICATION_TINT)
+    role, tint = (Role.FAILED, Role.FAILED_TINT) if down else (Role.REPLICATION, Role.REPLICATION_TINT)
     if look.health is Health.PENDING:
-        role, ground = Role.PENDING, Role.BACKGROUND
+        role, tint = Role.PENDING, Role.BACKGROUND
     right = ARRAY_WIDTH - _PADDING
-    shown = pill(lettering, words, Point(right + 2, 19), role=role, ground=ground) if words else None
+    shown = pill(lettering, words, Point(right + 2, 19), role=role, ground=tint) if words else None
     if lettering.is_brief:
         left = _PADDING + lettering.width(look.name, _NAME) + 4
         if shown is not None and has_strip(lettering) and left <= shown.rect.x:

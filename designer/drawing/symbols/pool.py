@@ -48,9 +48,9 @@ def pool_band(look: PoolLook, lettering: Lettering) -> tuple[Mark, ...]:
     box = Rect(0, 0, look.width, POOL_HEIGHT)
     down, whole = look.health is Health.DOWN, look.health is Health.UP
     role = Role.FAILED if down else Role.REPLICATION if whole else Role.PENDING
-    ground = Role.FAILED_TINT if down else Role.REPLICATION_TINT if whole else Role.BACKGROUND
+    tint = Role.FAILED_TINT if down else Role.REPLICATION_TINT if whole else Role.BACKGROUND
     middle = 19 + (lettering.size(_FACTS) - _FACTS.size) / 4
-    state = pill(lettering, look.state, Point(look.width - _PADDING + 2, middle), role=role, ground=ground)
+    state = pill(lettering, look.state, Point(look.width - _PADDING + 2, middle), role=role, ground=tint)
     marks: list[Mark] = [
         card(box, RADIUS, Role.PANEL, Stroke(role, (1.6 if down else 1.2) * lettering.weight)),
         *_heading(look, lettering, middle, state.rect.x - 6),

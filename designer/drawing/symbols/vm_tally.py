@@ -30,9 +30,9 @@ class Count:
 
 def tally(statuses: Iterable[VmStatus]) -> tuple[Count, ...]:
     """Count the running VMs, and then those of each other state that occurs."""
-    found = Counter[VmStatus](VmStatus.FAILED if status is VmStatus.OFFLINE else status for status in statuses)
+    counts = Counter[VmStatus](VmStatus.FAILED if status is VmStatus.OFFLINE else status for status in statuses)
     return tuple(
-        Count(status, found[status], name) for status, name in _COUNTED if found[status] or status is VmStatus.RUNNING
+        Count(status, counts[status], name) for status, name in _COUNTED if counts[status] or status is VmStatus.RUNNING
     )
 
 
@@ -73,4 +73,4 @@ def replica_marks(count: int, running: Message | None, box: Rect, lettering: Let
 
 def _first_that_fits(forms: Sequence[Message], status: VmStatus, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
     drawn = [vm_count(form, status, box, lettering) for form in forms]
-    return next((marks for marks in drawn if all(ELLIPSIS not in one.text for one, _ in texts_of(marks))), drawn[-1])
+    return next((marks for marks in drawn if all(ELLIPSIS not in text.text for text, _ in texts_of(marks))), drawn[-1])

@@ -90,11 +90,11 @@ class Frame:
         nodes = self.design.nodes_in(site.id)
         if len(nodes) <= _MOST_CARDS and not self.is_compact:
             return tuple(NodeSet((node,)) for node in nodes)
-        make = key or (lambda node: self.design.classes.nodes.of[node.id])
-        equal = Grouping.by_key((node.id, (make(node), self.condition.health_of(node.id))) for node in nodes)
+        key_of = key or (lambda node: self.design.classes.nodes.of[node.id])
+        equal = Grouping.by_key((node.id, (key_of(node), self.condition.health_of(node.id))) for node in nodes)
         place = {node.id: at for at, node in enumerate(nodes)}
         return tuple(
-            NodeSet(tuple(nodes[place[one]] for one in ids), place[ids[-1]] - place[ids[0]] < len(ids))
+            NodeSet(tuple(nodes[place[node_id]] for node_id in ids), place[ids[-1]] - place[ids[0]] < len(ids))
             for ids in equal.members.values()
         )
 
@@ -122,7 +122,9 @@ class Frame:
         steps = (2 * SHEET_STEP, SHEET_STEP) if nodes.count else ()
         sheets = (card(Rect(at, at, rect.width, rect.height), RADIUS, Role.PANEL, Stroke(Role.LINE)) for at in steps)
         marks = (*sheets, self.panel(first.id, rect.width, rect.height), *content)
-        item = placed(first.id, marks, rect, RADIUS, hint=", ".join(one.name for one in nodes.nodes), title=nodes.name)
+        item = placed(
+            first.id, marks, rect, RADIUS, hint=", ".join(member.name for member in nodes.nodes), title=nodes.name
+        )
         return replace(
             item,
             bounds=item.bounds.united(item.bounds.moved(*(steps[:1] or (0.0,)) * 2)),

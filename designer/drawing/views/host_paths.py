@@ -132,12 +132,12 @@ class HostPaths:
         return [(cable.a.port, role, [cable]) for cable in cables]
 
     def _sets(self, site: Site) -> tuple[NodeSet, ...]:
-        def make(node: Node) -> Hashable:
+        def cabling(node: Node) -> Hashable:
             links = self.frame.design.san_links_of(node.id)
             paths = frozenset((link.array, link.paths, self.frame.is_down(link.id)) for link in links)
             return node.hbas, node.hba_rate_mbit, node.ports, node.drives, node.drive_gib, paths
 
-        return self.frame.node_sets(site, make)
+        return self.frame.node_sets(site, cabling)
 
     def _fabric_rect(self, box: Rect, fabric: str) -> Rect:
         side = FABRICS.index(fabric)
@@ -159,7 +159,7 @@ class HostPaths:
         if pool := design.pool_by_node.get(node.id):
             curve = polyline((Point(rect.centre.x, rect.bottom), Point(rect.centre.x, self.bottom)))
             yield line_item(f"{pool.id}:{node.id}", node.id, curve, stroke_of(LinkKind.DRIVES))
-        links = [link for one in nodes.nodes for link in design.san_links_of(one.id)]
+        links = [link for member in nodes.nodes for link in design.san_links_of(member.id)]
         links = [link for link in links if link not in self._remote] or links
         for switch in self._switches_at(node.site) if links else ():
             if cables := _own(switch.hosts, node.id):

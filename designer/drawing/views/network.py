@@ -88,7 +88,7 @@ class _Layout:
 
     @cached_property
     def sites(self) -> Mapping[str, Rect]:
-        plans, found = self.plans.values(), {}
+        plans, rects = self.plans.values(), {}
         rect = Rect(-self._gap, -PADDING, 0, 0)
         spare = max(PAPER_WIDTH - 2 - self.row_width, 0) / max(len(plans), 1)
         for plan in plans:
@@ -98,8 +98,8 @@ class _Layout:
             else:
                 height = self._head + max(other.height for other in plans)
                 rect = Rect(rect.right + self._gap, 0, plan.width + spare, height)
-            found[plan.site.id] = rect
-        return found
+            rects[plan.site.id] = rect
+        return rects
 
     def content(self, site_id: str) -> Rect:
         site = self.sites[site_id]

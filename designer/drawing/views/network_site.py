@@ -57,7 +57,13 @@ class SitePlan:
 
     @property
     def height(self) -> float:
-        return _SWITCH_HEIGHT + _CABLE_DROP + max((one.height for one in self._cards), default=0.0) + PADDING + 2
+        return (
+            _SWITCH_HEIGHT
+            + _CABLE_DROP
+            + max((node_card.height for node_card in self._cards), default=0.0)
+            + PADDING
+            + 2
+        )
 
     def switch_rects(self, box: Rect) -> dict[str, Rect]:
         """Return the places of the switches by id; without switches, that of the LAN by the site's id."""
@@ -74,7 +80,7 @@ class SitePlan:
 
     def items(self, box: Rect) -> Iterator[SceneItem]:
         switches, cards = self.switch_rects(box), list(self._card_rects(box))
-        yield from (one.item(rect, self.roles) for one, rect in cards)
+        yield from (node_card.item(rect, self.roles) for node_card, rect in cards)
         if not self.switches:
             yield from self._plain_lan(switches[self.site.id], cards)
             return
@@ -93,15 +99,18 @@ class SitePlan:
 
     @property
     def _cards_width(self) -> float:
-        return sum(one.width + _CARD_GAP + SHEET_STEP * bool(one.nodes.count) for one in self._cards) - _CARD_GAP
+        return (
+            sum(node_card.width + _CARD_GAP + SHEET_STEP * bool(node_card.nodes.count) for node_card in self._cards)
+            - _CARD_GAP
+        )
 
     def _card_rects(self, box: Rect) -> Iterator[tuple[NodeCard, Rect]]:
         """Centre the cards in a row; each takes some of the spare width."""
         extra = min((box.width - 2 * PADDING - self._cards_width) / max(len(self._cards), 1), 36.0)
         left = box.centre.x - (self._cards_width + extra * len(self._cards)) / 2
-        for one in self._cards:
-            yield one, Rect(left, box.y + _SWITCH_HEIGHT + _CABLE_DROP, one.width + extra, one.height)
-            left += one.width + extra + _CARD_GAP + SHEET_STEP * bool(one.nodes.count)
+        for node_card in self._cards:
+            yield node_card, Rect(left, box.y + _SWITCH_HEIGHT + _CABLE_DROP, node_card.width + extra, node_card.height)
+            left += node_card.width + extra + _CARD_GAP + SHEET_STEP * bool(node_card.nodes.count)
 
     def _switch(self, switch: Switch, rect: Rect, used: int) -> SceneItem:
         is_down = self.frame.is_down(switch.id)
@@ -124,16 +133,16 @@ class SitePlan:
 
     def _cables(self, switch: Switch, rect: Rect, cards: list[tuple[NodeCard, Rect]]) -> Iterator[SceneItem]:
         """Yield a switch's cables to the nodes. One to a stack stands for a cable of each node, and is thicker."""
-        ends = [(one, *tab) for one, place in cards for tab in one.tabs(place) if tab[0].switch == switch.id]
+        ends = [(host, *tab) for host, place in cards for tab in host.tabs(place) if tab[0].switch == switch.id]
         step = min(24.0, (rect.width - 2 * RADIUS) / max(len(ends), 1))
-        for at, (one, port, tab) in enumerate(ends):
-            nodes = one.nodes
+        for at, (node_card, port, tab) in enumerate(ends):
+            nodes = node_card.nodes
             start = Point(rect.centre.x + (at - (len(ends) - 1) / 2) * step, rect.bottom)
             stroke = self._stroke(Stroke(self.roles[switch.id], 2.4 if nodes.count else 1.4), switch.id, nodes.first.id)
             curve = cable_curve(start, Point(tab.centre.x, tab.y))
             hint = f"{nodes.name} {port.name} – {switch.name}"
             yield _line_item(
-                f"{switch.id}:cable:{at}", nodes.first.id, curve, stroke, hint=hint, path=one.port_field(port)
+                f"{switch.id}:cable:{at}", nodes.first.id, curve, stroke, hint=hint, path=node_card.port_field(port)
             )
 
     def _peer_link(self, first: str, second: str, switches: Mapping[str, Rect]) -> SceneItem:
@@ -170,12 +179,12 @@ class SitePlan:
         outline = card(Rect(0, 0, rect.width, rect.height), RADIUS, Role.PANEL, Stroke(Role.DIM, 1.0, (3.0, 3.0)))
         marks = (outline, *self._two_lines("LAN", msg("no switches designed"), rect))
         yield placed(f"{self.site.id}:lan", marks, rect, RADIUS, element_id=self.site.id)
-        for one, place in cards:
-            node = one.nodes.first
+        for node_card, place in cards:
+            node = node_card.nodes.first
             if node.nics:
                 curve = polyline((Point(place.centre.x, rect.bottom), Point(place.centre.x, place.y)))
                 stroke = self._stroke(Stroke(Role.DIM, 1.4), node.id)
-                yield _line_item(f"{node.id}:lan", node.id, curve, stroke, hint=one.nodes.name)
+                yield _line_item(f"{node.id}:lan", node.id, curve, stroke, hint=node_card.nodes.name)
 
     def _stroke(self, usual: Stroke, *ends: str) -> Stroke:
         return stroke_of(LinkKind.LAN, Health.DOWN) if any(map(self.frame.is_down, ends)) else usual

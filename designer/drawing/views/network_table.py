@@ -76,7 +76,7 @@ def _spots(row: Rect, widths: Sequence[float], fields: Sequence[str]) -> Iterato
 
 def _cells(design: Design, network: Network, plan: AddressPlan) -> _Cells:
     planned = dict.fromkeys(subnet for (owner, _), subnet in plan.subnets.items() if owner == network.id)
-    subnets = ", ".join(f"{one.subnet}{_PROPOSED * one.is_proposed}" for one in planned)
+    subnets = ", ".join(f"{subnet.subnet}{_PROPOSED * subnet.is_proposed}" for subnet in planned)
     carried = msg("{items}", items=tuple(map(name_of_choice, carried_roles(design, network))) or _NONE)
     if network.id in TRANSITS:
         carried = msg("Routed traffic")

@@ -207,16 +207,16 @@ class _StorageView:
         is_protected = volumes.first.r2 is not None or volumes.spans_racks
         box, room = Rect(0, 0, rect.width, rect.height), rect.width - 2 * _INSET
         if not is_protected and self.frame.design.is_stretched:
-            role, ground = Role.DIM, card(box, 5, Role.PANEL, Stroke(Role.DIM, 0.8, (3.0, 2.0)))
+            role, face = Role.DIM, card(box, 5, Role.PANEL, Stroke(Role.DIM, 0.8, (3.0, 2.0)))
         elif volumes.is_written_at(store_id):
-            role, ground = Role.REPLICATION, card(box, 5, Role.REPLICATION_TINT, Stroke(Role.REPLICATION, 1.2))
+            role, face = Role.REPLICATION, card(box, 5, Role.REPLICATION_TINT, Stroke(Role.REPLICATION, 1.2))
         else:
-            role, ground = Role.DIM, card(box, 5, Role.BACKGROUND, Stroke(Role.LINE))
+            role, face = Role.DIM, card(box, 5, Role.BACKGROUND, Stroke(Role.LINE))
         corner = Point(rect.width - _INSET, 17)
         side = lettering.line(volumes.role_at(store_id), corner, Style(11, Face.SEMIBOLD, role), anchor="end")
         beside = room - side.width - _INSET
         title = lettering.fitting(volumes.titles, _VOLUME, beside)
-        marks: list[Mark] = [ground, lettering.line(title, Point(_INSET, 17), _VOLUME, room=beside), side]
+        marks: list[Mark] = [face, lettering.line(title, Point(_INSET, 17), _VOLUME, room=beside), side]
         for at, text in enumerate(self._fact_lines(volumes, shelf)):
             marks.append(lettering.line(text, Point(_INSET, 33 + at * _LEADING), DIM, room=room))
         own = tuple(lun.id for lun in volumes.luns if lun.id in self.frame.design.by_id)

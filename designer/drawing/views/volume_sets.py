@@ -115,12 +115,14 @@ def volume_sets(frame: Frame) -> tuple[VolumeSet, ...]:
         for lun_id in vm.luns:
             users.setdefault(lun_id, []).append(vm)
 
-    def make(lun: LunPair) -> Hashable:
+    def signature(lun: LunPair) -> Hashable:
         home = owner_site(design, lun) if lun.csv else None
         return lun.make, lun.id in logs, frame.condition.pair_of(lun), home
 
     for details in (_identity, _sizes, _nothing):
-        sets = Grouping.by_key((lun.id, (make(lun), None if lun.id in logs else details(lun))) for lun in design.luns)
+        sets = Grouping.by_key(
+            (lun.id, (signature(lun), None if lun.id in logs else details(lun))) for lun in design.luns
+        )
         if len(sets.members.keys() - logs) <= _MOST_ROWS:
             break
     return tuple(

@@ -79,8 +79,8 @@ class CollectedCluster:
 
 def read_collected(contents: Contents) -> CollectedCluster:
     """Read the collector's file; raises :class:`InventoryUnreadable` for any other."""
-    found = contents.json
-    if not isinstance(found, dict) or not str(found.get("Format")).startswith(COLLECTOR_FORMAT):
+    document = contents.json
+    if not isinstance(document, dict) or not str(document.get("Format")).startswith(COLLECTOR_FORMAT):
         raise InventoryUnreadable(
             "not-collected",
             msg(
@@ -91,7 +91,7 @@ def read_collected(contents: Contents) -> CollectedCluster:
         )
 
     def every(key: str) -> tuple[Facts, ...] | None:
-        value = found.get(key)
+        value = document.get(key)
         items = [value] if isinstance(value, dict) and _list(value) is None else _list(value)
         return None if items is None else tuple(Facts(item) for item in items if isinstance(item, dict))
 
@@ -99,7 +99,7 @@ def read_collected(contents: Contents) -> CollectedCluster:
         return next(iter(every(key) or ()), Facts())
 
     return CollectedCluster(
-        made=text_of(found.get("Made"))[:10],
+        made=text_of(document.get("Made"))[:10],
         cluster=first("Cluster"),
         quorum=first("Quorum"),
         access_point=first("AccessPoint"),

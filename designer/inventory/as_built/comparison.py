@@ -39,15 +39,15 @@ _MODES = {"Synchronous": ReplicationMode.SYNC, "Asynchronous": ReplicationMode.A
 _NETWORK_USES = {0: msg("none"), 1: msg("Cluster only"), 3: msg("Cluster and client")}
 
 
-def compare(design: Design, found: CollectedCluster) -> tuple[Check, ...]:
+def compare(design: Design, collected: CollectedCluster) -> tuple[Check, ...]:
     """Set every setting that Windows can report beside its designed value. Array replication is not among them."""
     return (
-        *_cluster(design, found),
-        *_nodes(design, found),
-        *_networks(design, found),
-        *host_checks(design, found),
-        *_storage(design, found),
-        *workload_checks(design, found),
+        *_cluster(design, collected),
+        *_nodes(design, collected),
+        *_networks(design, collected),
+        *host_checks(design, collected),
+        *_storage(design, collected),
+        *workload_checks(design, collected),
     )
 
 
@@ -56,19 +56,21 @@ def _is_since(design: Design, era: Era) -> bool:
     return all(eras.index(node.os) >= eras.index(era) for node in design.nodes)
 
 
-def _cluster(design: Design, found: CollectedCluster) -> Iterator[Check]:
-    cluster, seen = design.cluster, found.cluster
+def _cluster(design: Design, collected: CollectedCluster) -> Iterator[Check]:
+    cluster, seen = design.cluster, collected.cluster
     of, beat = Subject(Topic.CLUSTER, cluster.name), cluster.heartbeat
     yield of.word(msg("Name"), cluster.name, seen.text("Name"))
     if addresses := addresses_in(cluster.access_point.address):
-        yield of.names(field_label("address"), map(str, addresses), found.access_point.names("Addresses"))
+        yield of.names(field_label("address"), map(str, addresses), collected.access_point.names("Addresses"))
     point = cluster.access_point
-    yield of.time("HostRecordTTL", point.host_record_ttl_s, found.access_point.number("HostRecordTTL"), unit_ms=1000)
-    registers = found.access_point.flag("RegisterAllProvidersIP")
+    yield of.time(
+        "HostRecordTTL", point.host_record_ttl_s, collected.access_point.number("HostRecordTTL"), unit_ms=1000
+    )
+    registers = collected.access_point.flag("RegisterAllProvidersIP")
     yield of.flag("RegisterAllProvidersIP", designed=point.register_all_addresses, found=registers)
-    yield of.value(msg("Quorum"), cluster.quorum.mode, _quorum_mode(found.quorum), name_of_choice)
+    yield of.value(msg("Quorum"), cluster.quorum.mode, _quorum_mode(collected.quorum), name_of_choice)
     if cluster.quorum.mode is not QuorumMode.NODE_MAJORITY:
-        yield of.word(msg("Witness"), "Online", found.quorum.text("WitnessState"))
+        yield of.word(msg("Witness"), "Online", collected.quorum.text("WitnessState"))
     if _is_since(design, Era.W2012):
         yield of.flag(field_label("dynamic"), designed=cluster.quorum.dynamic, found=seen.flag("DynamicQuorum"))
     beats = {
@@ -112,13 +114,13 @@ def _by_host(items: Iterable[Facts] | None) -> dict[str, Facts]:
     return {short_name(item.name): item for item in items or ()}
 
 
-def _nodes(design: Design, found: CollectedCluster) -> Iterator[Check]:
-    members, hosts, domains = _by_host(found.nodes), _by_host(found.hosts), _by_host(found.fault_domains)
+def _nodes(design: Design, collected: CollectedCluster) -> Iterator[Check]:
+    members, hosts, domains = _by_host(collected.nodes), _by_host(collected.hosts), _by_host(collected.fault_domains)
     for node in design.nodes:
         of, key = Subject(Topic.NODES, node.name), short_name(node.name)
         member = members.pop(key, None)
         if member is None:
-            yield of.exists(found=None if found.nodes is None else False)
+            yield of.exists(found=None if collected.nodes is None else False)
             continue
         yield of.word(msg("State"), "Up", member.text("State"))
         yield of.value(field_label("votes"), node.votes, member.number("NodeWeight"))
@@ -154,9 +156,9 @@ def _subnet(network: Facts) -> Subnet | None:
         return None
 
 
-def _networks(design: Design, found: CollectedCluster) -> Iterator[Check]:
+def _networks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     """The cluster has one network for each subnet, so a designed network may be several."""
-    left = list(found.networks or ())
+    left = list(collected.networks or ())
     chooses = any(NetworkRole.LIVE_MIGRATION in network.roles for network in design.networks)
     for network_id, subnets in cluster_subnets(design).items():
         network = design.network(network_id)
@@ -164,7 +166,7 @@ def _networks(design: Design, found: CollectedCluster) -> Iterator[Check]:
         parts = [part for part in left if _subnet(part) in subnets or part.name.casefold() == network.name.casefold()]
         left = [part for part in left if part not in parts]
         if not parts:
-            yield of.exists(found=None if found.networks is None else False)
+            yield of.exists(found=None if collected.networks is None else False)
         elif subnets and all(map(_subnet, parts)):
             yield of.names(field_label("subnet"), map(str, subnets), (str(_subnet(part)) for part in parts))
         use = cluster_role(network)
@@ -186,14 +188,14 @@ def _volume_named(name: str, volumes: Iterable[Facts] | None) -> Facts | None:
     return None
 
 
-def _storage(design: Design, found: CollectedCluster) -> Iterator[Check]:
+def _storage(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     """A disk that no role uses may be offline: all such disks have one owner, which sees only its own site."""
-    left, used = list(found.shared_volumes or ()), {lun_id for vm in design.vms for lun_id in vm.luns}
+    left, used = list(collected.shared_volumes or ()), {lun_id for vm in design.vms for lun_id in vm.luns}
     for lun in design.luns:
         of, shared = Subject(Topic.STORAGE, lun.name), _volume_named(lun.name, left)
-        disk = shared or _volume_named(lun.name, found.disks)
+        disk = shared or _volume_named(lun.name, collected.disks)
         if disk is None:
-            yield of.exists(found=None if found.disks is None or found.shared_volumes is None else False)
+            yield of.exists(found=None if collected.disks is None or collected.shared_volumes is None else False)
             continue
         if lun.csv or lun.id in used:
             yield of.word(msg("State"), "Online", disk.text("State"))
@@ -203,21 +205,21 @@ def _storage(design: Design, found: CollectedCluster) -> Iterator[Check]:
         if shared is not None:
             left.remove(shared)
             yield of.capacity(msg("Size"), lun.r1.size_gib * 1024, shared.size_mib("Size"))
-        yield from _protection(design, lun, of, found)
+        yield from _protection(design, lun, of, collected)
     # Storage Spaces Direct creates a volume of its own for performance history.
     unplanned = (volume for volume in left if "ClusterPerformanceHistory" not in volume.name)
     yield from (Subject(Topic.STORAGE, volume.name).exists(designed=False, found=True) for volume in unplanned)
 
 
-def _protection(design: Design, lun: LunPair, of: Subject, found: CollectedCluster) -> Iterator[Check]:
+def _protection(design: Design, lun: LunPair, of: Subject, collected: CollectedCluster) -> Iterator[Check]:
     if (pool := pool_of(design, lun)) is not None:
-        disk = _volume_named(lun.name, found.virtual_disks) or Facts()
+        disk = _volume_named(lun.name, collected.virtual_disks) or Facts()
         yield of.value(field_label("copies"), pool.copies, disk.number("NumberOfDataCopies"))
     if kind_of(design, lun).replicates_by_nodes:
         name = lun.name if lun.consistency_group is None else design.name_of(lun.consistency_group)
-        group = _volume_named(name, found.replication)
+        group = _volume_named(name, collected.replication)
         if group is None:
-            yield of.word(msg("Replication group"), name, None if found.replication is None else "")
+            yield of.word(msg("Replication group"), name, None if collected.replication is None else "")
         else:
             yield of.value(
                 msg("Replication"), lun.mode, _MODES.get(group.text("ReplicationMode") or ""), name_of_choice

@@ -14,25 +14,25 @@ from designer.planning.network.hosts import STANDARD_MTU, HostAdapter, HostNetwo
 from designer.planning.network.qos import Traffic, roce_ports, traffic_classes
 
 
-def host_checks(design: Design, found: CollectedCluster) -> Iterator[Check]:
+def host_checks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     """Yield the checks of nodes that have ports. Without the node's adapters in the file, that is one open check."""
     for host in host_networks(design):
         node = host.node
-        of, adapters = Subject(Topic.NETWORKS, node.name), _on(node, found.adapters)
+        of, adapters = Subject(Topic.NETWORKS, node.name), _on(node, collected.adapters)
         if not adapters:
             yield of.names(msg("Ports"), (port.name for port in node.ports), None)
             continue
         by_name = {adapter.name.casefold(): adapter for adapter in adapters}
         yield from _ports(design, host, by_name)
         if node.team and host.teaming is not Teaming.VENDOR:
-            yield from _team(host, of, _on(node, found.teams))
+            yield from _team(host, of, _on(node, collected.teams))
         for adapter in host.adapters:
             yield from _adapter(node, adapter, by_name.get(adapter.alias.casefold()))
         designed = {adapter.alias.casefold() for adapter in host.adapters}
         for extra in (seen for name, seen in by_name.items() if seen.flag("IsVirtual") and name not in designed):
             yield Subject(Topic.NETWORKS, f"{node.name}: {extra.name}").exists(designed=False, found=True)
         if roce_ports(design, node):
-            yield from _qos(design, of, _on(node, found.priorities))
+            yield from _qos(design, of, _on(node, collected.priorities))
 
 
 def show_vlan(vlan: int) -> Text:
@@ -43,10 +43,10 @@ def _on(node: Node, items: Iterable[Facts] | None) -> list[Facts]:
     return [item for item in items or () if short_name(item.text("ComputerName") or "") == short_name(node.name)]
 
 
-def _ports(design: Design, host: HostNetwork, found: dict[str, Facts]) -> Iterator[Check]:
+def _ports(design: Design, host: HostNetwork, adapters: dict[str, Facts]) -> Iterator[Check]:
     lossless = roce_ports(design, host.node)
     for port in host.node.ports:
-        of, seen = Subject(Topic.NETWORKS, f"{host.node.name}: {port.name}"), found.get(port.name.casefold())
+        of, seen = Subject(Topic.NETWORKS, f"{host.node.name}: {port.name}"), adapters.get(port.name.casefold())
         if seen is None:
             yield of.exists(found=False)
             continue

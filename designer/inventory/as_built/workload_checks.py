@@ -21,24 +21,24 @@ _RESTART_ACTIONS = {0: RestartAction.NONE, 1: RestartAction.RESTART, 2: RestartA
 _MS_PER_HOUR = 3_600_000
 
 
-def workload_checks(design: Design, found: CollectedCluster) -> Iterator[Check]:
+def workload_checks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     """Yield the checks of every VM and role, then the VMs that the design lacks."""
     machines: dict[str, list[Facts]] = {}
-    for seen in sorted(found.vms or (), key=lambda vm: not vm.flag("IsClustered")):
+    for seen in sorted(collected.vms or (), key=lambda vm: not vm.flag("IsClustered")):
         machines.setdefault(seen.name.casefold(), []).append(seen)
-    groups = {(group.text("VMId") or group.name).casefold(): group for group in found.groups or ()}
+    groups = {(group.text("VMId") or group.name).casefold(): group for group in collected.groups or ()}
     for vm in design.vms:
         of, group, machine = Subject(Topic.VMS, vm.name), design.group_of(vm.id), Facts()
         if vm.is_vm:
             if not machines.get(vm.name.casefold()):
-                yield of.exists(found=None if found.vms is None else False)
+                yield of.exists(found=None if collected.vms is None else False)
                 continue
             machine = machines[vm.name.casefold()].pop(0)
             yield from _machine(design, vm, of, machine)
         keys = (machine.text("VMId") or "", group.name if group else "", vm.name)
         role = next((groups[key.casefold()] for key in keys if key.casefold() in groups), None)
         if role is None or group is None:
-            is_clustered = None if found.groups is None else role is not None
+            is_clustered = None if collected.groups is None else role is not None
             yield of.flag(msg("Clustered role"), designed=group is not None, found=is_clustered)
         else:
             yield from _group(design, group, of, role)
@@ -89,8 +89,8 @@ def _group(design: Design, group: ResourceGroup, of: Subject, seen: Facts) -> It
         yield of.time(field_label("restart_period_ms"), policy.restart_period_ms, seen.number("RestartPeriod"))
 
 
-def _optional(of: Subject, name: str, designed: int | None, found: int | None) -> Check:
+def _optional(of: Subject, name: str, designed: int | None, actual: int | None) -> Check:
     def show(value: int) -> Text:
         return msg("default") if value == _UNSET else str(value)
 
-    return of.value(field_label(name), _UNSET if designed is None else designed, found and found & _UNSET, show)
+    return of.value(field_label(name), _UNSET if designed is None else designed, actual and actual & _UNSET, show)

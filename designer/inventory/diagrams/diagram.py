@@ -118,7 +118,7 @@ class Diagram:
 def attach_loose_ends(diagram: Diagram, reach: float) -> Diagram:
     """Attach loose ends to the nearest shape within ``reach`` points, preferring the smallest."""
 
-    def found(end: str | None, point: Point | None) -> str | None:
+    def shape_at(end: str | None, point: Point | None) -> str | None:
         if end is not None or point is None:
             return end
         near = [(shape.box.distance_to(point), shape.box.area, shape.id) for shape in diagram.shapes if shape.box.area]
@@ -126,7 +126,7 @@ def attach_loose_ends(diagram: Diagram, reach: float) -> Diagram:
         return min(close)[2] if close else None
 
     def tied(line: Connection) -> Connection:
-        source, target = found(line.source, line.start), found(line.target, line.end)
+        source, target = shape_at(line.source, line.start), shape_at(line.target, line.end)
         if (source, target) == (line.source, line.target):
             return line
         return replace(line, source=source, target=target, is_guessed=True)

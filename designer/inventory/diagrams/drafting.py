@@ -31,23 +31,23 @@ def draft_of(found: Survey, wishes: ImportOptions, name: str) -> Draft:
 
 
 class _Drafting:
-    def __init__(self, found: Survey, wishes: ImportOptions) -> None:
-        self._found = found
-        self._shows_names = not wishes.pseudonyms
-        roles = place(found.estate.hosts, wishes).roles
-        self._role_of = {shape_id: roles[host] for shape_id, host in found.hosts.items()}
-        at_place = {found.places.get(shape_id): role for shape_id, role in self._role_of.items()}
-        for shape_id, title in found.places.items():
+    def __init__(self, surveyed: Survey, options: ImportOptions) -> None:
+        self._surveyed = surveyed
+        self._shows_names = not options.pseudonyms
+        roles = place(surveyed.estate.hosts, options).roles
+        self._role_of = {shape_id: roles[host] for shape_id, host in surveyed.hosts.items()}
+        at_place = {surveyed.places.get(shape_id): role for shape_id, role in self._role_of.items()}
+        for shape_id, title in surveyed.places.items():
             self._role_of.setdefault(shape_id, at_place.get(title))
 
-    def draft(self, wishes: ImportOptions, name: str) -> Draft:
-        witness = next((shape_id for shape_id, kind in self._found.kinds.items() if kind is Kind.WITNESS), None)
+    def draft(self, options: ImportOptions, name: str) -> Draft:
+        witness = next((shape_id for shape_id, kind in self._surveyed.kinds.items() if kind is Kind.WITNESS), None)
         cluster = ClusterFacts(witness=None if witness is None else self._witness(witness))
-        questions = self._found.estate.assumptions if self._shows_names else ()  # they quote the drawing
-        draft = compose(replace(self._found.estate, cluster=cluster, assumptions=questions), wishes, name)
+        questions = self._surveyed.estate.assumptions if self._shows_names else ()  # they quote the drawing
+        draft = compose(replace(self._surveyed.estate, cluster=cluster, assumptions=questions), options, name)
         design, lines = self._with_arrays(draft.design)
         labelled = set()
-        for line in self._found.diagram.connections:
+        for line in self._surveyed.diagram.connections:
             link_id, reason = self._match_link(line, design)
             if link_id is not None and link_id not in labelled and line.label.strip():
                 labelled.add(link_id)
@@ -58,7 +58,9 @@ class _Drafting:
 
     def _witness(self, shape_id: str) -> WitnessPlace:
         """Infer the witness type from its label; the default is a file share at the shape's site."""
-        words = vocabulary.words_of(next(shape.label for shape in self._found.diagram.shapes if shape.id == shape_id))
+        words = vocabulary.words_of(
+            next(shape.label for shape in self._surveyed.diagram.shapes if shape.id == shape_id)
+        )
         if words & {"cloud", "azure"}:
             return WitnessPlace.CLOUD
         if words & {"disk", "disc", "lun"}:
@@ -69,8 +71,8 @@ class _Drafting:
         """Apply the drawn arrays; without a known site, the first one is the primary."""
         lines: list[Line] = []
         free, drawn = dict(_ARRAYS), {}
-        for shape in self._found.diagram.shapes:
-            if self._found.kinds.get(shape.id) is Kind.ARRAY:
+        for shape in self._surveyed.diagram.shapes:
+            if self._surveyed.kinds.get(shape.id) is Kind.ARRAY:
                 role = self._role_of.get(shape.id) or next(iter(free), SiteRole.THIRD)
                 self._role_of[shape.id] = role
                 array_id = free.pop(role, None)
@@ -100,10 +102,10 @@ class _Drafting:
 
     def _match_link(self, line: Connection, design: Design) -> tuple[str | None, Message | None]:
         """Match a connector to a link of the design, with a remark or skip reason; neither within a site."""
-        ends = [end for end in (line.source, line.target) if end in self._found.kinds]
+        ends = [end for end in (line.source, line.target) if end in self._surveyed.kinds]
         if len(ends) < 2:
             return None, msg("one end is not attached to an imported element")
-        kinds = [self._found.kinds[end] for end in ends]
+        kinds = [self._surveyed.kinds[end] for end in ends]
         roles = {self._role_of.get(end) for end in ends}
         guess = msg("a loose end was attached to the nearest shape") if line.is_guessed else None
         if Kind.WITNESS in kinds:
@@ -118,7 +120,7 @@ class _Drafting:
 
     def _title(self, line: Connection) -> str:
         """Return the connector's label, or else the names of its ends."""
-        ends = [title_of(shape) for shape in self._found.diagram.shapes if shape.id in {line.source, line.target}]
+        ends = [title_of(shape) for shape in self._surveyed.diagram.shapes if shape.id in {line.source, line.target}]
         return title_of(line) if line.label.strip() or not ends else " – ".join(ends)
 
     @staticmethod

@@ -111,7 +111,7 @@ def _cell(element: Element) -> _Cell | None:
     wrapper = element.attrib if cell is not element else {}
     label = wrapper.get("label", cell.get("value", ""))
     if wrapper.get("placeholders") == "1":
-        label = _PLACEHOLDER.sub(lambda found: html.escape(wrapper.get(found[1], found[0])), label)
+        label = _PLACEHOLDER.sub(lambda match: html.escape(wrapper.get(match[1], match[0])), label)
     style = cell.get("style", "")
     geometry = cell.find("mxGeometry")
     return _Cell(

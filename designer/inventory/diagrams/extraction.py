@@ -45,7 +45,7 @@ def survey(diagram: Diagram, origin: Origin, wishes: ImportOptions | None = None
 
 
 class _Extractor:
-    def __init__(self, diagram: Diagram, wishes: ImportOptions) -> None:
+    def __init__(self, diagram: Diagram, options: ImportOptions) -> None:
         self._diagram = diagram
         self._shapes = {shape.id: shape for shape in diagram.shapes}
         self._above = containers_of(diagram.shapes)
@@ -58,7 +58,7 @@ class _Extractor:
         offered = [shape for shape in drawn if shape.label.strip() or vocabulary.kind_of(shape) in _MACHINES]
         self._titles = dict(zip((shape.id for shape in offered), _names(offered, "Shape", []), strict=True))
         self._chosen = {
-            shape_id: chosen_kind(replace(self._shapes[shape_id], label=title), wishes)
+            shape_id: chosen_kind(replace(self._shapes[shape_id], label=title), options)
             for shape_id, title in self._titles.items()
         }
         self._named_hosts = {shape.id for shape in drawn if self._is_named_host(shape)}
@@ -82,9 +82,9 @@ class _Extractor:
         machines = [self._machine(vm, name, hosts) for vm, name in zip(vms, _names(vms, "VM", asked), strict=True)]
         doubts = self._doubtful()
         skipped = [Skipped(Subject.SHAPE, shape.name, NOT_TAKEN) for shape in doubts.values()]
-        found = tuple(self._host(node, hosts[node.id], places.get(node.id, "")) for node in nodes)
-        skipped += self._unused(found, doubts)
-        estate = Inventory(origin, found, tuple(machines), skipped=tuple(skipped), assumptions=tuple(asked))
+        listed = tuple(self._host(node, hosts[node.id], places.get(node.id, "")) for node in nodes)
+        skipped += self._unused(listed, doubts)
+        estate = Inventory(origin, listed, tuple(machines), skipped=tuple(skipped), assumptions=tuple(asked))
         return Survey(self._diagram, estate, self._kinds, places, hosts, tuple(doubts.values()))
 
     def _unused(self, hosts: Sequence[Host], doubts: Container[str]) -> Iterator[Skipped]:
@@ -256,11 +256,11 @@ def _names(shapes: list[Shape], word: str, asked: list[Message]) -> list[str]:
 
 def _unique(names: Iterable[str]) -> list[str]:
     """Number duplicate names, because hosts are identified by name."""
-    found: dict[str, None] = {}
+    unique: dict[str, None] = {}
     for name in names:
         free, number = name, 1
-        while free in found:
+        while free in unique:
             number += 1
             free = f"{name} ({number})"
-        found[free] = None
-    return list(found)
+        unique[free] = None
+    return list(unique)

@@ -36,16 +36,16 @@ def fields_from(kind: type[Frozen], facts: Mapping[str, str]) -> tuple[dict[str,
 
     Validation is left to the model.
     """
-    found: dict[str, Any] = {}
+    values: dict[str, Any] = {}
     misfits = []
     for name, field in kind.model_fields.items():
         if (text := facts.get(name)) is None:
             continue
         try:
-            found[name] = text if _is_text(field.annotation) else json.loads(text)
+            values[name] = text if _is_text(field.annotation) else json.loads(text)
         except (ValueError, RecursionError):
             misfits.append(name)
-    return found, tuple(misfits)
+    return values, tuple(misfits)
 
 
 def packed(value: object) -> str:

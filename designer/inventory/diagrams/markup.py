@@ -20,8 +20,8 @@ _IGNORED_TAGS = frozenset({"style", "script"})
 def outermost(contents: Contents) -> str:
     """Return the root tag without parsing the rest; empty if the file is not XML."""
     head = (contents.text or "")[:_HEAD]
-    found = _OUTERMOST.search(head) if head.lstrip().startswith("<") else None
-    return "" if found is None else found[1]
+    match = _OUTERMOST.search(head) if head.lstrip().startswith("<") else None
+    return "" if match is None else match[1]
 
 
 def parsed(data: bytes | str, name: str) -> Element:

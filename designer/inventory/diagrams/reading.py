@@ -54,21 +54,21 @@ class DrawnReading:
             ours = next(filter(is_ours, self.pages), None)
             return self._best_page()[1].doubtful if ours is None else doubtful_additions(ours)
 
-    def _restored(self, ours: Diagram, wishes: ImportOptions) -> Draft:
-        page, left_out = apply_site_assignments(ours, wishes)
-        draft = restore(page, self.origin, self.name, wishes)
+    def _restored(self, ours: Diagram, options: ImportOptions) -> Draft:
+        page, left_out = apply_site_assignments(ours, options)
+        draft = restore(page, self.origin, self.name, options)
         if page == ours:
             return draft
-        design = rehome_moved_nodes(restore(ours, self.origin, self.name, wishes).design, draft.design)
+        design = rehome_moved_nodes(restore(ours, self.origin, self.name, options).design, draft.design)
         return replace(draft, design=design, lines=(*draft.lines, *left_out))
 
-    def _surveyed(self, wishes: ImportOptions) -> Draft:
-        page, found = self._best_page()
-        if wishes.hosts or wishes.guests:
-            found = survey(page, self.origin, wishes)
-        if found.doubtful and not _machine_count(found):
-            raise _nothing_certain(self.name, found.doubtful)
-        draft = draft_of(found, wishes, self.name)
+    def _surveyed(self, options: ImportOptions) -> Draft:
+        page, surveyed = self._best_page()
+        if options.hosts or options.guests:
+            surveyed = survey(page, self.origin, options)
+        if surveyed.doubtful and not _machine_count(surveyed):
+            raise _nothing_certain(self.name, surveyed.doubtful)
+        draft = draft_of(surveyed, options, self.name)
         others = (other.name for other in self.pages if other is not page)
         left = tuple(Line(Subject.SHAPE, title, reason=msg("on another page of the diagram")) for title in others)
         return replace(draft, lines=(*draft.lines, *left))
@@ -84,8 +84,8 @@ class DrawnReading:
         return max(surveys, key=lambda pair: (_machine_count(pair[1]), len(pair[1].doubtful)))
 
 
-def _machine_count(found: Survey) -> int:
-    return len(found.estate.hosts) + len(found.estate.machines)
+def _machine_count(surveyed: Survey) -> int:
+    return len(surveyed.estate.hosts) + len(surveyed.estate.machines)
 
 
 def _nothing_certain(name: str, shapes: tuple[DoubtfulShape, ...]) -> errors.InventoryUnreadable:

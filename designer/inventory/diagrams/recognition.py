@@ -38,10 +38,10 @@ def certain_kind(shape: Shape, *, is_on_host: bool) -> Kind | None:
     return kind if is_array or kind is Kind.WITNESS else None
 
 
-def chosen_kind(shape: Shape, wishes: ImportOptions) -> Kind | None:
+def chosen_kind(shape: Shape, options: ImportOptions) -> Kind | None:
     """Return the kind that the user gave the shape, by its key or a pattern for its title."""
     title = title_of(shape).casefold() if shape.label.strip() else ""
-    for kind, patterns in ((Kind.VM, wishes.guests), (Kind.NODE, wishes.hosts)):
+    for kind, patterns in ((Kind.VM, options.guests), (Kind.NODE, options.hosts)):
         if _key(shape) in patterns or (title and any(fnmatchcase(title, pattern.casefold()) for pattern in patterns)):
             return kind
     return None

@@ -84,9 +84,9 @@ def doubtful_additions(diagram: Diagram) -> tuple[DoubtfulShape, ...]:
 
 
 class _Restoration:
-    def __init__(self, diagram: Diagram, wishes: ImportOptions) -> None:
+    def __init__(self, diagram: Diagram, options: ImportOptions) -> None:
         self._diagram = diagram
-        self._wishes = wishes
+        self._options = options
         self._page, _ = fields_from(Design, dict(diagram.facts))
         order = re.findall(r'"([^"]+)"', dict(diagram.facts).get("order", ""))
         self._order = {element_id: place for place, element_id in enumerate(order)}
@@ -130,9 +130,9 @@ class _Restoration:
             return Kind(shape.fact(KIND) or "")
         holder = self._holder(shape, Kind.SITE, Kind.NODE)
         is_on_host = holder is not None and holder.fact(KIND) == Kind.NODE
-        found = chosen_kind(shape, self._wishes) or certain_kind(shape, is_on_host=is_on_host)
-        if found is Kind.WITNESS or (found in _HOLDERS and holder and holder.fact(KIND) == _HOLDERS[found][1]):
-            return found
+        kind = chosen_kind(shape, self._options) or certain_kind(shape, is_on_host=is_on_host)
+        if kind is Kind.WITNESS or (kind in _HOLDERS and holder and holder.fact(KIND) == _HOLDERS[kind][1]):
+            return kind
         return Kind.NOTE if shape.label.strip() else None
 
     def _keep(self, item_id: str, element_id: str) -> None:
@@ -278,18 +278,18 @@ class _Restoration:
         gone = frozenset(self._order) - self._taken
         shape_of = {element_id: shape_id for shape_id, element_id in self._element_of.items()}
         while True:
-            found: dict[str, tuple[Frozen, ...]] = {}
+            elements: dict[str, tuple[Frozen, ...]] = {}
             lost = set()
             for collection, members in self._parts.items():
                 members.sort(key=lambda raw: self._order.get(raw["id"], len(self._order)))
                 fits = [fitted(TYPES[collection], without(raw, gone)) for raw in members]
-                found[collection] = tuple(element for element, _ in fits if element is not None)
+                elements[collection] = tuple(element for element, _ in fits if element is not None)
                 for raw, (element, misfits) in zip(members, fits, strict=True):
                     self._note_invalid_fields(shape_of.get(raw["id"]) or "", misfits)
                     if element is None:
                         lost.add(raw["id"])
             if lost <= gone:
-                return found, gone
+                return elements, gone
             gone |= lost
 
     def _layout(self, design: Design) -> Layout:

@@ -81,10 +81,10 @@ def _count(design: Design) -> str:
     return f"{roles.count(SiteRole.PRIMARY)}+{roles.count(SiteRole.SECONDARY)}"
 
 
-def _roles(diagram: Diagram, wishes: ImportOptions) -> Mapping[str, SiteRole | None]:
+def _roles(diagram: Diagram, options: ImportOptions) -> Mapping[str, SiteRole | None]:
     """Return the user's site roles by host name; hosts that are not listed stay where they are drawn."""
-    if not wishes.primary and not wishes.secondary:
-        return dict(wishes.places)
+    if not options.primary and not options.secondary:
+        return dict(options.places)
     titles = {shape.id: title_of(shape) for shape in diagram.shapes}
     nodes = [shape for shape in diagram.shapes if shape.fact(KIND) == Kind.NODE]
-    return place([Host(titles[node.id], site=titles.get(node.container or "", "")) for node in nodes], wishes).roles
+    return place([Host(titles[node.id], site=titles.get(node.container or "", "")) for node in nodes], options).roles

@@ -90,8 +90,8 @@ def plain(text: str) -> str:
 
 def words_of(text: str) -> frozenset[str]:
     """Split into normalised words; ``HV01`` also yields ``hv``."""
-    found = set(re.findall(r"[a-z0-9]+", plain(text)))
-    return frozenset(found | {word.rstrip("0123456789") for word in found} - {""})
+    words = set(re.findall(r"[a-z0-9]+", plain(text)))
+    return frozenset(words | {word.rstrip("0123456789") for word in words} - {""})
 
 
 def kind_of(shape: Shape) -> Kind | None:
@@ -123,8 +123,8 @@ def is_accessory(title: str) -> bool:
 
 def host_name_of(title: str) -> str:
     """Strip a leading role: ``Node 1: hv-a1`` gives ``hv-a1``."""
-    found = _ROLE_AND_NAME.fullmatch(title)
-    return title if found is None else found[1]
+    match = _ROLE_AND_NAME.fullmatch(title)
+    return title if match is None else match[1]
 
 
 def is_bundle(label: str) -> bool:
@@ -138,21 +138,21 @@ def is_place(label: str) -> bool:
 
 
 def family_of(label: str) -> ArrayFamily | None:
-    found = words_of(label)
-    return next((family for family, known in _FAMILIES if found & known), None)
+    words = words_of(label)
+    return next((family for family, known in _FAMILIES if words & known), None)
 
 
 def model_of(label: str) -> str:
     """Extract an array model such as ``CX4-240`` or ``VNX5300``; empty if there is none."""
-    found = _MODEL.search(label)
-    return "" if found is None else found[0]
+    match = _MODEL.search(label)
+    return "" if match is None else match[0]
 
 
 def era_of(text: str) -> Era | None:
     """Extract the Windows Server version, or None."""
     normalised = plain(text)
-    found = _ERAS.search(normalised) if _WINDOWS.search(normalised) else None
-    return None if found is None else Era(found[0].replace(" ", ""))
+    match = _ERAS.search(normalised) if _WINDOWS.search(normalised) else None
+    return None if match is None else Era(match[0].replace(" ", ""))
 
 
 def memory_of(text: str) -> int | None:
@@ -168,14 +168,14 @@ def memory_of(text: str) -> int | None:
 
 def rate_of(text: str) -> int | None:
     """Extract the bandwidth in Mbit/s from a connector label, or None."""
-    found = _RATE.search(plain(text))
-    return None if found is None else round(_figure(found[1]) * (1000 if found[2] == "g" else 1)) or None
+    match = _RATE.search(plain(text))
+    return None if match is None else round(_figure(match[1]) * (1000 if match[2] == "g" else 1)) or None
 
 
 def delay_of(text: str) -> int | None:
     """Extract the latency (RTT) in µs from a connector label, or None."""
-    found = _DELAY.search(plain(text))
-    return None if found is None else round(_figure(found[1]) * 1000)
+    match = _DELAY.search(plain(text))
+    return None if match is None else round(_figure(match[1]) * 1000)
 
 
 def without_figures(text: str) -> str:
@@ -184,10 +184,10 @@ def without_figures(text: str) -> str:
     return ", ".join(part for piece in re.split(r"[,;·|\n]", bare) if (part := piece.strip(" -–")))
 
 
-def _kind(found: frozenset[str]) -> Kind | None:
-    if found & HOST_WORDS and found & dict(_KINDS)[Kind.VM]:
+def _kind(words: frozenset[str]) -> Kind | None:
+    if words & HOST_WORDS and words & dict(_KINDS)[Kind.VM]:
         return Kind.NODE
-    return next((kind for kind, known in _KINDS if found & known), None)
+    return next((kind for kind, known in _KINDS if words & known), None)
 
 
 def _figure(text: str) -> float:

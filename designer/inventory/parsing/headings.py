@@ -417,10 +417,10 @@ def headings(heads: Sequence[str], names: Names) -> dict[int, Heading]:
         for name, unit in spellings(head):
             plain.setdefault(name, (position, unit))
     plain.pop("", None)
-    found: dict[int, Heading] = {}
+    by_column: dict[int, Heading] = {}
     for fact, own in names.items():
         places = (plain[name] for name in (plain_head(synonym)[0] for synonym in own) if name in plain)
-        free = next((column for column in places if column[0] not in found), None)
+        free = next((column for column in places if column[0] not in by_column), None)
         if free is not None:
-            found[free[0]] = Heading(fact, free[1])
-    return found
+            by_column[free[0]] = Heading(fact, free[1])
+    return by_column

@@ -98,13 +98,13 @@ class Row:
 
     def whole(self, *names: str) -> int | None:
         """Read the cell as a non-negative integer, or None."""
-        found = number(self._cell(names)[0], whole=True)
-        return None if found is None or found < 0 else round(found)
+        figure = number(self._cell(names)[0], whole=True)
+        return None if figure is None or figure < 0 else round(figure)
 
     def amount(self, *names: str) -> float | None:
         """Read the cell as a non-negative number, or None."""
-        found = number(self._cell(names)[0], decimal_comma=self.decimal_comma)
-        return None if found is None or found < 0 else found
+        figure = number(self._cell(names)[0], decimal_comma=self.decimal_comma)
+        return None if figure is None or figure < 0 else figure
 
     def size_mib(self, *names: str, unit: str = "mib") -> float | None:
         """Read the cell in MiB, or None. The unit comes from the cell, else the heading, else ``unit``."""
@@ -159,10 +159,10 @@ class Table:
     @cached_property
     def columns(self) -> dict[str, Column]:
         """Columns by normalised name; of duplicates the first wins."""
-        found: dict[str, Column] = {}
+        columns: dict[str, Column] = {}
         for position, head in enumerate(self.heads):
-            found.setdefault(plain_head(head)[0], Column(position, self.unit_at(position)))
-        return found
+            columns.setdefault(plain_head(head)[0], Column(position, self.unit_at(position)))
+        return columns
 
     @cached_property
     def labels(self) -> tuple[str, ...]:
@@ -223,15 +223,15 @@ def size_in(cell: object, unit: str, *, decimal_comma: bool = False) -> float | 
         return None if size is None or size < 0 else size * MIB_BY_UNIT[unit]
     total = 0.0
     for term in reversed(re.split(r"(?<=[^eE])\+", text_of(cell)[:200])):
-        found = _SIZE.fullmatch(term.strip())
-        if found is None:
+        match = _SIZE.fullmatch(term.strip())
+        if match is None:
             return None
-        if found[3]:
-            unit = "bytes" if found[3][0] in "bB" else f"{found[3][0].casefold()}ib"
-        size = number(found[2], whole=unit in _WHOLE_UNITS, decimal_comma=decimal_comma)
+        if match[3]:
+            unit = "bytes" if match[3][0] in "bB" else f"{match[3][0].casefold()}ib"
+        size = number(match[2], whole=unit in _WHOLE_UNITS, decimal_comma=decimal_comma)
         if size is None or size < 0:
             return None
-        total += int(found[1] or 1) * size * MIB_BY_UNIT[unit]
+        total += int(match[1] or 1) * size * MIB_BY_UNIT[unit]
     return total
 
 
@@ -306,10 +306,10 @@ def plain_head(head: str) -> tuple[str, str | None]:
     text = re.sub(r"\(([KMGT])\)$", r"(\1B)", text)  # Get-VM prints “MemoryAssigned(M)”
     if (leading := _LEADING_UNIT.fullmatch(text)) is not None:
         return _bare(leading[2]), leading[1].casefold()
-    found = _UNIT.search(text)
-    if found is None or not found.start():
+    match = _UNIT.search(text)
+    if match is None or not match.start():
         return _bare(text), None
-    return _bare(text[: found.start()]), (found[1] or found[2] or found[3]).casefold()
+    return _bare(text[: match.start()]), (match[1] or match[2] or match[3]).casefold()
 
 
 def _bare(text: str) -> str:

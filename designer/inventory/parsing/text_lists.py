@@ -53,10 +53,10 @@ class Lines:
 
     def table(self, *keys: str, prefix: str = "") -> Table | None:
         """Find the table whose header has one of the key columns."""
-        found = find_table(self.rows, *keys, prefix=prefix, decimal_comma=self.decimal_comma)
-        if found is not None:
-            self.opened.append(found)
-        return found
+        table = find_table(self.rows, *keys, prefix=prefix, decimal_comma=self.decimal_comma)
+        if table is not None:
+            self.opened.append(table)
+        return table
 
 
 class Sheets(Protocol):
@@ -121,7 +121,7 @@ def has_decimal_commas(rows: Sequence[Cells], *, usual: bool) -> bool:
         for cell in row
         if isinstance(cell, str) and not _ADDRESS.fullmatch(cell)
     )
-    marks = {found[1] or found[2] for found in fractions if found}
+    marks = {match[1] or match[2] for match in fractions if match}
     return "," in marks if len(marks) == 1 else usual
 
 

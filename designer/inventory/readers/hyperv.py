@@ -75,47 +75,47 @@ def recognises(contents: Contents) -> bool:
 
 def is_cmdlet_output(contents: Contents) -> bool:
     """Check for JSON about VMs or hosts, or for a table with the columns of Get-VMHost or Get-ClusterNode."""
-    found = _ListsByTopic(_lists(contents))
-    has_vms = contents.json is not None and bool(found.lists(_Topic.GUESTS))
-    return has_vms or bool(found.lists(_Topic.HOSTS) or found.lists(_Topic.NODES))
+    topics = _ListsByTopic(_lists(contents))
+    has_vms = contents.json is not None and bool(topics.lists(_Topic.GUESTS))
+    return has_vms or bool(topics.lists(_Topic.HOSTS) or topics.lists(_Topic.NODES))
 
 
 def read(contents: Contents) -> Inventory:
     if not is_cmdlet_output(contents):
         return PlainList(contents).inventory(PRODUCT)
-    found = _ListsByTopic(_lists(contents))
-    hosts = _hosts(found)
-    guests = collect_vms(found.lists(_Topic.GUESTS), {_short(name): name for name in hosts})
+    topics = _ListsByTopic(_lists(contents))
+    hosts = _hosts(topics)
+    guests = collect_vms(topics.lists(_Topic.GUESTS), {_short(name): name for name in hosts})
     if not hosts and not guests.machines:
         raise errors.empty(contents.name)
-    cluster, assumptions = _cluster(found)
+    cluster, assumptions = _cluster(topics)
     inventory = Inventory(
         Origin(PRODUCT, made=_made(contents)),
         tuple(hosts.values()),
-        guests.in_groups(_groups(found)),
+        guests.in_groups(_groups(topics)),
         skipped=guests.skipped,
         cluster=cluster,
         assumptions=(*guests.assumptions, *assumptions),
     )
     collected = _collected(contents)
-    return inventory if collected is None else _with_pool(_with_gaps(inventory, found), found, collected)
+    return inventory if collected is None else _with_pool(_with_gaps(inventory, topics), topics, collected)
 
 
 def _collected(contents: Contents) -> dict[str, object] | None:
     """Return the collector's JSON; None for any other file."""
-    found = contents.json
-    return found if isinstance(found, dict) and str(found.get("Format")).startswith(COLLECTOR_FORMAT) else None
+    document = contents.json
+    return document if isinstance(document, dict) and str(document.get("Format")).startswith(COLLECTOR_FORMAT) else None
 
 
-def _with_gaps(inventory: Inventory, found: _ListsByTopic) -> Inventory:
+def _with_gaps(inventory: Inventory, topics: _ListsByTopic) -> Inventory:
     """Report the nodes that did not answer the collector, and the clustered VMs that no host listed."""
     warnings = []
     if silent := tuple(host.name for host in inventory.hosts if host.memory_mib is None):
         warnings.append(msg("The collector got no answer from {hosts}, so the hardware is assumed.", hosts=silent))
-    listed = {row.text(column).casefold() for row in found.rows(_Topic.GUESTS) for column in ("VMId", "Name")} - {""}
+    listed = {row.text(column).casefold() for row in topics.rows(_Topic.GUESTS) for column in ("VMId", "Name")} - {""}
     missing = tuple(
         Skipped(Subject.VM, row.text("Name"), msg("its host did not answer"))
-        for row in found.rows(_Topic.GROUPS)
+        for row in topics.rows(_Topic.GROUPS)
         if row.text("GroupType") == "VirtualMachine" and (row.text("VMId") or row.text("Name")).casefold() not in listed
     )
     if missing:
@@ -129,11 +129,11 @@ def _with_gaps(inventory: Inventory, found: _ListsByTopic) -> Inventory:
     return replace(inventory, skipped=(*inventory.skipped, *missing), warnings=tuple(warnings))
 
 
-def _with_pool(inventory: Inventory, found: _ListsByTopic, collected: dict[str, object]) -> Inventory:
+def _with_pool(inventory: Inventory, topics: _ListsByTopic, collected: dict[str, object]) -> Inventory:
     """Keep Storage Spaces Direct if it spans the two racks of one site, the only layout that a design models."""
-    if not any(row.whole("S2DEnabled") for row in found.rows(_Topic.CLUSTER)):
+    if not any(row.whole("S2DEnabled") for row in topics.rows(_Topic.CLUSTER)):
         return inventory
-    if len(set(_campus_racks(found).values())) != 2:
+    if len(set(_campus_racks(topics).values())) != 2:
         warning = msg(
             "The cluster uses Storage Spaces Direct, but not in two racks of one site. The design gets arrays."
         )
@@ -146,48 +146,48 @@ def _with_pool(inventory: Inventory, found: _ListsByTopic, collected: dict[str, 
     return replace(inventory, cluster=cluster, assumptions=(*inventory.assumptions, assumption))
 
 
-def _groups(found: _ListsByTopic) -> dict[str, Group]:
+def _groups(topics: _ListsByTopic) -> dict[str, Group]:
     """Read priority and anti-affinity from the cluster groups, keyed by the case-folded VM id or else the name."""
     return {
         (row.text("VMId") or row.text("Name")).casefold(): Group(
             PRIORITIES.get(-1 if (rank := row.whole("Priority")) is None else rank),
             tuple(filter(None, (rule.strip() for rule in row.text("AntiAffinityClassNames").split(",")))),
         )
-        for row in found.rows(_Topic.GROUPS)
+        for row in topics.rows(_Topic.GROUPS)
     }
 
 
 def _lists(contents: Contents) -> Iterator[Listing]:
     """Yield the table of a CSV file, or each list in a JSON file; a single object counts as a list."""
-    found = contents.json
-    if found is None:
+    document = contents.json
+    if document is None:
         table = contents.lines.table(*GUEST_NAMES)
         # Nutanix Prism gives VMs a “Memory Capacity”, which Get-VMHost gives hosts.
         if table is not None and len(contents.sheet_names) == 1 and not table.has("VM Name"):
             yield table
         return
     if (collected := _collected(contents)) is not None:
-        found = {key: collected.get(key) for key in _IMPORTED}
-    parts = [part for part in found.values() if isinstance(part, list | dict)] if isinstance(found, dict) else []
-    yield from (records(part) for part in (found, *parts))
+        document = {key: collected.get(key) for key in _IMPORTED}
+    parts = [part for part in document.values() if isinstance(part, list | dict)] if isinstance(document, dict) else []
+    yield from (records(part) for part in (document, *parts))
 
 
 def _made(contents: Contents) -> str:
-    found = contents.json
-    return str(found.get("Made", ""))[:10] if isinstance(found, dict) else ""
+    document = contents.json
+    return str(document.get("Made", ""))[:10] if isinstance(document, dict) else ""
 
 
-def _hosts(found: _ListsByTopic) -> dict[str, Host]:
+def _hosts(topics: _ListsByTopic) -> dict[str, Host]:
     """Read hosts by name, including cluster nodes that did not respond and so lack details."""
-    votes = {_short(row.text("Name")): row.whole("NodeWeight") for row in found.rows(_Topic.NODES)}
-    sites = _campus_racks(found) or _domains(found, "site")
+    votes = {_short(row.text("Name")): row.whole("NodeWeight") for row in topics.rows(_Topic.NODES)}
+    sites = _campus_racks(topics) or _domains(topics, "site")
     hosts = {
         name: _host(row, name, votes.get(_short(name)), sites.get(_short(name), ""))
-        for row in found.rows(_Topic.HOSTS)
+        for row in topics.rows(_Topic.HOSTS)
         if (name := row.text("Name", "ComputerName"))
     }
     answered = {_short(name) for name in hosts}
-    for row in found.rows(_Topic.NODES):
+    for row in topics.rows(_Topic.NODES):
         name = row.text("Name")
         if name and _short(name) not in answered:
             hosts[name] = Host(name, site=sites.get(_short(name), ""), votes=votes[_short(name)])
@@ -219,16 +219,16 @@ def _short(name: str) -> str:
     return name.split(".", maxsplit=1)[0].casefold()
 
 
-def _campus_racks(found: _ListsByTopic) -> dict[str, str]:
+def _campus_racks(topics: _ListsByTopic) -> dict[str, str]:
     """Map each node to its rack, if several racks and no sites separate the nodes."""
-    racks = _domains(found, "rack")
-    return racks if len(set(racks.values())) > 1 >= len(set(_domains(found, "site").values())) else {}
+    racks = _domains(topics, "rack")
+    return racks if len(set(racks.values())) > 1 >= len(set(_domains(topics, "site").values())) else {}
 
 
-def _domains(found: _ListsByTopic, kind: str) -> dict[str, str]:
+def _domains(topics: _ListsByTopic, kind: str) -> dict[str, str]:
     """Map each node to the fault domain of this kind above it."""
     kinds, parents = {}, {}
-    for row in found.rows(_Topic.DOMAINS):
+    for row in topics.rows(_Topic.DOMAINS):
         name = row.text("Name")
         kinds[name], parents[name] = row.text("Type").casefold(), row.text("ParentName")
     domains = {}
@@ -242,10 +242,10 @@ def _domains(found: _ListsByTopic, kind: str) -> dict[str, str]:
     return domains
 
 
-def _cluster(found: _ListsByTopic) -> tuple[ClusterFacts, tuple[Message, ...]]:
+def _cluster(topics: _ListsByTopic) -> tuple[ClusterFacts, tuple[Message, ...]]:
     """Read the cluster's name and witness; a file share witness is assumed to be at a third site."""
-    name = next((row.text("Name") for row in found.rows(_Topic.CLUSTER)), "")
-    row = next(found.rows(_Topic.QUORUM), None)
+    name = next((row.text("Name") for row in topics.rows(_Topic.CLUSTER)), "")
+    row = next(topics.rows(_Topic.QUORUM), None)
     if row is None:
         return ClusterFacts(name), ()
     quorum = f"{row.text('QuorumType')} {row.text('QuorumResource')}".casefold()

@@ -295,33 +295,33 @@ def _places(
     table: Table, rows: Sequence[Row], vocabulary: _Vocabulary, chosen: Mapping[int, Field | None]
 ) -> dict[Field, list[int]]:
     """Match fields to columns: as the user chose, else by the first synonym whose column holds suitable values."""
-    found: dict[Field, list[int]] = {}
+    by_field: dict[Field, list[int]] = {}
     for place, own in chosen.items():
-        if own is not None and (own not in found or own is Field.DISK):
-            found.setdefault(own, []).append(place)
+        if own is not None and (own not in by_field or own is Field.DISK):
+            by_field.setdefault(own, []).append(place)
     free = {place: {name for name, _ in spellings(head)} for place, head in enumerate(table.heads)}
     free = {place: names for place, names in free.items() if place not in chosen}
 
     def suits(field: Field, place: int) -> bool:
-        if field is Field.HOST and Field.NAME in found:
+        if field is Field.HOST and Field.NAME in by_field:
             return _names_hosts(
-                table.heads[place], [(row.at(Column(found[Field.NAME][0])), row.at(Column(place))) for row in rows]
+                table.heads[place], [(row.at(Column(by_field[Field.NAME][0])), row.at(Column(place))) for row in rows]
             )
         is_amount = field.is_size or field in _COUNTS
         return holds_amounts(table, rows, place, field) if is_amount else table.unit_at(place) is None
 
-    for field, synonyms in ((field, synonyms) for field, synonyms in vocabulary.items() if field not in found):
+    for field, synonyms in ((field, synonyms) for field, synonyms in vocabulary.items() if field not in by_field):
         places = [place for synonym in synonyms for place in free if plain_head(synonym)[0] in free[place]]
         if field in RESOURCES:
             places = _allocation_first(table, places, list(free), RESOURCES[field])
         if (match := next((place for place in places if suits(field, place)), None)) is not None:
-            found[field] = [match]
+            by_field[field] = [match]
             del free[match]
     if Field.DISK in vocabulary and Field.DISK not in chosen.values():
-        main = found.pop(Field.DISK, None)
+        main = by_field.pop(Field.DISK, None)
         if disks := disk_columns(table, rows, main[0] if main else None, free):
-            found[Field.DISK] = disks
-    return found
+            by_field[Field.DISK] = disks
+    return by_field
 
 
 def _allocation_first(table: Table, known: list[int], free: Sequence[int], resource: Resource) -> list[int]:

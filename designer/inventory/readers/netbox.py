@@ -39,15 +39,15 @@ def read(contents: Contents) -> Inventory:
         return Inventory(Origin(PRODUCT), hosts, skipped=skipped)
     devices, machines, cut = [], [], []
     for answer in _responses(contents):
-        found = _objects(answer)
-        devices += [item for item in found if _is_device(item)]
-        machines += [item for item in found if _is_machine(item)]
+        objects = _objects(answer)
+        devices += [item for item in objects if _is_device(item)]
+        machines += [item for item in objects if _is_machine(item)]
         if isinstance(answer, dict) and answer.get("next"):
             cut.append(
                 msg(
                     "The file contains only {n} of a list's {count} entries; query NetBox with limit=0 to get them "
                     "all.",
-                    n=len(found),
+                    n=len(objects),
                     count=str(answer.get("count", "?"))[:20],
                 )
             )
@@ -68,11 +68,11 @@ def read(contents: Contents) -> Inventory:
 
 def _responses(contents: Contents) -> Iterator[object]:
     """Yield the whole document and, if it bundles several responses, each of them."""
-    found = contents.json
-    if found is not None:
-        yield found
-    if isinstance(found, dict) and "results" not in found:
-        yield from found.values()
+    document = contents.json
+    if document is not None:
+        yield document
+    if isinstance(document, dict) and "results" not in document:
+        yield from document.values()
 
 
 def _objects(answer: object) -> list[object]:

@@ -53,7 +53,7 @@ def read(contents: Contents) -> Inventory:
 
 
 def _rows_by_vm(book: Workbook, sheet: str) -> defaultdict[tuple[str, str], list[Row]]:
-    found = defaultdict(list)
+    rows = defaultdict(list)
     for row in book.table(sheet, _ID) or ():
-        found[row.text(_VM), row.text(_ID)].append(row)
-    return found
+        rows[row.text(_VM), row.text(_ID)].append(row)
+    return rows

@@ -60,7 +60,7 @@ def _sheets(contents: Contents) -> Sheets | None:
         return contents.workbook
     if contents.members:
         parts = ((_CSV.search(part.name), part) for part in contents.documents())
-        return LooseSheets({found[1]: part.lines for found, part in parts if found is not None})
+        return LooseSheets({match[1]: part.lines for match, part in parts if match is not None})
     table = contents.lines.table("Powerstate", "vInfoPowerstate")
     return None if table is None else LooseSheets({"vInfo": contents.lines})
 
@@ -144,8 +144,8 @@ class _Disks:
 
 
 def _active_mib(table: Table | None) -> dict[tuple[str, str], int]:
-    found = ((_key(row), row.size_mib("Active")) for row in table or ())
-    return {key: round(size) for key, size in found if size is not None}
+    sizes = ((_key(row), row.size_mib("Active")) for row in table or ())
+    return {key: round(size) for key, size in sizes if size is not None}
 
 
 def _hosts(book: Sheets) -> tuple[Host, ...]:
@@ -203,16 +203,16 @@ def _storage_adapters(book: Sheets) -> dict[str, int]:
 
 def _addresses(book: Sheets) -> dict[str, str]:
     """Return the first VMkernel address of each host."""
-    found: dict[str, str] = {}
+    addresses: dict[str, str] = {}
     for row in book.table("vSC_VMK", "IP Address") or ():
-        found.setdefault(row.text("Host"), row.text("IP Address"))
-    return found
+        addresses.setdefault(row.text("Host"), row.text("IP Address"))
+    return addresses
 
 
 def _storage(table: Table | None) -> tuple[Storage, ...]:
     """List arrays by their SCSI inquiry vendor and model."""
-    found = ((row.text("Vendor"), row.text("Model")) for row in table or ())
-    return tuple(Storage(*inquiry) for inquiry in dict.fromkeys(found) if inquiry[0])
+    inquiries = ((row.text("Vendor"), row.text("Model")) for row in table or ())
+    return tuple(Storage(*inquiry) for inquiry in dict.fromkeys(inquiries) if inquiry[0])
 
 
 def _origin(book: Sheets) -> Origin:

@@ -22,10 +22,10 @@ _DISK_LABEL = re.compile(r"^\s*[^\W\d][\w ]{0,20}[:=]\\?|\([^\d()]*\)\s*$")
 
 def count_in(cell: object) -> int | None:
     """Read “4”, “4 vCPU” or “2 x 4”, but not “240 MHz”."""
-    found = number(cell)
-    if found is None and (words := _COUNT.fullmatch(text_of(cell))):
-        found = int(words[1]) * int(words[2] or 1)
-    return None if found is None or found < 0 else round(found)
+    count = number(cell)
+    if count is None and (words := _COUNT.fullmatch(text_of(cell))):
+        count = int(words[1]) * int(words[2] or 1)
+    return None if count is None or count < 0 else round(count)
 
 
 def total_in(cell: object) -> str | None:
@@ -62,9 +62,9 @@ def holds_amounts(table: Table, rows: Sequence[Row], place: int, field: Field) -
     words, cells = words_of(table.labels[place]), _cells(rows, place)
     if is_usage(table, place) and field is not Field.DEMAND:
         return False
-    numbers = [found for cell in cells if (found := number(cell, decimal_comma=table.decimal_comma)) is not None]
+    numbers = [amount for cell in cells if (amount := number(cell, decimal_comma=table.decimal_comma)) is not None]
     if not field.is_size:
-        is_load = any(found % 1 for found in numbers) or median_low(numbers or [0]) > _MOST_USUAL_VCPUS
+        is_load = any(figure % 1 for figure in numbers) or median_low(numbers or [0]) > _MOST_USUAL_VCPUS
         return not cells or (
             any(count_in(cell) is not None for cell in cells) and not (is_load and field is Field.VCPUS)
         )

@@ -77,11 +77,11 @@ class Guests:
 
     def in_groups(self, groups: Mapping[str, Group]) -> tuple[Machine, ...]:
         """Return the VMs with the settings of their groups, which are keyed by VM id or by name."""
-        found = (
+        grouped = (
             (vm, groups.get(vm.key.casefold()) or groups.get(vm.name.casefold(), Group()))
             for vm in self.machines.values()
         )
-        return tuple(replace(vm, priority=group.priority or vm.priority, apart=group.apart) for vm, group in found)
+        return tuple(replace(vm, priority=group.priority or vm.priority, apart=group.apart) for vm, group in grouped)
 
 
 @dataclass(slots=True)
@@ -197,7 +197,7 @@ def _with_further_disks(mapped: MappedTable, subtotals: list[Row]) -> list[tuple
     A last row that totals all others is no disk. One that totals the rows just above may be either: it is added,
     which errs on the large side, and noted in ``subtotals``.
     """
-    found: list[tuple[Row, Machine]] = []
+    machines: list[tuple[Row, Machine]] = []
     total_mib = plain_mib = 0.0  # of the rows so far, with and without the possible subtotals
     starts: set[int] = set()  # the values of plain_mib that two or more disks have followed
     latest: set[int] = set()
@@ -205,21 +205,21 @@ def _with_further_disks(mapped: MappedTable, subtotals: list[Row]) -> list[tuple
     for row in rows:
         machine = _machine(mapped, row)
         disk_mib = machine.disk_mib or 0
-        is_total = row is rows[-1] and len(found) > 1 and round(disk_mib) in {round(total_mib), round(plain_mib)}
+        is_total = row is rows[-1] and len(machines) > 1 and round(disk_mib) in {round(total_mib), round(plain_mib)}
         total_mib += disk_mib
-        if found and disk_mib and not (machine.name or machine.memory_mib or machine.processors or is_total):
-            first, owner = found[-1]
-            found[-1] = first, replace(owner, disk_mib=(owner.disk_mib or 0) + disk_mib)
+        if machines and disk_mib and not (machine.name or machine.memory_mib or machine.processors or is_total):
+            first, owner = machines[-1]
+            machines[-1] = first, replace(owner, disk_mib=(owner.disk_mib or 0) + disk_mib)
             if round(plain_mib - disk_mib) in starts:
                 subtotals.append(row)
                 continue
         else:
-            found.append((row, machine))
+            machines.append((row, machine))
         if disk_mib:
             starts |= latest
             latest = {round(plain_mib)}
             plain_mib += disk_mib
-    return found
+    return machines
 
 
 def _disk_label_columns(mapped: MappedTable) -> list[Column]:
@@ -242,11 +242,12 @@ def _is_repeated(machine: Machine, disk_label: tuple[str, ...], entry: _Entry) -
     return has_sizes and not is_new_disk and machine.disk_mib == entry.machine.disk_mib
 
 
-def _may_be_same(one: Machine, other: Machine) -> bool:
-    if one.key and one.key == other.key:
+def _may_be_same(machine: Machine, other: Machine) -> bool:
+    if machine.key and machine.key == other.key:
         return True
     facts = (
-        (vm.key, short_name(vm.host), vm.datacenter, vm.cluster, vm.processors, vm.memory_mib) for vm in (one, other)
+        (vm.key, short_name(vm.host), vm.datacenter, vm.cluster, vm.processors, vm.memory_mib)
+        for vm in (machine, other)
     )
     return all(not mine or not theirs or mine == theirs for mine, theirs in zip(*facts, strict=True))
 

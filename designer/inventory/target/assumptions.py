@@ -16,7 +16,9 @@ from designer.storage.lookup import kind_for
 def assumptions_of(plan: Plan) -> Iterator[Message]:
     """Yield the assumptions of all variants, each once."""
     plans = [plan.of(sized) for sized in plan.sizes]
-    each = (_stretched(one) if kind_for(one.product).is_protected else _unstretched(one) for one in plans)
+    each = (
+        _stretched(variant) if kind_for(variant.product).is_protected else _unstretched(variant) for variant in plans
+    )
     yield from dict.fromkeys(chain.from_iterable(each))
 
 

@@ -31,11 +31,11 @@ class Demand:
     sites: NamedSites = NO_SITES
 
 
-def demand_of(estate: Inventory, wishes: ImportOptions, era: Era) -> Demand:
+def demand_of(estate: Inventory, options: ImportOptions, era: Era) -> Demand:
     """Take the VMs off their hosts. Raises ``DesignerError`` if there are none to size for."""
     machines = tuple(replace(machine, host="") for machine in estate.machines)
-    homeless, wishes = replace(estate, hosts=(), machines=machines), replace(wishes, primary=(), secondary=())
-    workload = build_workload(homeless, wishes, map_nodes(homeless, wishes, ()), era, own_luns=False)
+    homeless, options = replace(estate, hosts=(), machines=machines), replace(options, primary=(), secondary=())
+    workload = build_workload(homeless, options, map_nodes(homeless, options, ()), era, own_luns=False)
     if not workload.vms:
         raise DesignerError(
             "sizing-no-vms",
@@ -58,7 +58,7 @@ def demand_of(estate: Inventory, wishes: ImportOptions, era: Era) -> Demand:
                 manual,
             )
         )
-    if off := sum(machine.is_powered_off and not wishes.switched_off for machine in machines):
+    if off := sum(machine.is_powered_off and not options.switched_off for machine in machines):
         assumptions.append(
             msg_n(
                 "{n} powered-off VM is left out, and so are its disks.",

@@ -56,15 +56,15 @@ def named_sites(machines: Mapping[str, Machine], hosts: Sequence[Host]) -> Named
     datacenters = {host.name: host.datacenter for host in hosts}
     by_location = {key: locations.get(vm.host) or vm.datacenter for key, vm in machines.items()}
     by_datacenter = {key: vm.datacenter or datacenters.get(vm.host, "") for key, vm in machines.items()}
-    found = []
+    candidates = []
     for of_vms, of_hosts in ((by_location, locations), (by_datacenter, datacenters)):
         sizes = Counter(of_vms.values())
         sizes.update(dict.fromkeys(of_hosts.values(), 0))
         if len(names := ranked(sizes)) > 1:
-            found.append((names, of_vms))
-    if not found:
+            candidates.append((names, of_vms))
+    if not candidates:
         return NO_SITES
-    names, of_vms = min(found, key=lambda option: len(option[0]) > 2)
+    names, of_vms = min(candidates, key=lambda option: len(option[0]) > 2)
     ids = {names[0]: PRIMARY, names[1]: SECONDARY}
     return NamedSites(
         {site_id: sanitize_name(name, _MAX_NAME) for name, site_id in ids.items()},

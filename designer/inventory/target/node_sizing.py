@@ -41,12 +41,12 @@ class NodeSizing:
         if (reason := self._unsupported()) is not None:
             raise DesignerError("sizing-unsupported", reason)
         wanted = [Variant(*entry) for entry in self._target.nodes] or map(self._surviving, self._proposed())
-        variants = dict.fromkeys(one._replace(product=one.product or self._target.storage) for one in wanted)
-        found = tuple(map(self._variant, variants))
-        for variant in found:
+        variants = dict.fromkeys(choice._replace(product=choice.product or self._target.storage) for choice in wanted)
+        sized = tuple(map(self._variant, variants))
+        for variant in sized:
             if (reason := self._impossible(variant)) is not None:
                 raise DesignerError("sizing-nodes", reason)
-        return found
+        return sized
 
     def _surviving(self, count: int) -> Variant:
         """Return the smallest variant in which this many nodes survive."""

@@ -62,20 +62,20 @@ class Plan:
         return advised(replace(blueprint, node_size=sized.size, network=self.target.network, san=self.target.san))
 
 
-def preview(estate: Inventory, wishes: ImportOptions) -> tuple[Sized, ...]:
+def preview(estate: Inventory, options: ImportOptions) -> tuple[Sized, ...]:
     """Return the variants that the import would make. Raises ``DesignerError`` if there are none."""
-    return plan_for(chosen(with_guests(estate, wishes), wishes), wishes).sizes
+    return plan_for(chosen(with_guests(estate, options), options), options).sizes
 
 
-def plan_for(estate: Inventory, wishes: ImportOptions) -> Plan:
+def plan_for(estate: Inventory, options: ImportOptions) -> Plan:
     """Plan for all VMs of the inventory. Raises ``DesignerError``."""
-    target = wishes.target or Target()
+    target = options.target or Target()
     product = target.storage or products_for(target.era or list(Era)[-1])[0]
     era = target.era or product.usual_era
-    demand = demand_of(estate, wishes, era)
+    demand = demand_of(estate, options, era)
     counts = storage_plans.plan_for(product).site_nodes(era)
     plan = Plan(target, product, era, demand, NodeSizing(demand.vms, target, era, counts).variants())
-    if mostly_unknown(estate, wishes):
+    if mostly_unknown(estate, options):
         plan = replace(plan, sizes=tuple(replace(sized, rests_on_defaults=True) for sized in plan.sizes))
     for sized in plan.sizes:
         plan.blueprint(sized)

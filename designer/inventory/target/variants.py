@@ -40,10 +40,10 @@ _MOST_USUAL_VOLUMES = 64
 _MAX_GIB, _MAX_MBIT, _MAX_WRITE_MIB_S = 1 << 30, 10_000_000, 1e6
 
 
-def sized_draft(estate: Inventory, wishes: ImportOptions) -> Draft:
+def sized_draft(estate: Inventory, options: ImportOptions) -> Draft:
     """Build a variant for each size, all with the same VMs. Raises ``DesignerError`` if that is impossible."""
-    plan = plan_for(estate, wishes)
-    first, *others = distinguished([_Variant(plan, sized, wishes).design() for sized in plan.sizes], wishes.wording)
+    plan = plan_for(estate, options)
+    first, *others = distinguished([_Variant(plan, sized, options).design() for sized in plan.sizes], options.wording)
     roles = {vm.id: first.site(first.node(vm.node).site).role for vm in first.vms}
     lines = tuple(replace(line, site=roles.get(line.element_id or "")) for line in plan.demand.lines)
     assumptions = (*estate.assumptions, *assumptions_of(plan), *plan.demand.assumptions)
@@ -51,10 +51,10 @@ def sized_draft(estate: Inventory, wishes: ImportOptions) -> Draft:
 
 
 class _Variant:
-    def __init__(self, plan: Plan, sized: Sized, wishes: ImportOptions) -> None:
+    def __init__(self, plan: Plan, sized: Sized, options: ImportOptions) -> None:
         self._plan, self._sized, self._target, self._vms = plan.of(sized), sized, plan.target, plan.demand.vms
-        self._empty = build(replace(plan.blueprint(sized), wording=wishes.wording))
-        self._names = {} if wishes.pseudonyms else plan.demand.sites.names
+        self._empty = build(replace(plan.blueprint(sized), wording=options.wording))
+        self._names = {} if options.pseudonyms else plan.demand.sites.names
         sites = [site for site in (PRIMARY, SECONDARY) if sized.is_stretched or self._empty.arrays_in(site)]
         self._stores = Stores.of(self._plan.product, sites, self._empty.arrays, self._empty.pools)
         self._needs = {vm.id: memory_need_mib(vm) for vm in self._vms}
@@ -194,4 +194,4 @@ class _Variant:
 def _total_mib_s(vms: Sequence[VirtualMachine], *rates: Mapping[str, float | None]) -> float:
     """Add up the VMs' write rates, each from the first of ``rates`` that has one, else the usual peak."""
     known = ([rate for by_vm in rates if (rate := by_vm[vm.id]) is not None] for vm in vms)
-    return min(round(sum(next(iter(found), PEAK_WRITE_MIB_S) for found in known), 3), _MAX_WRITE_MIB_S)
+    return min(round(sum(next(iter(peaks), PEAK_WRITE_MIB_S) for peaks in known), 3), _MAX_WRITE_MIB_S)

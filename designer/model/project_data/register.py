@@ -95,14 +95,14 @@ def translations_of(
     texts: Iterable[Message | str], written: Translator, others: Iterable[Translator]
 ) -> tuple[Translation, ...]:
     """Translate generated project texts from the language ``written`` into the others."""
-    found = []
+    translations = []
     for text in texts:
         here = written.render(text)
         for other in others:
             translated = other.render(text)
             if translated != here:
-                found.append(Translation(text=here, language=other.language, said=translated))
-    return tuple(found)
+                translations.append(Translation(text=here, language=other.language, said=translated))
+    return tuple(translations)
 
 
 class DocumentDetails(Frozen):
@@ -158,8 +158,10 @@ class DocumentDetails(Frozen):
 
     def with_text(self, text: ChapterText) -> "DocumentDetails":
         """Add or replace a chapter's text. An empty one is kept only for an own chapter."""
-        found = {known.chapter: known for known in (*self.chapters, text)}
-        return self.evolve(chapters=tuple(one for one in found.values() if one.is_own or one.title or one.markdown))
+        by_chapter = {known.chapter: known for known in (*self.chapters, text)}
+        return self.evolve(
+            chapters=tuple(one for one in by_chapter.values() if one.is_own or one.title or one.markdown)
+        )
 
     def with_used_images(self, offered: Iterable[StoredImage] = ()) -> "DocumentDetails":
         """Keep the images that a chapter names, of those stored and those offered."""
@@ -178,5 +180,5 @@ class DocumentDetails(Frozen):
 
     def with_translations(self, added: Iterable[Translation]) -> "DocumentDetails":
         """Add translations, replacing those of the same text and language."""
-        found = {(entry.text, entry.language): entry for entry in (*self.translations, *added)}
-        return self.evolve(translations=tuple(found.values()))
+        by_text = {(entry.text, entry.language): entry for entry in (*self.translations, *added)}
+        return self.evolve(translations=tuple(by_text.values()))

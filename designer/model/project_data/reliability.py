@@ -242,8 +242,8 @@ class Reliability:
 
     def of(self, kind: PartKind, element: str = "") -> PartFigures:
         """Return a component type's data, or the element's override; raises ``KeyError``."""
-        found = self._by_element.get((kind, element)) if self.own else None
-        return found or self._by_kind[kind]
+        own = self._by_element.get((kind, element)) if self.own else None
+        return own or self._by_kind[kind]
 
     def assumed(self, kind: AssumptionKind) -> AssumedFigure:
         """Raises ``KeyError`` for a missing assumption."""

@@ -86,9 +86,9 @@ def _ids(design: _Plain) -> Iterator[str]:
 
 def _unused(wanted: str, taken: set[str]) -> str:
     numbered = (f"{wanted}-{number}" for number in count(2))
-    found = next(name for name in numbered if name not in taken) if wanted in taken else wanted
-    taken.add(found)
-    return found
+    free_id = next(name for name in numbered if name not in taken) if wanted in taken else wanted
+    taken.add(free_id)
+    return free_id
 
 
 def _place(places: list[_Plain], mediator: _Plain) -> Iterator[_Plain]:

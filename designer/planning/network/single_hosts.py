@@ -59,7 +59,9 @@ def _equipped(design: Design, sites: set[str]) -> Design:
     layout = design.network_layout and networks_for(design, design.network_layout)
     roles = {role for network in design.networks for role in network.roles}
     plain = (
-        one.evolve(stretched=design.replica is None) for one in default_networks(csv=True) if one.roles[0] not in roles
+        network.evolve(stretched=design.replica is None)
+        for network in default_networks(csv=True)
+        if network.roles[0] not in roles
     )
     new = tuple(network for network in (layout.by_id.values() if layout else plain) if network.id not in design.by_id)
     networks = (*design.networks, *new)
@@ -69,11 +71,13 @@ def _equipped(design: Design, sites: set[str]) -> Design:
         node = node.evolve(hbas=node.hbas or (limits.MIN_HOST_PATHS.value if has_fabric else 0))
         if layout:
             return host_ports.cabled(node, layout, design.switches_in(node.site))
-        lacking = {one.id for one in networks if _OF_CLUSTER.issuperset(one.roles)} - {n.network for n in node.nics}
+        lacking = {network.id for network in networks if _OF_CLUSTER.issuperset(network.roles)} - {
+            n.network for n in node.nics
+        }
         added = (Nic(network=key, rate_mbit=host_ports.port_rate_mbit(node)) for key in sorted(lacking))
         return node.evolve(nics=(*node.nics, *added))
 
-    carried = () if design.replica else tuple(one.id for one in new if one.stretched or one.is_routed)
+    carried = () if design.replica else tuple(network.id for network in new if network.stretched or network.is_routed)
     return design.evolve(
         networks=networks,
         nodes=tuple(equipped(node) if node.site in sites else node for node in design.nodes),

@@ -51,16 +51,16 @@ def number_ranges(numbers: Sequence[int]) -> str:
 
 def switch_ports(design: Design) -> tuple[SwitchPorts, ...]:
     """Return the ports in use, switch by switch."""
-    found: dict[str, defaultdict[PortNeeds, dict[int, str]]] = {
+    far_ends: dict[str, defaultdict[PortNeeds, dict[int, str]]] = {
         switch.id: defaultdict(dict) for switch in design.switches
     }
     for cable in ethernet_cables(design):
         for near, far in ((cable.a, cable.b), (cable.b, cable.a)):
-            if near.element in found:
-                found[near.element][_needs(design, cable)][int(near.port)] = far.element
+            if near.element in far_ends:
+                far_ends[near.element][_needs(design, cable)][int(near.port)] = far.element
     return tuple(
         SwitchPorts(switch, tuple(sorted(peers)), tuple(dict.fromkeys(peers.values())), needs)
-        for switch, alike in found.items()
+        for switch, alike in far_ends.items()
         for needs, peers in sorted(alike.items(), key=lambda item: min(item[1]))
     )
 

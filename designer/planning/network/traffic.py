@@ -99,12 +99,12 @@ def needs_of(design: Design) -> Needs:
 def networks_for(design: Design, layout: NetworkLayout) -> LayoutNetworks:
     """Return the layout's networks. The design's own are used where id or role match; new ones take free ids."""
     usual = _usual_networks(needs_of(design), layout)
-    found = _matches(design, usual.by_id.values())
+    matches = _matches(design, usual.by_id.values())
     names = {getattr(element, "name", "") for element in (*design.networks, *design.network_links)}
     vlans = {network.vlan for network in design.networks}
 
     def settled(network: Network) -> Network:
-        known = found.get(network.id)
+        known = matches.get(network.id)
         if known is not None and OF_STORAGE.intersection(network.roles):
             known = known.evolve(stretched=network.stretched)
         if known is not None and (design.network_layout is not None or known.vlan is not None):
@@ -178,12 +178,12 @@ def _cluster_networks(needs: Needs, layout: NetworkLayout) -> LayoutNetworks:
 def _matches(design: Design, usual: Collection[Network]) -> dict[str, Network]:
     """Map the usual ids to the design's networks: by id, and then by the first role."""
     left = {network.id: network for network in design.networks}
-    found = {network.id: left.pop(network.id) for network in usual if network.id in left}
+    matches = {network.id: left.pop(network.id) for network in usual if network.id in left}
     for network in usual:
         alike = next((other for other in left.values() if network.roles[0] in other.roles), None)
-        if network.id not in found and alike is not None:
-            found[network.id] = left.pop(alike.id)
-    return found
+        if network.id not in matches and alike is not None:
+            matches[network.id] = left.pop(alike.id)
+    return matches
 
 
 def take_vlan(wanted: int, taken: set[int | None]) -> int:

@@ -156,10 +156,10 @@ def _multipath_step(design: Design, dialect: Dialect) -> Step:
 
 def _batches(design: Design, luns: Iterable[LunPair]) -> list[tuple[LunPair, ...]]:
     """Group the volumes by product and preferred array, so that each step has one procedure and one direction."""
-    found: dict[tuple[str, str], list[LunPair]] = {}
+    batches: dict[tuple[str, str], list[LunPair]] = {}
     for lun in luns:
-        found.setdefault((product_of(design, lun).id, lun.writable_array), []).append(lun)
-    return list(map(tuple, found.values()))
+        batches.setdefault((product_of(design, lun).id, lun.writable_array), []).append(lun)
+    return list(map(tuple, batches.values()))
 
 
 def _known(mirrors: tuple[Mirrors, ...]) -> ArrayCommands:

@@ -341,10 +341,10 @@ def _constraint_step(design: Design, groups: tuple[tuple[LunPair, ...], ...]) ->
 
 def _groups(design: Design) -> tuple[tuple[LunPair, ...], ...]:
     """Group the LUNs by partnership: one per consistency group or standalone LUN."""
-    found: dict[str, list[LunPair]] = {}
+    groups: dict[str, list[LunPair]] = {}
     for lun in replica_volumes(design):
-        found.setdefault(lun.consistency_group or lun.id, []).append(lun)
-    return tuple(tuple(luns) for luns in found.values())
+        groups.setdefault(lun.consistency_group or lun.id, []).append(lun)
+    return tuple(tuple(luns) for luns in groups.values())
 
 
 def _ends(design: Design, luns: tuple[LunPair, ...]) -> tuple[str, str]:

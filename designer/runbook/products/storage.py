@@ -82,13 +82,13 @@ def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] 
 
     ``asked`` maps a LUN to the array that receives the commands; the default is the initially writable array.
     """
-    found = {}
+    mirrors = {}
     for lun in (design.lun(lun_id) for lun_id in lun_ids):
         if lun.r2 is not None:
             group = lun.consistency_group
             here = (asked or {}).get(lun.id, lun.writable_array)
             there = lun.other_store(here)
-            found[group or lun.id] = Mirrors(
+            mirrors[group or lun.id] = Mirrors(
                 tool_of(design, lun),
                 lun.name if group is None else design.name_of(group),
                 is_group=group is not None,
@@ -98,7 +98,7 @@ def mirrors_of(design: Design, lun_ids: Iterable[str], asked: Mapping[str, str] 
                 product_id=product_of(design, lun).id,
                 is_destination=here != lun.writable_array,
             )
-    return tuple(found.values())
+    return tuple(mirrors.values())
 
 
 def tool_of(design: Design, lun: LunPair) -> Tool:
@@ -300,9 +300,9 @@ def _build_commands(
         Command("\n".join(dict.fromkeys(_lines(own, line))), _SOURCES[tool], by_hand=True, runs_on=_RUNS_ON[tool])
         for (tool, line), own in typed.items()
     )
-    told = (_item(names, array, action) for (array, action), names in worded.items())
+    items = (_item(names, array, action) for (array, action), names in worded.items())
     rest = from_table(others, listed)
-    return StorageCommands((*commands, *rest.commands), rest.unsaid, (*told, *rest.told))
+    return StorageCommands((*commands, *rest.commands), rest.unsaid, (*items, *rest.told))
 
 
 def _lines(mirrors: list[Mirrors], line: _Line) -> Iterator[str]:
@@ -347,9 +347,11 @@ def instructed(instructions: Iterable[tuple[Mirrors, Instruction | Message | Non
                 mirror.name
             )
     commands = (_command(it, here, there, units) for (it, here, there), units in alike.items() if it.command)
-    told = dict.fromkeys(point for instruction, _, _ in alike for point in instruction.points)
+    points = dict.fromkeys(point for instruction, _, _ in alike for point in instruction.points)
     items = (_item(names, array, action) for (array, action), names in worded.items())
-    return StorageCommands(tuple(commands), tuple(name for names in worded.values() for name in names), (*told, *items))
+    return StorageCommands(
+        tuple(commands), tuple(name for names in worded.values() for name in names), (*points, *items)
+    )
 
 
 def _item(names: list[str], array: str, action: Message) -> Message:

@@ -13,22 +13,22 @@ def wrap_command(command: str, longest: int) -> list[str]:
 
     Lines break only between words and never inside quotes. Wrapped comments remain comments.
     """
-    found: list[str] = []
+    wrapped: list[str] = []
     for line in command.split("\n"):
-        found += _comment(line, longest) if line.startswith("#") else _wrap_line(line, longest)
-    return found
+        wrapped += _comment(line, longest) if line.startswith("#") else _wrap_line(line, longest)
+    return wrapped
 
 
 def _wrap_line(line: str, longest: int) -> list[str]:
-    found: list[str] = []
+    lines: list[str] = []
     while len(line) > longest:
         place = _break_position(line, longest)
         if place is None:
             break
         head = line[:place]
-        found.append(head if head.endswith(_OPEN_ENDS) else head + _CONTINUATION)
+        lines.append(head if head.endswith(_OPEN_ENDS) else head + _CONTINUATION)
         line = _INDENT + line[place + 1 :]
-    return [*found, line]
+    return [*lines, line]
 
 
 def _break_position(line: str, longest: int) -> int | None:
@@ -43,21 +43,21 @@ def _break_position(line: str, longest: int) -> int | None:
 
 def _spaces(line: str) -> list[int]:
     """Return the positions of spaces outside quotes."""
-    found: list[int] = []
+    places: list[int] = []
     within = ""
     for at, character in enumerate(line):
         kind = _QUOTES.get(character, "")
         if kind and within in ("", kind):
             within = "" if within else kind
         elif character == " " and not within and line[:at].strip():
-            found.append(at)
-    return found
+            places.append(at)
+    return places
 
 
 def _comment(line: str, longest: int) -> list[str]:
-    found = ["#"]
+    lines = ["#"]
     for word in line.removeprefix("#").split():
-        if len(found[-1]) + 1 + len(word) > longest and found[-1] != "#":
-            found.append("#")
-        found[-1] += f" {word}"
-    return found
+        if len(lines[-1]) + 1 + len(word) > longest and lines[-1] != "#":
+            lines.append("#")
+        lines[-1] += f" {word}"
+    return lines

@@ -45,10 +45,10 @@ def _substituted(command: Command, variable_for: Callable[[str], str | None]) ->
     if "Invoke-Command" in text:
         return command
 
-    def substitute(found: re.Match[str]) -> str:
-        names = re.findall(_STRING, found[0])
-        is_part = text[: found.start()].rstrip().endswith(",") or text[found.end() :].lstrip().startswith(",")
-        return found[0] if is_part or len(names) <= MOST_LINES else variable_for(", ".join(names)) or found[0]
+    def substitute(match: re.Match[str]) -> str:
+        names = re.findall(_STRING, match[0])
+        is_part = text[: match.start()].rstrip().endswith(",") or text[match.end() :].lstrip().startswith(",")
+        return match[0] if is_part or len(names) <= MOST_LINES else variable_for(", ".join(names)) or match[0]
 
     shorter = _STRINGS.sub(substitute, text)
     return command if shorter == text else replace(command, text=_ARRAY.sub(_on_one_line, shorter))

@@ -51,7 +51,7 @@ class Arbitration:
 
     def some_living(self, conditions: dict[str, int]) -> int:
         """Return the BDD for "some node has quorum and its condition holds"."""
-        reach, diagram, found = self.reach, self.diagram, FALSE
+        reach, diagram, living = self.reach, self.diagram, FALSE
         apart: dict[int, list[int]] = {}
         for node_id, condition in conditions.items():
             here = diagram.both(reach.connected[node_id], condition)
@@ -70,8 +70,8 @@ class Arbitration:
                     ),
                     won,
                 )
-            found = diagram.either(diagram.both(when, won), found)
-        return found
+            living = diagram.either(diagram.both(when, won), living)
+        return living
 
     def _by_witness(self) -> tuple[_Winners, _Winners]:
         """Return the partitions that win the witness: the one at the favoured site, otherwise the first."""
@@ -122,11 +122,11 @@ class Arbitration:
 
     def _contains(self, node_class: int, conditions: dict[str, int]) -> int:
         """Return the BDD for "this class's partition contains a node whose condition holds"."""
-        reach, diagram, found = self.reach, self.diagram, FALSE
+        reach, diagram, contains = self.reach, self.diagram, FALSE
         for heard, other in zip(reach.hears[node_class], reach.classes, strict=True):
             ways = (diagram.both(reach.connected[node.id], conditions.get(node.id, FALSE)) for node in other.nodes)
-            found = diagram.either(diagram.both(heard, diagram.some(ways)), found)
-        return found
+            contains = diagram.either(diagram.both(heard, diagram.some(ways)), contains)
+        return contains
 
     def _break_tie(self, classes: list[int], isolated: dict[str, int]) -> _Winners:
         """Break ties in favour of the candidate that contains the first node in design order."""
@@ -134,17 +134,17 @@ class Arbitration:
         if not self._can_clash(classes, isolated):
             return _Winners(tuple(classes), isolated)
         wins = self._wins_by_node(classes, isolated)
-        found = dict.fromkeys(wins, FALSE)
+        winners = dict.fromkeys(wins, FALSE)
         open_yet = TRUE
         for node_id, win in wins.items():
             chosen = diagram.both(open_yet, win)
             open_yet = diagram.both(open_yet, diagram.negation(win))
             if chosen != FALSE:
                 for other in wins:
-                    found[other] = diagram.either(
-                        diagram.both(chosen, self.stand_together(node_id, other)), found[other]
+                    winners[other] = diagram.either(
+                        diagram.both(chosen, self.stand_together(node_id, other)), winners[other]
                     )
-        return _Winners(tuple(classes), isolated, found)
+        return _Winners(tuple(classes), isolated, winners)
 
     def _can_clash(self, classes: list[int], isolated: dict[str, int]) -> bool:
         reach, diagram = self.reach, self.diagram

@@ -47,13 +47,13 @@ class Bdd:
         if low == high:
             return low
         key = (variable, low, high)
-        found = self._unique.get(key)
-        if found is None:
-            found = self._unique[key] = len(self.variable)
+        node = self._unique.get(key)
+        if node is None:
+            node = self._unique[key] = len(self.variable)
             self.variable.append(variable)
             self.low.append(low)
             self.high.append(high)
-        return found
+        return node
 
     def choose(self, condition: int, then: int, otherwise: int) -> int:
         """If-then-else (ITE). ``then`` and ``otherwise`` may have any terminals."""
@@ -66,8 +66,8 @@ class Bdd:
         if otherwise == FALSE and condition == then:
             return condition
         key = (condition, then, otherwise)
-        found = self._ite_cache.get(key)
-        if found is None:
+        node = self._ite_cache.get(key)
+        if node is None:
             # Inlined: building the BDDs spends nearly all its time here.
             variables, low, high = self.variable, self.low, self.high
             if_var, then_var, else_var = variables[condition], variables[then], variables[otherwise]
@@ -76,8 +76,8 @@ class Bdd:
             c0, c1 = (low[condition], high[condition]) if if_var == at else (condition, condition)
             t0, t1 = (low[then], high[then]) if then_var == at else (then, then)
             o0, o1 = (low[otherwise], high[otherwise]) if else_var == at else (otherwise, otherwise)
-            found = self._ite_cache[key] = self.node(at, self.choose(c0, t0, o0), self.choose(c1, t1, o1))
-        return found
+            node = self._ite_cache[key] = self.node(at, self.choose(c0, t0, o0), self.choose(c1, t1, o1))
+        return node
 
     def negation(self, function: int) -> int:
         return self.choose(function, FALSE, TRUE)
@@ -93,18 +93,18 @@ class Bdd:
         if first == TRUE:
             return second
         key = (first, second)
-        found = self._and_cache.get(key)
-        if found is None:
+        node = self._and_cache.get(key)
+        if node is None:
             low, high = self.low, self.high
             top_a, top_b = self.variable[first], self.variable[second]
             if top_a == top_b:
-                found = self.node(top_a, self.both(low[first], low[second]), self.both(high[first], high[second]))
+                node = self.node(top_a, self.both(low[first], low[second]), self.both(high[first], high[second]))
             elif top_a < top_b:
-                found = self.node(top_a, self.both(low[first], second), self.both(high[first], second))
+                node = self.node(top_a, self.both(low[first], second), self.both(high[first], second))
             else:
-                found = self.node(top_b, self.both(first, low[second]), self.both(first, high[second]))
-            self._and_cache[key] = found
-        return found
+                node = self.node(top_b, self.both(first, low[second]), self.both(first, high[second]))
+            self._and_cache[key] = node
+        return node
 
     def either(self, first: int, second: int) -> int:
         """Logical OR of Boolean functions."""
@@ -117,33 +117,33 @@ class Bdd:
         if first == second:
             return first
         key = (first, second)
-        found = self._or_cache.get(key)
-        if found is None:
+        node = self._or_cache.get(key)
+        if node is None:
             # Twice as fast as ITE with ``TRUE``, and the most frequent operation.
             low, high = self.low, self.high
             top_a, top_b = self.variable[first], self.variable[second]
             if top_a == top_b:
-                found = self.node(top_a, self.either(low[first], low[second]), self.either(high[first], high[second]))
+                node = self.node(top_a, self.either(low[first], low[second]), self.either(high[first], high[second]))
             elif top_a < top_b:
-                found = self.node(top_a, self.either(low[first], second), self.either(high[first], second))
+                node = self.node(top_a, self.either(low[first], second), self.either(high[first], second))
             else:
-                found = self.node(top_b, self.either(first, low[second]), self.either(first, high[second]))
-            self._or_cache[key] = found
-        return found
+                node = self.node(top_b, self.either(first, low[second]), self.either(first, high[second]))
+            self._or_cache[key] = node
+        return node
 
     def every(self, functions: Iterable[int]) -> int:
         """AND of all functions; true if there are none. Folds from the last, which is cheapest in variable order."""
-        found = TRUE
+        conjunction = TRUE
         for function in reversed(tuple(functions)):
-            found = self.both(found, function)
-        return found
+            conjunction = self.both(conjunction, function)
+        return conjunction
 
     def some(self, functions: Iterable[int]) -> int:
         """OR of all functions; false if there are none. Folds like :meth:`every`."""
-        found = FALSE
+        union = FALSE
         for function in reversed(tuple(functions)):
-            found = self.either(function, found)
-        return found
+            union = self.either(function, union)
+        return union
 
     def at_least(self, need: int, weighted: Sequence[tuple[int, int]]) -> int:
         """Return the BDD for "the weights of the true functions add up to ``need``". Pass them in variable order."""
@@ -174,15 +174,15 @@ class Bdd:
         if must_differ and first == second:
             return FALSE
         key = (first, second)
-        found = known.get(key)
-        if found is None:
+        node = known.get(key)
+        if node is None:
             low, high = self.low, self.high
             top_a, top_b = self.variable[first], self.variable[second]
             at, a0, a1 = (top_a, low[first], high[first]) if top_a <= top_b else (top_b, first, first)
             b0, b1 = (low[second], high[second]) if top_b == at else (second, second)
             works = self._crossed(a0, b0, known, must_differ=must_differ)
-            found = known[key] = self.node(at, works, self._crossed(a1, b1, known, must_differ=must_differ))
-        return found
+            node = known[key] = self.node(at, works, self._crossed(a1, b1, known, must_differ=must_differ))
+        return node
 
     def with_terminals(self, function: int, renamed: Sequence[int]) -> int:
         """Replace each terminal ``t`` with ``renamed[t]``."""
@@ -235,26 +235,26 @@ class Bdd:
             while node >= TERMINALS and node not in ends:
                 passed.append(node)
                 node = self.high[node] if self.variable[node] in down else self.low[node]
-            found = ends.get(node, node)
-            ends.update(dict.fromkeys(passed, found))
-            return found
+            terminal = ends.get(node, node)
+            ends.update(dict.fromkeys(passed, terminal))
+            return terminal
 
-        usual, found = end(function), {}
+        usual, changed = end(function), {}
         while function >= TERMINALS:
             variable = self.variable[function]
             if variable in down:
                 function = self.high[function]
                 continue
             if end(self.high[function]) != usual:
-                found[variable] = end(self.high[function])
+                changed[variable] = end(self.high[function])
             function = self.low[function]
-        return usual, found
+        return usual, changed
 
     def reached(self, roots: Iterable[int]) -> list[int]:
         """Return the non-terminal nodes reachable from the roots, inclusive, children before parents."""
-        found: set[int] = set()
+        visited: set[int] = set()
         layer = set(roots)
         while layer:
-            found |= layer
-            layer = {*map(self.low.__getitem__, layer), *map(self.high.__getitem__, layer)} - found
-        return sorted(found.difference(range(TERMINALS)))
+            visited |= layer
+            layer = {*map(self.low.__getitem__, layer), *map(self.high.__getitem__, layer)} - visited
+        return sorted(visited.difference(range(TERMINALS)))

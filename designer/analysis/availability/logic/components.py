@@ -72,8 +72,8 @@ class Gate:
 
     def holds(self, down: Callable[[str], bool]) -> bool:
         """Evaluate the gate; ``down`` tells which names have failed."""
-        found = (child.holds(down) if isinstance(child, Gate) else down(child) for child in self.parts)
-        return all(found) if self.needs_all else any(found)
+        states = (child.holds(down) if isinstance(child, Gate) else down(child) for child in self.parts)
+        return all(states) if self.needs_all else any(states)
 
     def names(self) -> Iterator[str]:
         """Yield the leaf names in order."""
@@ -140,11 +140,11 @@ class Wiring:
     @cached_property
     def _effects_of(self) -> dict[str, list[int]]:
         """The indices of the effects that each variable takes part in."""
-        found: dict[str, list[int]] = {variable.id: [] for variable in self.variables}
+        effects: dict[str, list[int]] = {variable.id: [] for variable in self.variables}
         for at, effect in enumerate(self.effects):
             for name in dict.fromkeys(effect.gate.names()):
-                found[name].append(at)
-        return found
+                effects[name].append(at)
+        return effects
 
     def losses_of_variables(self, down: Callable[[str], bool]) -> tuple[Loss, ...]:
         """Return the losses caused by the failed variables."""
@@ -276,7 +276,9 @@ class _Builder:
 
 def _add_switches(builder: _Builder) -> None:
     for site in builder.design.sites:
-        named = {one.id: msg("{name}", name=one.name) for one in builder.design.switches if one.site == site.id}
+        named = {
+            switch.id: msg("{name}", name=switch.name) for switch in builder.design.switches if switch.site == site.id
+        }
         shared = msg("common cause in the switches of {name}", name=site.name)
         own, common = builder.redundant(named, site.id, PartKind.SWITCH, shared)
         for switch_id, variable in zip(named, cycle(own)):

@@ -40,7 +40,7 @@ class Connectivity:
         if len(reach.classes) > _MOST_CLASSES:
             members = reach.partition(node_class).items()
             return diagram.at_least(at_least, [(here, votes.of((node_id,))) for node_id, here in members])
-        voters = [[reach.connected[node.id] for node in one.nodes if votes.of((node.id,))] for one in reach.classes]
+        voters = [[reach.connected[node.id] for node in group.nodes if votes.of((node.id,))] for group in reach.classes]
 
         def split(at: int, joined: list[int]) -> int:
             if at < len(voters):

@@ -97,39 +97,39 @@ class Passes:
 
     def values(self, down: list[float], leaves: tuple[float, ...]) -> list[float]:
         """Return the expected value of every node, given the terminal values ``leaves``."""
-        found = [*leaves, *[0.0] * (TERMINALS - len(leaves))]
+        values = [*leaves, *[0.0] * (TERMINALS - len(leaves))]
         works = [1.0 - probability for probability in down]
         for variable, low, high in self.rows:
-            found.append(down[variable] * found[high] + works[variable] * found[low])
-        return found
+            values.append(down[variable] * values[high] + works[variable] * values[low])
+        return values
 
     def reach(self, down: list[float], root: int) -> list[float]:
         """Return the probability of reaching each node from ``root``."""
-        found: list[float] = [0.0] * (TERMINALS + len(self.rows))
-        found[self.place(root)] = 1.0
-        for at, (variable, low, high) in zip(range(len(found) - 1, 0, -1), reversed(self.rows), strict=False):
-            here = found[at]
+        reach: list[float] = [0.0] * (TERMINALS + len(self.rows))
+        reach[self.place(root)] = 1.0
+        for at, (variable, low, high) in zip(range(len(reach) - 1, 0, -1), reversed(self.rows), strict=False):
+            here = reach[at]
             struck = here * down[variable]
-            found[high] += struck
-            found[low] += here - struck
-        return found
+            reach[high] += struck
+            reach[low] += here - struck
+        return reach
 
     def slopes(self, down: list[float], reach: list[float], values: list[float]) -> list[float]:
         """Return the derivative of the root's value by each variable's probability."""
-        found = [0.0] * len(down)
+        slopes = [0.0] * len(down)
         for (variable, low, high), here in zip(self.rows, reach[TERMINALS:], strict=True):
-            found[variable] += here * (values[high] - values[low])
-        return found
+            slopes[variable] += here * (values[high] - values[low])
+        return slopes
 
     def slope(self, variable: int, reach: list[float], values: list[float]) -> float:
         """Return the derivative by one variable's probability."""
         if variable not in self._rows_of:
             rows = enumerate(self.rows, TERMINALS)
             self._rows_of[variable] = tuple((at, low, high) for at, (tested, low, high) in rows if tested == variable)
-        found = 0.0
+        slope = 0.0
         for at, low, high in self._rows_of[variable]:
-            found = found + reach[at] * (values[high] - values[low])
-        return found
+            slope = slope + reach[at] * (values[high] - values[low])
+        return slope
 
 
 class VectorPasses:
@@ -154,12 +154,12 @@ class VectorPasses:
         """Return the probability of every node, indexed by :meth:`Passes.place`."""
         import numpy as np  # noqa: PLC0415 - as above
 
-        found = np.zeros((self._size, *max(map(np.shape, down), default=())))
-        found[TRUE] = 1.0
+        values = np.zeros((self._size, *max(map(np.shape, down), default=())))
+        values[TRUE] = 1.0
         for variable, begin, end, lows, highs in self._blocks:
             struck = down[variable]
-            found[begin:end] = struck * found[highs] + (1.0 - struck) * found[lows]
-        return found
+            values[begin:end] = struck * values[highs] + (1.0 - struck) * values[lows]
+        return values
 
 
 @record
@@ -176,7 +176,7 @@ def crossings(
     diagram: Bdd, root: int, changes: tuple[Change, ...], left_out: Container[int] = ()
 ) -> tuple[Crossing, ...]:
     """Find every node at which a single variable triggers one of the transitions, except those ``left_out``."""
-    nodes, found = diagram.reached([root]), []
+    nodes, edges = diagram.reached([root]), []
     occurring = {child for node in nodes for child in (diagram.low[node], diagram.high[node]) if child < TERMINALS}
     coarse = {change: diagram.all_with_terminals(root, _merged_levels(change, occurring)) for change in changes}
     for node in nodes:
@@ -185,8 +185,8 @@ def crossings(
         for change, seen in coarse.items():
             when = diagram.crossed(seen[diagram.low[node]], seen[diagram.high[node]], change.value)
             if when != FALSE:
-                found.append(Crossing(node, diagram.variable[node], change, when))
-    return tuple(found)
+                edges.append(Crossing(node, diagram.variable[node], change, when))
+    return tuple(edges)
 
 
 def _merged_levels(change: Change, occurring: Collection[int]) -> list[int]:
@@ -227,28 +227,28 @@ class ShortestPaths:
     def from_root(self, root: int) -> dict[int, tuple[float, tuple[int, ...]]]:
         """Return the cost and the failed variables of the path to each node."""
         diagram = self._diagram
-        found: dict[int, tuple[float, tuple[int, ...]]] = {root: (0.0, ())}
+        cheapest: dict[int, tuple[float, tuple[int, ...]]] = {root: (0.0, ())}
         for node in reversed(diagram.reached([root])):
-            cost, struck = found[node]
+            cost, struck = cheapest[node]
             variable, low, high = diagram.variable[node], diagram.low[node], diagram.high[node]
             hit, miss = self._costs[variable]
-            if high not in found or cost + hit < found[high][0]:
-                found[high] = (cost + hit, (*struck, variable))
-            if low not in found or cost + miss < found[low][0]:
-                found[low] = (cost + miss, struck)
-        return found
+            if high not in cheapest or cost + hit < cheapest[high][0]:
+                cheapest[high] = (cost + hit, (*struck, variable))
+            if low not in cheapest or cost + miss < cheapest[low][0]:
+                cheapest[low] = (cost + miss, struck)
+        return cheapest
 
     def cost_to_true(self, node: int) -> float:
         """Return the cost of the path to true. A failure is followed only if it could be the cheaper way."""
-        found = self._to_true.get(node)
-        if found is None:
+        cost = self._to_true.get(node)
+        if cost is None:
             diagram = self._diagram
             hit, miss = self._costs[diagram.variable[node]]
-            found = self.cost_to_true(diagram.low[node]) + miss
-            if hit <= found:
-                found = min(found, self.cost_to_true(diagram.high[node]) + hit)
-            self._to_true[node] = found
-        return found
+            cost = self.cost_to_true(diagram.low[node]) + miss
+            if hit <= cost:
+                cost = min(cost, self.cost_to_true(diagram.high[node]) + hit)
+            self._to_true[node] = cost
+        return cost
 
     def to_true(self, node: int) -> Iterator[int]:
         """Yield the failed variables of the path to true; of equal paths, that with the earlier failure."""

@@ -71,7 +71,7 @@ class StorageOptions:
         """List a node's storage options, each with its condition on reachability, replication and arbitration."""
         key = (self.key(vm, group), node.id)
         if key not in self._at:
-            diagram, found = self.diagram, dict[StorageOption, int]()
+            diagram, conditions = self.diagram, dict[StorageOption, int]()
             luns = [self.design.lun(lun_id) for lun_id in moved_together(self.design, vm)]
             wired = sorted(self._access.stores(node).keys() & {array for lun in luns for array in lun.arrays})
             for fates, then in self._fates_of(luns):
@@ -81,8 +81,8 @@ class StorageOptions:
                         if case not in self._options:
                             self._options[case] = self._evaluate(vm, node, stores=stores, fates=fates)
                         way = self._options[case]
-                        found[way] = diagram.either(when, found.get(way, FALSE))
-            self._at[key] = list(found.items())
+                        conditions[way] = diagram.either(when, conditions.get(way, FALSE))
+            self._at[key] = list(conditions.items())
         return self._at[key]
 
     def keeps(self, vm: VirtualMachine, group: ResourceGroup | None, node: Node) -> int:
@@ -108,7 +108,7 @@ class StorageOptions:
             for stores in combinations(wired, size):
                 yield (
                     stores,
-                    diagram.every(way if one in stores else diagram.negation(way) for one, way in reaches.items()),
+                    diagram.every(way if store in stores else diagram.negation(way) for store, way in reaches.items()),
                 )
 
     def _kind(self, lun: LunPair) -> object:
@@ -143,7 +143,7 @@ class StorageOptions:
         self, vm: VirtualMachine, node: Node, *, stores: tuple[str, ...], fates: Mapping[object, _Fate]
     ) -> StorageOption:
         """Ask the evaluator about one case. Other nodes reach nothing: redirected access is added separately."""
-        by_lun = {one: fates[self._kind(self.design.lun(one))] for one in moved_together(self.design, vm)}
+        by_lun = {lun_id: fates[self._kind(self.design.lun(lun_id))] for lun_id in moved_together(self.design, vm)}
         winners = {lun_id: winner[0] for lun_id, (_, winner) in by_lun.items() if winner}
         replicating = {lun_id: works for lun_id, (works, _) in by_lun.items()}
         case = _AssumedCase(
@@ -154,8 +154,8 @@ class StorageOptions:
             replicating=replicating,
             reached={node.id: stores},
         )
-        found = options(case, vm, (node.id,))
-        return StorageOption(found[0].effort if found else None, has_direct_access(case, vm, node))
+        ways = options(case, vm, (node.id,))
+        return StorageOption(ways[0].effort if ways else None, has_direct_access(case, vm, node))
 
     def key(self, vm: VirtualMachine, group: ResourceGroup | None) -> object:
         """Return a key that is equal for VMs with equivalent storage."""

@@ -120,7 +120,7 @@ class Structure:
 
     def losses(self, down: Callable[[int], bool]) -> tuple[Loss, ...]:
         """Return the losses caused by the failed variables, given by index."""
-        return self.wiring.losses_when({one.id for at, one in enumerate(self.wiring.variables) if down(at)})
+        return self.wiring.losses_when({variable.id for at, variable in enumerate(self.wiring.variables) if down(at)})
 
     def _rows_of(self, vms: list[VirtualMachine], block: Block | None, odd: frozenset[str]) -> Iterator[Row]:
         """Yield one row if VMs on two home nodes are equivalent beyond local restarts, else one row per home."""
@@ -137,10 +137,10 @@ class Structure:
 
     def _level_without_limits(self, vm: VirtualMachine) -> int:
         """Combine one VM's level functions from all cases."""
-        found = int(Level.OUT)
+        level = int(Level.OUT)
         for case in self._cases:
-            found = self.diagram.choose(case.here, case.level_without_limits(vm), found)
-        return found
+            level = self.diagram.choose(case.here, case.level_without_limits(vm), level)
+        return level
 
     @cached_property
     def _cases(self) -> tuple[ReplicationCase, ...]:
@@ -149,13 +149,13 @@ class Structure:
         Limits that are ignored while replication works are ignored in the other, far rarer cases too.
         """
         diagram, lost, joined = self.diagram, self.derivation.lost, array_pairs(self.judge.design)
-        found: list[ReplicationCase] = []
+        cases: list[ReplicationCase] = []
         for cut in chain.from_iterable(combinations(joined, size) for size in range(len(joined) + 1)):
             here = diagram.every(lost.cut(pair) if pair in cut else diagram.negation(lost.cut(pair)) for pair in joined)
             if here != FALSE:
-                with_limits = not found or found[0].limits_decide
-                found.append(ReplicationCase(self.derivation, frozenset(cut), here, with_limits=with_limits))
-        return tuple(found)
+                with_limits = not cases or cases[0].limits_decide
+                cases.append(ReplicationCase(self.derivation, frozenset(cut), here, with_limits=with_limits))
+        return tuple(cases)
 
 
 def derive_structure(design: Design, wiring: Wiring, *, abridged: bool = False) -> Structure:

@@ -52,17 +52,17 @@ class Canonicalizer:
 
     def of(self, down: Iterable[str]) -> frozenset[str]:
         """Return the canonical form, equal for sets that differ only in which symmetric nodes they affect."""
-        found, struck = set[str](), dict[tuple[int, int], list[int]]()
+        canonical, struck = set[str](), dict[tuple[int, int], list[int]]()
         for part in down:
             if part in self._place:
                 at, node, place = self._place[part]
                 struck.setdefault((at, node), []).append(place)
             else:
-                found.add(part)
+                canonical.add(part)
         for at, nodes in enumerate(self._parts):
             patterns = sorted(sorted(places) for (block, _), places in struck.items() if block == at)
-            found.update(parts[place] for parts, places in zip(nodes, patterns, strict=False) for place in places)
-        return frozenset(found)
+            canonical.update(parts[place] for parts, places in zip(nodes, patterns, strict=False) for place in places)
+        return frozenset(canonical)
 
 
 def most_down(blocks: Iterable[Block], down: Sequence[float]) -> int:
@@ -108,5 +108,5 @@ def blocks_of(design: Design, wiring: Wiring) -> tuple[Block, ...]:
             figures[element].append(tuple((part.kind, part.strikes, part.mttf_h, part.mttr_h) for part in own))
     classes = design.classes.nodes.of.items()
     symmetric = Grouping.by_key((node_id, (first, *figures[node_id])) for node_id, first in classes)
-    found = (nodes for nodes in symmetric.members.values() if len(nodes) >= FEWEST)
-    return tuple(Block(nodes, tuple(tuple(variables[node_id]) for node_id in nodes)) for nodes in found)
+    large = (nodes for nodes in symmetric.members.values() if len(nodes) >= FEWEST)
+    return tuple(Block(nodes, tuple(tuple(variables[node_id]) for node_id in nodes)) for nodes in large)

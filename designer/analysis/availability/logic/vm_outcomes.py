@@ -122,14 +122,14 @@ class _StartConditions:
         return diagram.either(asked, diagram.both(diagram.negation(situation.arbitration.any_living), forced))
 
     def _starts(self, *efforts: FailoverKind) -> int:
-        diagram, found = self._situation.diagram, FALSE
+        diagram, starts = self._situation.diagram, FALSE
         for applies, by_effort in self._cases:
             conditions: dict[str, int] = {}
-            for effort in efforts:
-                for node_id, when in by_effort[effort].items():
+            for kind in efforts:
+                for node_id, when in by_effort[kind].items():
                     conditions[node_id] = diagram.either(when, conditions.get(node_id, FALSE))
-            found = diagram.either(diagram.both(applies, self._situation.arbitration.some_living(conditions)), found)
-        return found
+            starts = diagram.either(diagram.both(applies, self._situation.arbitration.some_living(conditions)), starts)
+        return starts
 
 
 class ReplicationCase:
@@ -162,13 +162,13 @@ class ReplicationCase:
 
     def levels(self) -> dict[str, int]:
         """Return every VM's level function, valid where ``here`` holds."""
-        found = {vm.id: self._level(vm) for vm in self.shared.judge.vms}
+        levels = {vm.id: self._level(vm) for vm in self.shared.judge.vms}
         for outcomes, cells in self._judged_cells().items():
-            for vm_id, level in zip(found, outcomes, strict=True):
-                found[vm_id] = self.diagram.choose(cells, level, found[vm_id])
+            for vm_id, level in zip(levels, outcomes, strict=True):
+                levels[vm_id] = self.diagram.choose(cells, level, levels[vm_id])
         for vm_id, cells in self._without_room_when_forced().items():
-            found[vm_id] = self.diagram.choose(cells, Level.OUT, found[vm_id])
-        return {vm_id: self._at_least_initial(vm_id, level) for vm_id, level in found.items()}
+            levels[vm_id] = self.diagram.choose(cells, Level.OUT, levels[vm_id])
+        return {vm_id: self._at_least_initial(vm_id, level) for vm_id, level in levels.items()}
 
     def level_without_limits(self, vm: VirtualMachine) -> int:
         """Return one VM's level function, ignoring memory and other limits."""
@@ -267,7 +267,7 @@ class ReplicationCase:
         return self._start_cache[key]
 
     def _build_start_conditions(self, vm: VirtualMachine, group: ResourceGroup | None) -> "_StartConditions":
-        efforts: _Efforts = {effort: {} for effort in FailoverKind}
+        efforts: _Efforts = {kind: {} for kind in FailoverKind}
         if group is not None and not vm.luns:
             efforts[FailoverKind.LOCAL][vm.node] = TRUE  # its disks are local to the node
             return _StartConditions(self, efforts)
@@ -301,11 +301,11 @@ class ReplicationCase:
         helped: _Efforts
         by_carrier = Grouping.by_key((owner, self._carried(vm, group, owner)) for owner in sorted(self._owners(group)))
         for first, owners in by_carrier.members.items():
-            own = {effort: {owner: found.get(owner, FALSE) for owner in owners} for effort, found in efforts.items()}
+            own = {kind: {owner: by_node.get(owner, FALSE) for owner in owners} for kind, by_node in efforts.items()}
             if stays_behind:
-                helped = {effort: {} for effort in own} | {local: dict.fromkeys(owners, TRUE)}
+                helped = {kind: {} for kind in own} | {local: dict.fromkeys(owners, TRUE)}
             else:
-                itself = {owner: diagram.some(found[owner] for found in own.values()) for owner in owners}
+                itself = {owner: diagram.some(by_node[owner] for by_node in own.values()) for owner in owners}
                 helped = own | {
                     local: {owner: diagram.choose(itself[owner], own[local][owner], TRUE) for owner in owners}
                 }
@@ -356,8 +356,8 @@ class ReplicationCase:
         """
         judge, alike = self.shared.judge, dict[tuple[Level, ...], int]()
         for cell in self._cells or ():
-            found = tuple(judge.levels_of(judge.outcomes(self._losses_in(cell))).values())
-            alike[found] = self.diagram.either(cell, alike.get(found, FALSE))
+            levels = tuple(judge.levels_of(judge.outcomes(self._losses_in(cell))).values())
+            alike[levels] = self.diagram.either(cell, alike.get(levels, FALSE))
         return alike
 
     @cached_property
@@ -391,12 +391,12 @@ class ReplicationCase:
 
     def _without_room_when_forced(self) -> dict[str, int]:
         """Return, by VM, the BDD for "it finds no memory after quorum has been forced"."""
-        found: dict[str, int] = {}
+        no_room: dict[str, int] = {}
         for cell in self._forced_cells[0] or ():
             for vm in self.shared.judge.outcomes(self._losses_in(cell)):
                 if vm.has_no_room:
-                    found[vm.vm] = self.diagram.either(cell, found.get(vm.vm, FALSE))
-        return found
+                    no_room[vm.vm] = self.diagram.either(cell, no_room.get(vm.vm, FALSE))
+        return no_room
 
     @cached_property
     def _forced_cells(self) -> tuple[list[int] | None, bool]:
@@ -415,8 +415,8 @@ class ReplicationCase:
             up = self.lost.up("nodes", node.id)
             features += [up, reach.connected[node.id]]
             features += [diagram.both(up, works) for _, works in sorted(net.access.stores(node).items())]
-        for (one, here), (other, there) in combinations(enumerate(reach.any_connected), 2):
-            features.append(diagram.every((here, there, reach.hears[one][other])))
+        for (this, here), (other, there) in combinations(enumerate(reach.any_connected), 2):
+            features.append(diagram.every((here, there, reach.hears[this][other])))
         most = MOST_JUDGED // max(1, len(self.design.vms))
         if (cells := split_cells(diagram, within, features, min(most, _MOST_FORCED_CELLS))) is not None:
             return cells, False
