@@ -16,8 +16,8 @@ def annual_minutes(design: Design, typed: TypedReliability = SHIPPED) -> Minutes
     """Return the mean annual downtime per VM; None if no VM runs."""
     if not design.vms:
         return None
-    found = downtime_of(design, typed)
-    return found.solution.minutes if found.study.structure.judge.vms else None
+    availability = downtime_of(design, typed)
+    return availability.solution.minutes if availability.study.structure.judge.vms else None
 
 
 @lru_cache(maxsize=16)

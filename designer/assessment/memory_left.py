@@ -88,11 +88,11 @@ def fullest(left: MemoryLeft) -> NodeMemory:
 
 def squeezed(design: Design, left: MemoryLeft) -> tuple[Message, ...]:
     """Describe each node whose VMs fit only because Dynamic Memory keeps some below their target."""
-    found = []
+    notes = []
     for node in left.nodes:
         less = tuple(design.name_of(vm_id) for vm_id in node.squeezed if design.vm(vm_id).memory.is_dynamic)
         if less:
-            found.append(
+            notes.append(
                 msg_n(
                     "{node} relies on Dynamic Memory: {vms} runs below its target allocation.",
                     "{node} relies on Dynamic Memory: {vms} run below their target allocation.",
@@ -101,7 +101,7 @@ def squeezed(design: Design, left: MemoryLeft) -> tuple[Message, ...]:
                     vms=less,
                 )
             )
-    return tuple(found)
+    return tuple(notes)
 
 
 def shortage(design: Design, left: MemoryLeft) -> Message | None:

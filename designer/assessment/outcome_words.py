@@ -203,24 +203,24 @@ def _race_impact(design: Design, verdict: Verdict) -> Impact:
 
 
 def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
-    found = []
+    notes = []
     if off := len(verdict.not_started):
-        found.append(
+        notes.append(
             msg_n("{n} VM stays off", "{n} VMs stay off", off)
             if has_only_vms(design)
             else msg_n("{n} role stays off", "{n} roles stay off", off)
         )
     stranded = affected(verdict.vms) if fails_over_in_part(design, verdict) else ()
     if off := len(verdict.left_out) + sum(vm.outcome is Outcome.O and not vm.never_ran for vm in stranded):
-        found.append(left_out_note(off))
+        notes.append(left_out_note(off))
     if verdict.data_loss is DataLoss.INTERVAL:
-        found.append(lost_data_note(replica_load(design).rpo_s))
+        notes.append(lost_data_note(replica_load(design).rpo_s))
     elif verdict.data_loss is not DataLoss.NONE:
-        found.append(ASSUMED_LOSS if is_loss_assumed(design, verdict) else _DATA_LOSS_NOTES[verdict.data_loss])
+        notes.append(ASSUMED_LOSS if is_loss_assumed(design, verdict) else _DATA_LOSS_NOTES[verdict.data_loss])
     if verdict.outcome in {Outcome.Q, Outcome.QX, Outcome.QT}:
-        found.append(msg_in("outcome note", "quorum lost"))
+        notes.append(msg_in("outcome note", "quorum lost"))
     if (pause := _io_pause_note(verdict)) is not None:
-        found.append(pause)
+        notes.append(pause)
     if (protection := protection_note(design, verdict)) is not None:
-        found.append(protection)
-    return tuple(found)
+        notes.append(protection)
+    return tuple(notes)

@@ -228,7 +228,7 @@ def _write_latency(design: Design) -> Iterator[TargetCheck]:
     target_ms = design.cluster.targets.write_ms
     budgets = [(write_budget(design, link), link) for link in synchronous_links(design)]
     if budgets:
-        budget, link = max(budgets, key=lambda found: found[0].total_ms)
+        budget, link = max(budgets, key=lambda pair: pair[0].total_ms)
         yield TargetCheck(
             "write-latency",
             msg("Mirrored write latency"),

@@ -28,15 +28,15 @@ def yearly(design: Design, typed: TypedReliability = SHIPPED) -> AnnualDowntime:
     """Compute the annual downtime from the catalogue's MTTF and MTTR values and the user's overrides."""
     if not design.vms:
         return AnnualDowntime(design.id, design.label, None, msg("The design has no VM."))
-    found = downtime_of(design, typed)
-    if not found.study.structure.judge.vms:
-        return AnnualDowntime(design.id, design.label, None, minutes_reason(found))
-    minutes = found.solution.minutes
+    availability = downtime_of(design, typed)
+    if not availability.study.structure.judge.vms:
+        return AnnualDowntime(design.id, design.label, None, minutes_reason(availability))
+    minutes = availability.solution.minutes
     return AnnualDowntime(
         design.id,
         design.label,
         minutes,
-        sentences(minutes_reason(found), patching_warning(minutes)),
-        tuple(cause.sentence for cause in found.single_points),
-        (*approximation_texts(found), *assumption_texts(found)),
+        sentences(minutes_reason(availability), patching_warning(minutes)),
+        tuple(cause.sentence for cause in availability.single_points),
+        (*approximation_texts(availability), *assumption_texts(availability)),
     )

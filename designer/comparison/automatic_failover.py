@@ -89,8 +89,8 @@ def failover_advice(design: Design) -> FailoverAdvice | None:
 
 
 def _main_sites(design: Design) -> tuple[str, ...]:
-    found = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
-    return tuple(site.id for site in found if site is not None and design.nodes_in(site.id))
+    sites = (design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
+    return tuple(site.id for site in sites if site is not None and design.nodes_in(site.id))
 
 
 def _without_failover(design: Design, sites: tuple[str, ...]) -> Verdict | None:
@@ -116,13 +116,13 @@ def _changes(present: Shape) -> Iterator[Shape]:
     voting = present.primary - present.silent_primary, present.secondary - present.silent_secondary
     at_primary = voting[0] >= voting[1]
     places = (present.witness, WitnessPlace.THIRD) if present.witness is not WitnessPlace.THIRD else (present.witness,)
-    found = [
+    candidates = [
         (more + int(place is not present.witness), int(place is present.witness), more, place)
         for place in places
         for more in range(min(_MOST_REMOVED_VOTES, max(voting) - 1) + 1)
         if more or place is not present.witness
     ]
-    for _, _, more, place in sorted(found, key=lambda candidate: candidate[:3]):
+    for _, _, more, place in sorted(candidates, key=lambda candidate: candidate[:3]):
         yield replace(
             present,
             witness=place,

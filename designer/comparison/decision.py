@@ -47,13 +47,13 @@ def translations_of(
         return [*sides, *(target.render(decision_text(label)) for label in labels)]
 
     here = proposed(translator)
-    found = (
+    translations = (
         Translation(text=text, language=other.language, said=said)
         for other in others
         for text, said in zip(here, proposed(other), strict=True)
         if text
     )
-    return tuple(dict.fromkeys(found))
+    return tuple(dict.fromkeys(translations))
 
 
 def takeover_label(label: str, takeover: FailoverAdvice) -> Message:

@@ -59,13 +59,13 @@ class VariantPoint:
 def variant_points(
     designs: Sequence[Design], typed: TypedReliability, prices: PriceList = NO_PRICES
 ) -> tuple[VariantPoint, ...]:
-    found = []
+    points = []
     for design in designs:
         minutes, cost, servers = (
             _numbers(criterion)[0] for criterion in figures(design, (DOWNTIME, COST, SERVERS), typed, prices)
         )
-        found.append(VariantPoint(design.id, design.label, minutes, cost, servers))
-    return tuple(found)
+        points.append(VariantPoint(design.id, design.label, minutes, cost, servers))
+    return tuple(points)
 
 
 def trade_of(comparison: Comparison) -> TradeOff:

@@ -12,7 +12,7 @@ from designer.runbook.steps import is_plain_host
 def real_clusters(design: Design) -> tuple[Design, ...]:
     """Leave out single hosts, and a site without nodes beside a cluster."""
     return tuple(
-        one for one in each_cluster(design) if not is_plain_host(one) and (one.nodes or design.replica is None)
+        part for part in each_cluster(design) if not is_plain_host(part) and (part.nodes or design.replica is None)
     )
 
 

@@ -88,21 +88,21 @@ def _illustrations(parent: Node, images: Sequence[StoredImage]) -> Iterator[Bloc
 
 
 def _sections(nodes: Sequence[Node], images: Sequence[StoredImage]) -> tuple[Block, ...]:
-    found: list[Block] = []
+    blocks: list[Block] = []
     at = 0
     while at < len(nodes):
         node = nodes[at]
         at += 1
         if not _is_heading(node):
-            found += (*_blocks(node), *_illustrations(node, images))
+            blocks += (*_blocks(node), *_illustrations(node, images))
             continue
         start = at
         while at < len(nodes) and not (_is_heading(nodes[at]) and nodes[at].tag <= node.tag):
             at += 1
         title = plain_text(_spans(node)).strip()
         inside = (*_illustrations(node, images), *_sections(nodes[start:at], images))
-        found += [Section(title, inside)] if title else inside
-    return tuple(found)
+        blocks += [Section(title, inside)] if title else inside
+    return tuple(blocks)
 
 
 def _is_heading(node: Node) -> bool:
@@ -118,7 +118,9 @@ def _blocks(node: Node) -> Iterator[Block]:
             yield Code(node.content.rstrip("\n").expandtabs(4))
         case "blockquote":
             for child in node.children:
-                yield from (replace(one, quoted=True) if isinstance(one, Prose) else one for one in _blocks(child))
+                yield from (
+                    replace(block, quoted=True) if isinstance(block, Prose) else block for block in _blocks(child)
+                )
         case "table":
             yield _table(node)
         case kind if kind in _LISTS:

@@ -85,6 +85,6 @@ def _placeholders(project: Project, profile: Profile) -> Iterator[Message]:
 def _excerpts(text: str) -> Iterator[str]:
     """Yield the surroundings of each line's first placeholder."""
     for line in text.splitlines():
-        if found := _PLACEHOLDER.search(line):
-            start, end = max(0, found.start() - _CONTEXT), found.end() + _CONTEXT
+        if match := _PLACEHOLDER.search(line):
+            start, end = max(0, match.start() - _CONTEXT), match.end() + _CONTEXT
             yield ("…" if start else "") + line[start:end].strip() + ("…" if end < len(line) else "")

@@ -76,8 +76,8 @@ def arranged(
     outline = Outline(
         profile=profile.value, order=tuple(map(str, order)), omitted=tuple(sorted(str(key) for key in omitted))
     )
-    found = {known.profile: known for known in (*details.outlines, outline)}
-    return details.evolve(outlines=tuple(found.values()))
+    by_profile = {known.profile: known for known in (*details.outlines, outline)}
+    return details.evolve(outlines=tuple(by_profile.values()))
 
 
 def with_own_chapter(details: DocumentDetails, profile: Profile, title: str, after: str) -> tuple[DocumentDetails, str]:

@@ -37,13 +37,17 @@ class CanvasAnnouncer(QObject):
         from designer.app.formatting.descriptions import spoken, title_of  # noqa: PLC0415 - the first picture needs no words
 
         design = self._controller.design
-        found = () if design is None else tuple(element for element in map(design.find, chosen) if element is not None)
-        if design is None or not found:
+        elements = (
+            () if design is None else tuple(element for element in map(design.find, chosen) if element is not None)
+        )
+        if design is None or not elements:
             return
-        if len(found) == 1:
-            announce(self._view, spoken(self._context, design, found[0], self._controller.judgement))
+        if len(elements) == 1:
+            announce(self._view, spoken(self._context, design, elements[0], self._controller.judgement))
             return
-        names = ", ".join(self._context.text(title_of(design, element.id)) for element in found[:_MOST_NAMED])
-        more = "…" if len(found) > _MOST_NAMED else ""
-        text = msg_n("{n} element selected: {names}", "{n} elements selected: {names}", len(found), names=names + more)
+        names = ", ".join(self._context.text(title_of(design, element.id)) for element in elements[:_MOST_NAMED])
+        more = "…" if len(elements) > _MOST_NAMED else ""
+        text = msg_n(
+            "{n} element selected: {names}", "{n} elements selected: {names}", len(elements), names=names + more
+        )
         announce(self._view, self._context.text(text))

@@ -158,8 +158,8 @@ class Placeable:
         kinds = _HOSTED.get(self.kind)
         if kinds is None:
             kinds = (Site,) if self.kind in {*_SITED, ElementKind.MEDIATOR} or self._is_share else ()
-        found = boxes(design)
-        hosts = {key: box for key, box in found.items() if isinstance(design.by_id[key], kinds)}
+        by_id = boxes(design)
+        hosts = {key: box for key, box in by_id.items() if isinstance(design.by_id[key], kinds)}
         inside = [key for key, box in hosts.items() if box.holds(x, y)]
         if inside:
             return min(inside, key=lambda key: hosts[key].width * hosts[key].height)

@@ -118,8 +118,8 @@ class Ruler(QWidget):
         return point.x() if self._is_horizontal else point.y()
 
     def _pixel_of(self, value: float) -> int:
-        found = self._view.mapFromScene(value, value)
-        return found.x() if self._is_horizontal else found.y()
+        pixel = self._view.mapFromScene(value, value)
+        return pixel.x() if self._is_horizontal else pixel.y()
 
     def _follow(self, point: Point | None) -> None:
         self._pointer = point

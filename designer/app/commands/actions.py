@@ -529,8 +529,8 @@ class ActionSet(QObject):
 
     def trigger_canvas_key(self, keys: str) -> bool:
         """Trigger the action of a canvas key such as ``N`` or ``Shift+G``; return False if unknown or disabled."""
-        found = next((spec.id for spec in _TABLE if spec.canvas_key == keys), None)
-        return found is not None and self.trigger(found)
+        action_id = next((spec.id for spec in _TABLE if spec.canvas_key == keys), None)
+        return action_id is not None and self.trigger(action_id)
 
     def reason(self, action_id: str) -> Message | None:
         """Return why the action is disabled, or None."""

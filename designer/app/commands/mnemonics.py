@@ -74,7 +74,7 @@ def _letters(text: str) -> dict[str, int]:
     """Map the candidate letters of a text, best first, to their indexes."""
     at = [place for place, sign in enumerate(text) if sign.isalnum()]
     at.sort(key=lambda place: (not text[place].isascii(), place > 0 and text[place - 1].isalnum()))
-    found: dict[str, int] = {}
+    letters: dict[str, int] = {}
     for place in at:
-        found.setdefault(text[place].lower(), place)
-    return found
+        letters.setdefault(text[place].lower(), place)
+    return letters

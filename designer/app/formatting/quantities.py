@@ -29,7 +29,7 @@ class Quantity:
 
         A comma is the decimal mark, unless it is an English thousands separator: ``24,000``.
         """
-        plain = _GROUPED.sub(lambda found: found[0].replace(",", ""), text) if language == "en" else text
+        plain = _GROUPED.sub(lambda digits: digits[0].replace(",", ""), text) if language == "en" else text
         match = _TYPED.match(plain.strip())
         if match is None:
             raise ValueError(text)

@@ -67,16 +67,16 @@ class ChartView(QWidget):
             paint(painter, self._prepared)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        found = self._item_at(event.position().toPoint())
-        if event.button() is Qt.MouseButton.LeftButton and found is not None and found.element_id:
-            self.chosen.emit(found.element_id)
+        item = self._item_at(event.position().toPoint())
+        if event.button() is Qt.MouseButton.LeftButton and item is not None and item.element_id:
+            self.chosen.emit(item.element_id)
 
     def event(self, event: QEvent) -> bool:
         """Show the tooltip of the item under the pointer."""
         if event.type() is QEvent.Type.ToolTip:
-            found = self._item_at(event.pos())  # type: ignore[attr-defined]  # a tool tip's event is a QHelpEvent
-            text = "" if found is None or found.hint is None else self._context.text(found.hint)
-            area = QRect() if found is None else _area(found)
+            item = self._item_at(event.pos())  # type: ignore[attr-defined]  # a tool tip's event is a QHelpEvent
+            text = "" if item is None or item.hint is None else self._context.text(item.hint)
+            area = QRect() if item is None else _area(item)
             QToolTip.showText(event.globalPos(), text, self, area)  # type: ignore[attr-defined]  # as above
             return True
         return super().event(event)

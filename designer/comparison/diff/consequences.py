@@ -32,9 +32,9 @@ class Consequences:
 def consequences(project: Project, before: Design, after: Design) -> Consequences:
     """Compare ``after`` with ``before`` under the project's settings."""
     pair = (before.evolve(id="before"), after.evolve(id="after"))
-    found = tabulate([assess(design, project) for design in pair])
-    criteria = tuple(criterion for criterion in found.criteria if criterion.cells[0].value != criterion.cells[1].value)
-    failures = tuple(line for line in found.failures if _outcomes(line)[0] != _outcomes(line)[1])
+    table = tabulate([assess(design, project) for design in pair])
+    criteria = tuple(criterion for criterion in table.criteria if criterion.cells[0].value != criterion.cells[1].value)
+    failures = tuple(line for line in table.failures if _outcomes(line)[0] != _outcomes(line)[1])
     old, new = _unwaived(analyse(before)), _unwaived(analyse(after))
     return Consequences(criteria, failures, _missing(old, new), _missing(new, old))
 

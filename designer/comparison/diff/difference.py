@@ -48,12 +48,12 @@ class Difference:
 
 
 def difference(before: Design, after: Design) -> Difference:
-    found = diff_designs(before, after)
+    diff = diff_designs(before, after)
     altered = [
-        change for element in found.altered for change in _altered(element, before.by_id[element], after.by_id[element])
+        change for element in diff.altered for change in _altered(element, before.by_id[element], after.by_id[element])
     ]
     altered += _altered(CLUSTER, before.cluster, after.cluster)
-    return Difference(found.added, found.removed, tuple(altered))
+    return Difference(diff.added, diff.removed, tuple(altered))
 
 
 def _altered(element: str, old: Frozen, new: Frozen, path: tuple[str, ...] = ()) -> Iterator[Altered]:

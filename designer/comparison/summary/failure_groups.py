@@ -91,7 +91,7 @@ def _grouped(events: Iterable[_Event]) -> list[list[_Event]]:
     """Put each event, in order of rank, into the first group with whose members it may merge."""
     groups: list[list[_Event]] = []
     group_of: dict[Hashable, list[_Event]] = {}
-    for event in sorted(events, key=lambda found: found.rank):
+    for event in sorted(events, key=lambda member: member.rank):
         key = event.family or event.expression, event.effects
         if key not in group_of:
             group_of[key] = next((group for group in groups if all(_is_alike(event, member) for member in group)), [])
@@ -105,11 +105,11 @@ def _effect(design: Design, row: Row | None) -> Hashable:
     return None if row is None else (row.verdict.outcome, impact_of(design, row.verdict))
 
 
-def _is_alike(one: _Event, other: _Event) -> bool:
-    pairs = zip(one.effects, other.effects, strict=True)
+def _is_alike(event: _Event, other: _Event) -> bool:
+    pairs = zip(event.effects, other.effects, strict=True)
     return (
-        one.family is not None
-        and one.family == other.family
+        event.family is not None
+        and event.family == other.family
         and all(mine is None or theirs is None or mine == theirs for mine, theirs in pairs)
     )
 

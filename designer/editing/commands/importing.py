@@ -38,7 +38,9 @@ class ImportDesign(BaseCommand):
     def apply(self, project: Project) -> Project:
         grown = with_variant(project, self.design.evolve(id=self.new_id(project)), self.instead_of)
         for other in self.others:
-            grown = with_variant(grown, other.evolve(id=free_id(other.id, {one.id for one in grown.designs})), "")
+            grown = with_variant(
+                grown, other.evolve(id=free_id(other.id, {variant.id for variant in grown.designs})), ""
+            )
         entries = list(project.registers)
         taken = {entry.id for entry in entries}
         for text in self.assumptions:

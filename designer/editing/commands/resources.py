@@ -175,11 +175,11 @@ def _in_group(
 
 
 def _additional_resource(group: ResourceGroup, resource_id: str) -> FurtherResource:
-    found = next((resource for resource in group.further_resources if resource.id == resource_id), None)
-    if found is None:
+    further = next((resource for resource in group.further_resources if resource.id == resource_id), None)
+    if further is None:
         message = msg("{group} has no additional resource “{id}”.", group=group.name, id=resource_id)
         raise refusal("resource-unknown", message, group.id)
-    return found
+    return further
 
 
 def _without(rules: ResourceSettings, resource_id: str) -> ResourceSettings:

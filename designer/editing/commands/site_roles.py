@@ -82,17 +82,17 @@ def _moves(design: Design, across: Mapping[str, str]) -> dict[str, str]:
     site_nodes = {site: [node.id for node in design.nodes_in(site)] for site in across}
     is_even = len({len(nodes) for nodes in site_nodes.values()}) == 1
     turn: Counter[str] = Counter()
-    found: dict[str, str] = {}
+    moves: dict[str, str] = {}
     for vm in design.vms:
         own = design.node(vm.node).site
         group = design.group_of(vm.id)
         owners = site_nodes[across[own]] if group is None else group.hosts_among(site_nodes[across[own]])
         if owners and all(_spans_sites(design, design.lun(lun), across) for lun in vm.luns):
             place = site_nodes[own].index(vm.node) if is_even else turn[own]
-            found[vm.id] = owners[place % len(owners)]
+            moves[vm.id] = owners[place % len(owners)]
             turn[own] += 1
-    together = _independent_vms(design, found)
-    return {vm_id: node_id for vm_id, node_id in found.items() if vm_id in together}
+    together = _independent_vms(design, moves)
+    return {vm_id: node_id for vm_id, node_id in moves.items() if vm_id in together}
 
 
 def _spans_sites(design: Design, lun: LunPair, across: Mapping[str, str]) -> bool:

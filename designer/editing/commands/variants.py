@@ -412,17 +412,17 @@ def with_variant(project: Project, design: Design, instead_of: str) -> Project:
 
 
 def _scenario(project: Project, scenario_id: str) -> Scenario:
-    found = next((scenario for scenario in project.scenarios if scenario.id == scenario_id), None)
-    if found is None:
+    saved = next((scenario for scenario in project.scenarios if scenario.id == scenario_id), None)
+    if saved is None:
         raise refusal("scenario-unknown", msg("The project has no scenario “{id}”.", id=scenario_id), scenario_id)
-    return found
+    return saved
 
 
 def _entry(project: Project, entry_id: str) -> RegisterEntry:
-    found = next((entry for entry in project.registers if entry.id == entry_id), None)
-    if found is None:
+    listed = next((entry for entry in project.registers if entry.id == entry_id), None)
+    if listed is None:
         raise refusal("entry-unknown", msg("The registers have no entry “{id}”.", id=entry_id), entry_id)
-    return found
+    return listed
 
 
 def _is_about(waiver: Waiver, rule: str, subjects: tuple[str, ...]) -> bool:

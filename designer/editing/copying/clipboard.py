@@ -152,22 +152,22 @@ def _with_hosted_vms(design: Design, ids: set[str]) -> set[str]:
 
 
 def _with_dependants(design: Design, ids: set[str]) -> set[str]:
-    found = set(ids)
+    closure = set(ids)
     for site in design.sites:
         if site.id in ids:
-            found |= set(bounds.members_of(design, site.id))
-            found |= {vm.id for node in design.nodes_in(site.id) for vm in design.vms_on(node.id)}
+            closure |= set(bounds.members_of(design, site.id))
+            closure |= {vm.id for node in design.nodes_in(site.id) for vm in design.vms_on(node.id)}
     for vm in design.vms:
-        if vm.id in found:
-            shared = {lun_id for other in design.vms if other.id not in found for lun_id in other.luns}
-            found |= {lun_id for lun_id in set(vm.luns) - shared if not is_shared(design, design.lun(lun_id))}
-    found |= {group.id for group in design.groups if group.vm in found}
-    found |= {link.id for link in design.san_links if {link.node, link.array} & found}
-    found |= {link.id for link in design.replication_links if {link.a, link.b} & found}
-    found |= {link.id for link in design.network_links if {link.a, link.b} & found}
-    if design.witness is not None and design.witness.id in found:
-        found |= {path.id for path in design.witness_paths}
-    return found
+        if vm.id in closure:
+            shared = {lun_id for other in design.vms if other.id not in closure for lun_id in other.luns}
+            closure |= {lun_id for lun_id in set(vm.luns) - shared if not is_shared(design, design.lun(lun_id))}
+    closure |= {group.id for group in design.groups if group.vm in closure}
+    closure |= {link.id for link in design.san_links if {link.node, link.array} & closure}
+    closure |= {link.id for link in design.replication_links if {link.a, link.b} & closure}
+    closure |= {link.id for link in design.network_links if {link.a, link.b} & closure}
+    if design.witness is not None and design.witness.id in closure:
+        closure |= {path.id for path in design.witness_paths}
+    return closure
 
 
 def _used_by(design: Design, ids: set[str]) -> set[str]:
@@ -216,7 +216,7 @@ def _fragment_caption(fragment: Fragment) -> Message | str:
     sites = [element for element in copied if isinstance(element, Site)]
     standing = [element for element in copied if bounds.has_place(element)]
     vms = [element for element in copied if isinstance(element, VirtualMachine)]
-    found = sites if len(sites) == 1 else standing or vms or copied
-    if len(found) == 1:
-        return shortened(getattr(found[0], "name", "") or getattr(found[0], "text", "") or found[0].id)
-    return msg_n("{n} element", "{n} elements", len(found))
+    named = sites if len(sites) == 1 else standing or vms or copied
+    if len(named) == 1:
+        return shortened(getattr(named[0], "name", "") or getattr(named[0], "text", "") or named[0].id)
+    return msg_n("{n} element", "{n} elements", len(named))

@@ -265,8 +265,8 @@ class _PasteContext:
         return here if isinstance(element, kind) else None
 
     def _resolve_all(self, old_ids: Iterable[str], kind: type[Element]) -> tuple[str, ...]:
-        found = (self._resolve(old_id, kind) for old_id in old_ids)
-        return tuple(dict.fromkeys(here for here in found if here is not None))
+        new_ids = (self._resolve(old_id, kind) for old_id in old_ids)
+        return tuple(dict.fromkeys(here for here in new_ids if here is not None))
 
     def _site(self, site_id: str) -> Site:
         site = self.added.get(site_id)
@@ -325,8 +325,8 @@ class _PasteContext:
     def _at_site(self, element: Node | Array, site_id: str) -> Element:
         if isinstance(element, Array):
             return element.evolve(site=site_id)
-        found = ((nic, self._resolve(nic.network, Network)) for nic in element.nics)
-        nics = {network: nic.evolve(network=network) for nic, network in found if network is not None}
+        resolved = ((nic, self._resolve(nic.network, Network)) for nic in element.nics)
+        nics = {network: nic.evolve(network=network) for nic, network in resolved if network is not None}
         node = element.evolve(site=site_id, nics=tuple[Nic, ...](nics.values()))
         return fitted_node(self.design, node if self._can_keep_ports(node) else uncabled(node))
 

@@ -116,12 +116,12 @@ def is_fully_locked(design: Design) -> bool:
 
 def boxes(design: Design) -> dict[str, Box]:
     """Return the bounding box of every symbol. A site always encloses its members."""
-    found = {key: _box(design.by_id[key], place) for key, place in places(design).items()}
+    by_id = {key: _box(design.by_id[key], place) for key, place in places(design).items()}
     for site in design.sites:
-        inner = contents(design, site.id, found)
+        inner = contents(design, site.id, by_id)
         if inner is not None:
-            found[site.id] = found[site.id].around(inner)
-    return found
+            by_id[site.id] = by_id[site.id].around(inner)
+    return by_id
 
 
 def frame_without(design: Design, site_id: str, gone: tuple[str, ...]) -> Box:
@@ -172,8 +172,8 @@ def with_disk(design: Design, element_ids: tuple[str, ...], site_id: str) -> tup
 
 def site_at(design: Design, x: int, y: int) -> Site | None:
     """Return the topmost site under a point."""
-    found = boxes(design)
-    return next((site for site in reversed(design.sites) if found[site.id].holds(x, y)), None)
+    frames = boxes(design)
+    return next((site for site in reversed(design.sites) if frames[site.id].holds(x, y)), None)
 
 
 def padded(inner: Box) -> Box:

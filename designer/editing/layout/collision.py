@@ -61,7 +61,7 @@ class FreeSpace:
         """
         across, down = self._gaps = gaps
         # Symbols on a grid produce many identical regions, hence the set.
-        found = {
+        regions = {
             (
                 still.x - own.right - across,
                 still.right - own.x + across,
@@ -72,7 +72,9 @@ class FreeSpace:
             )
             for own, still in pairs
         }
-        self._forbidden = [_ForbiddenRegion(*edges) for edges in sorted(found)] if len(found) <= _MAX_REGIONS else []
+        self._forbidden = (
+            [_ForbiddenRegion(*edges) for edges in sorted(regions)] if len(regions) <= _MAX_REGIONS else []
+        )
         self._starts = [region.left for region in self._forbidden]
         self._widest = max((region.right - region.left for region in self._forbidden), default=0)
         self._frame, self._block, self._neighbours = frame, block, neighbours

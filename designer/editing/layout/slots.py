@@ -80,9 +80,9 @@ def card_slot(
     A site fills its rows first (nearest to ``near``, else from the left), then grows down, and if arrays are in the
     way, to the right. ``without`` is a member that does not count.
     """
-    found, frame = bounds.boxes(design), bounds.frame_without(design, site_id, (without,))
+    boxes, frame = bounds.boxes(design), bounds.frame_without(design, site_id, (without,))
     members = [key for key in bounds.members_of(design, site_id) if key != without]
-    nodes, arrays = ([found[key] for key in members if type(design.by_id[key]) is each] for each in (Node, Array))
+    nodes, arrays = ([boxes[key] for key in members if type(design.by_id[key]) is each] for each in (Node, Array))
     if kind is Node:
         alike = nodes or [Box(frame.x + SITE_PADDING, frame.y + _FIRST_ROW, NODE_WIDTH, NODE_HEIGHT)]
     else:
@@ -91,7 +91,7 @@ def card_slot(
 
     def free(columns: range, tops: list[int]) -> Iterator[Box]:
         slots = (Box(first.x + column * _COLUMN, y, first.width, first.height) for y in tops for column in columns)
-        return (slot for slot in slots if not any(slot.meets(found[key]) for key in members))
+        return (slot for slot in slots if not any(slot.meets(boxes[key]) for key in members))
 
     left = min(0, -((first.x - frame.x - SITE_PADDING) // _COLUMN))
     inside = range(left, max(0, (frame.right - SITE_PADDING - first.right) // _COLUMN) + 1)
@@ -154,8 +154,8 @@ def _arbiter_slot(design: Design, site_id: str, element_id: str) -> Box:
 
 def _row(design: Design) -> Box:
     """Return the gap between the two sites, or where it will be."""
-    found = bounds.boxes(design)
-    lanes = sorted((found[key] for key in _lane_ids(design)), key=lambda box: box.x) or [_FIRST_SITE]
+    boxes = bounds.boxes(design)
+    lanes = sorted((boxes[key] for key in _lane_ids(design)), key=lambda box: box.x) or [_FIRST_SITE]
     whole = lanes[0].around(lanes[-1])
     return Box(lanes[0].right, whole.y, lanes[1].x - lanes[0].right if lanes[1:] else SITE_GAP, whole.height)
 

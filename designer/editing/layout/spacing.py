@@ -60,9 +60,9 @@ def _pull_back_cards(design: Design, site_id: str, other: str, old: Mapping[str,
     Cards moved within the site stop together at the limit; cards new to the site go to a free position.
     """
     side, beyond = _keep_out_zone(old[site_id], old[other])
-    found = bounds.boxes(design)
+    boxes = bounds.boxes(design)
     free = [key for key in bounds.members_of(design, site_id) if not bounds.is_locked(design, key)]
-    moved = [key for key in free if key in old and found[key] != old[key] and _is_inside(old[key], old[site_id])]
+    moved = [key for key in free if key in old and boxes[key] != old[key] and _is_inside(old[key], old[site_id])]
     design = _clamp_cards(design, moved, beyond, side, old=old)
     for key in free:
         box = bounds.boxes(design)[key]
@@ -93,22 +93,22 @@ def _keep_out_zone(own: Box, other: Box) -> tuple[int, Box]:
 
 def _clamp_cards(design: Design, moved: Sequence[str], beyond: Box, side: int, *, old: Mapping[str, Box]) -> Design:
     """Move the cards out of ``beyond`` together, or back to their old positions if they would cover others."""
-    found = bounds.boxes(design)
-    over = max((-_gaps(bounds.padded(found[key]), beyond)[side] for key in moved), default=0)
+    boxes = bounds.boxes(design)
+    over = max((-_gaps(bounds.padded(boxes[key]), beyond)[side] for key in moved), default=0)
     if over <= 0:
         return design
     way = ((-over, 0), (0, -over), (over, 0), (0, over))[side]
     if free_space_for(design, moved).nearest(*way) == way:
         return shifted(design, dict.fromkeys(moved, way))
-    return shifted(design, {key: (old[key].x - found[key].x, old[key].y - found[key].y) for key in moved})
+    return shifted(design, {key: (old[key].x - boxes[key].x, old[key].y - boxes[key].y) for key in moved})
 
 
 def _witness_outside(after: Design, old: Mapping[str, Box]) -> Design:
     witness = after.witness
     if witness is None or bounds.witness_site(after) is not None or bounds.places(after)[witness.id].locked:
         return after
-    found = bounds.boxes(after)
-    under = [site.id for site in after.sites if found[site.id].meets(found[witness.id])]
+    boxes = bounds.boxes(after)
+    under = [site.id for site in after.sites if boxes[site.id].meets(boxes[witness.id])]
     if all(_overlapped_before(old, key, witness.id) for key in under):
         return after
     return shifted(after, {witness.id: free_space_for(after, (witness.id,)).nearest(0, 0)})
@@ -208,10 +208,10 @@ def surroundings(design: Design, element_ids: tuple[str, ...]) -> tuple[Box | No
 
 def _by_priority(design: Design, old: Mapping[str, Box]) -> list[str]:
     """Order the sites by priority to stay in place: locked, changed, unchanged (nearest first), new."""
-    found = bounds.boxes(design)
+    boxes = bounds.boxes(design)
     locked = [site.id for site in design.sites if _is_immovable(design, site.id)]
     known = [site.id for site in design.sites if site.id in old and site.id not in locked]
-    changed = [key for key in known if old[key] != found[key]]
+    changed = [key for key in known if old[key] != boxes[key]]
     near = sorted(
         (key for key in known if key not in changed),
         key=lambda key: min((max(_gaps(old[other], old[key])) for other in changed), default=0),
@@ -227,17 +227,17 @@ def _pushed_off(design: Design, site_id: str, firm: Sequence[str], old: Mapping[
     if site_id not in old:
         return shifted(design, {site_id: _new_site_offset(design, site_id)})
     for _ in range(len(firm)):
-        found = bounds.boxes(design)
-        own = found[site_id]
-        hits = [key for key in firm if _sites_collide(old, found, key, site_id)]
+        boxes = bounds.boxes(design)
+        own = boxes[site_id]
+        hits = [key for key in firm if _sites_collide(old, boxes, key, site_id)]
         if not hits:
             break
         first = hits[0]
-        reach = (old[first], old[site_id]) if first in old else (found[first], own)
-        design = shifted(design, {site_id: _push_offset(reach, found[first], own)})
-    found = bounds.boxes(design)
+        reach = (old[first], old[site_id]) if first in old else (boxes[first], own)
+        design = shifted(design, {site_id: _push_offset(reach, boxes[first], own)})
+    boxes = bounds.boxes(design)
     room = FreeSpace(
-        [(found[site_id], found[key]) for key in firm if not _overlapped_before(old, key, site_id)],
+        [(boxes[site_id], boxes[key]) for key in firm if not _overlapped_before(old, key, site_id)],
         gaps=(MARGIN, MARGIN),
     )
     return shifted(design, {site_id: room.nearest(0, 0)})
@@ -248,11 +248,11 @@ def _new_site_offset(design: Design, site_id: str) -> tuple[int, int]:
 
     A primary or secondary site joins the other's row unless it was clearly dropped above or below.
     """
-    found = bounds.boxes(design)
-    others = [found[site.id] for site in design.sites if site.id != site_id]
+    boxes = bounds.boxes(design)
+    others = [boxes[site.id] for site in design.sites if site.id != site_id]
     if design.witness is not None and bounds.witness_site(design) is None:
-        others.append(found[design.witness.id])
-    own, is_lane = found[site_id], design.site(site_id).role is not SiteRole.THIRD
+        others.append(boxes[design.witness.id])
+    own, is_lane = boxes[site_id], design.site(site_id).role is not SiteRole.THIRD
     room = FreeSpace([(own, other) for other in others], gaps=(SITE_GAP if is_lane else MARGIN, MARGIN))
     nearest, (dx, _) = room.nearest(0, 0), room.nearest(0, 0, down=False)
     if nearest == (0, 0) or not is_lane or abs(dx) > _SIDEWAYS_PREFERENCE * hypot(*nearest):

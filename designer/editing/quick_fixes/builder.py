@@ -68,8 +68,8 @@ _Element = TypeVar("_Element", bound=Frozen)
 
 def subjects_of_type(steps: FixBuilder, subjects: tuple[str, ...], kind: type[_Element]) -> list[_Element]:
     """Return the current state of the subjects of one type."""
-    found = (steps.design.find(subject) for subject in subjects)
-    return [element for element in found if isinstance(element, kind)]
+    elements = (steps.design.find(subject) for subject in subjects)
+    return [element for element in elements if isinstance(element, kind)]
 
 
 def third_site(steps: FixBuilder) -> Site:
@@ -84,22 +84,22 @@ def third_site(steps: FixBuilder) -> Site:
 def first_of(*fixes: MakeFix) -> MakeFix:
     """Return a fix that tries these in turn until one changes the design."""
 
-    def make(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
+    def fix_first(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
         for fix in fixes:
             name = fix(steps, subjects)
             if steps.project is not steps.before:
                 return name
         return None
 
-    return make
+    return fix_first
 
 
 def set_all(kind: type[Element], path: str, value: Value, name: _Name) -> MakeFix:
     """Return a fix that sets one field on all subjects of a type."""
 
-    def make(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
+    def fix_all(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
         for element in subjects_of_type(steps, subjects, kind):
             steps.set(element.id, path, value)
         return name(steps.named(subjects))
 
-    return make
+    return fix_all

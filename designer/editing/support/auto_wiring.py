@@ -108,7 +108,7 @@ def _witness_array(design: Design, witness: Witness) -> Array | None:
     """Return the array for a disk, if each cluster keeps to one site and has one. A share at a third site stays."""
     clusters = voting_clusters(design) if is_unstretched(design) else ()
     is_outside = witness.site is not None and design.site(witness.site).role is SiteRole.THIRD
-    return clusters[0].arrays[0] if clusters and not is_outside and all(one.arrays for one in clusters) else None
+    return clusters[0].arrays[0] if clusters and not is_outside and all(part.arrays for part in clusters) else None
 
 
 def _with_disk_witness(design: Design, share: Witness, array: Array) -> Design:

@@ -63,15 +63,15 @@ def without(design: Design, element_ids: tuple[str, ...]) -> Design:
 def narrowed(waivers: Sequence[Waiver], gone: set[str]) -> dict[Waiver, Waiver]:
     """Map each surviving waiver to its narrowed form; drop those that would duplicate another."""
     taken = {(waiver.rule, waiver.subjects) for waiver in waivers}
-    found: dict[Waiver, Waiver] = {}
+    remaining: dict[Waiver, Waiver] = {}
     for waiver in waivers:
         left = _remaining(waiver.subjects, gone)
         if left == waiver.subjects:
-            found[waiver] = waiver
+            remaining[waiver] = waiver
         elif left and (waiver.rule, left) not in taken:
-            found[waiver] = waiver.evolve(subjects=left)
+            remaining[waiver] = waiver.evolve(subjects=left)
             taken.add((waiver.rule, left))
-    return found
+    return remaining
 
 
 def _closure(design: Design, element_ids: tuple[str, ...]) -> set[str]:
@@ -85,23 +85,23 @@ def _closure(design: Design, element_ids: tuple[str, ...]) -> set[str]:
 
 
 def _dependants(design: Design, gone: set[str]) -> set[str]:
-    found = {node.id for node in design.nodes if node.site in gone}
-    found |= {array.id for array in design.arrays if array.site in gone}
-    found |= {switch.id for switch in design.switches if switch.site in gone}
-    found |= {pool.id for pool in design.pools if pool.site in gone}
-    found |= {link.id for link in design.replication_links if {link.a, link.b} & gone}
-    found |= {link.id for link in design.network_links if {link.a, link.b} & gone}
-    found |= {link.id for link in design.san_links if {link.node, link.array, link.carried_by} & gone}
-    found |= {mediator.id for mediator in design.mediators if mediator.site in gone}
-    found |= {path.id for path in design.witness_paths if path.site in gone or _paths_go(design, gone)}
-    found |= {group.id for group in design.groups if group.vm in gone}
-    found |= {lun.id for lun in design.luns if lun.arrays <= gone}
+    dependants = {node.id for node in design.nodes if node.site in gone}
+    dependants |= {array.id for array in design.arrays if array.site in gone}
+    dependants |= {switch.id for switch in design.switches if switch.site in gone}
+    dependants |= {pool.id for pool in design.pools if pool.site in gone}
+    dependants |= {link.id for link in design.replication_links if {link.a, link.b} & gone}
+    dependants |= {link.id for link in design.network_links if {link.a, link.b} & gone}
+    dependants |= {link.id for link in design.san_links if {link.node, link.array, link.carried_by} & gone}
+    dependants |= {mediator.id for mediator in design.mediators if mediator.site in gone}
+    dependants |= {path.id for path in design.witness_paths if path.site in gone or _paths_go(design, gone)}
+    dependants |= {group.id for group in design.groups if group.vm in gone}
+    dependants |= {lun.id for lun in design.luns if lun.arrays <= gone}
     if all(node.id in gone for node in design.nodes):
-        found |= {vm.id for vm in design.vms}
-    found |= _orphaned_luns(design, gone)
+        dependants |= {vm.id for vm in design.vms}
+    dependants |= _orphaned_luns(design, gone)
     if design.witness is not None and {design.witness.site, design.witness.array} & gone:
-        found.add(design.witness.id)
-    return found
+        dependants.add(design.witness.id)
+    return dependants
 
 
 def _orphaned_luns(design: Design, gone: set[str]) -> set[str]:

@@ -160,7 +160,9 @@ class DocumentDetails(Frozen):
         """Add or replace a chapter's text. An empty one is kept only for an own chapter."""
         by_chapter = {known.chapter: known for known in (*self.chapters, text)}
         return self.evolve(
-            chapters=tuple(one for one in by_chapter.values() if one.is_own or one.title or one.markdown)
+            chapters=tuple(
+                chapter for chapter in by_chapter.values() if chapter.is_own or chapter.title or chapter.markdown
+            )
         )
 
     def with_used_images(self, offered: Iterable[StoredImage] = ()) -> "DocumentDetails":

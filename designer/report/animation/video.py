@@ -38,14 +38,14 @@ _REPRODUCIBLE = ("-fflags", "+bitexact", "-flags:v", "+bitexact", "-threads", "1
 
 def find_ffmpeg() -> str:
     """Return the path of ffmpeg. Raises ``ReportFailed`` if it is not installed."""
-    found = shutil.which("ffmpeg")
-    if found is None:
+    program = shutil.which("ffmpeg")
+    if program is None:
         message = msg(
             "MP4 export requires ffmpeg: install it (on Debian, sudo apt-get install ffmpeg; for other systems, see "
             "ffmpeg.org), or export as HTML or GIF."
         )
         raise ReportFailed("ffmpeg-missing", message)
-    return found
+    return program
 
 
 def video(film: Film, palette: Palette, *, title: str, reproducible: bool, progress: Callable[[float], None]) -> bytes:

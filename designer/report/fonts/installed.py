@@ -50,8 +50,8 @@ def _search(code: int, folders: str | None) -> TTFont | None:
 @cache
 def _files(folders: str | None) -> list[Path]:
     roots = _system_folders() if folders is None else [Path(name) for name in folders.split(os.pathsep) if name]
-    found = (Path(folder, name) for root in roots for folder, _, names in os.walk(root) for name in names)
-    return sorted((path for path in found if path.suffix.lower() in {".ttf", ".ttc"}), key=_preference)
+    paths = (Path(folder, name) for root in roots for folder, _, names in os.walk(root) for name in names)
+    return sorted((path for path in paths if path.suffix.lower() in {".ttf", ".ttc"}), key=_preference)
 
 
 def _system_folders() -> list[Path]:

@@ -40,9 +40,9 @@ class FallbackRuler:
         """Name the characters that were replaced, and say why."""
         shaped = [character for character in self._lost if needs_shaping(character)]
         absent = [character for character in self._lost if not needs_shaping(character)]
-        found = []
+        warnings = []
         if absent:
-            found.append(
+            warnings.append(
                 msg(
                     "No usable installed font has these characters, so they appear as “?”: {characters}. "
                     "Install a TrueType font that has them, and restart the program.",
@@ -50,14 +50,14 @@ class FallbackRuler:
                 )
             )
         if shaped:
-            found.append(
+            warnings.append(
                 msg(
                     "These characters need right-to-left layout or shaping, which the program cannot do in PDF files "
                     "and diagrams, so they appear there as “?”: {characters}. Text in Word and Excel files keeps them.",
                     characters=_named(shaped),
                 )
             )
-        return tuple(found)
+        return tuple(warnings)
 
 
 def screen_warnings(scene: Scene, design: Design) -> tuple[Message, ...]:

@@ -44,17 +44,17 @@ _FIELDS = {
 }
 
 
-def worksheets(project: Project, studied: AnalysedDesign, without: Collection[Chapter] = ()) -> tuple[Table, ...]:
+def worksheets(project: Project, variant: AnalysedDesign, without: Collection[Chapter] = ()) -> tuple[Table, ...]:
     """Return the tables that have rows, each with its sheet's name as the caption."""
-    design = studied.design
+    design = variant.design
     sheets: tuple[tuple[Chapter, Message, Callable[[], Table]], ...] = (
         (Chapter.SITES, msg("VMs"), lambda: _vms(design)),
         (Chapter.STORAGE, msg("Volumes"), lambda: _volumes(design)),
         (Chapter.ADDRESSES, msg("Addresses"), lambda: address_list(design)),
         (Chapter.CABLING, msg("Cables"), lambda: cable_list(design)),
         (Chapter.MATERIALS, msg("Bill"), lambda: bill_list(design, project.prices)),
-        (Chapter.TESTS, msg("Tests"), lambda: plan_table(studied)),
-        (Chapter.FAILURES, msg("Failures"), lambda: failure_list(studied)),
+        (Chapter.TESTS, msg("Tests"), lambda: plan_table(variant)),
+        (Chapter.FAILURES, msg("Failures"), lambda: failure_list(variant)),
         (Chapter.REGISTERS, msg("Registers"), lambda: _registers(project)),
     )
     tables = (replace(build(), caption=name) for chapter, name, build in sheets if chapter not in without)

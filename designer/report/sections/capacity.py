@@ -125,10 +125,10 @@ def _headroom(design: Design) -> tuple[Block, ...]:
     return (Callout(msg("Insufficient memory headroom"), text, Tone.CAUTION),)
 
 
-def _states(studied: AnalysedDesign) -> list[tuple[Message, Survivors]]:
-    assessment, states = studied.assessment, []
+def _states(variant: AnalysedDesign) -> list[tuple[Message, Survivors]]:
+    assessment, states = variant.assessment, []
     for survivors in filter(None, (assessment.tightest_node_failure, assessment.tightest_site_loss)):
-        name = studied.design.name_of(survivors.effect.event.partition(":")[2])
+        name = variant.design.name_of(survivors.effect.event.partition(":")[2])
         title = (
             msg("After the failure of {site}", site=name)
             if survivors.effect.case is FailureCase.SITE
@@ -142,14 +142,14 @@ def _states(studied: AnalysedDesign) -> list[tuple[Message, Survivors]]:
 
 def _rows(design: Design, node_of: dict[str, str | None], lost: Container[str] = ()) -> list[Row]:
     """One row per node that is not ``lost``."""
-    found: list[tuple[str, tuple[Cell | Text, ...]]] = []
+    rows: list[tuple[str, tuple[Cell | Text, ...]]] = []
     for node in design.nodes:
         if node.id in lost:
             continue
         vms = [vm for vm in design.vms if node_of.get(vm.id) == node.id]
         memory = node_memory(node, vms)
         highest = memory.dynamic_pressure_percent
-        found.append(
+        rows.append(
             (
                 node.name,
                 (
@@ -172,7 +172,7 @@ def _rows(design: Design, node_of: dict[str, str | None], lost: Container[str] =
             )
         )
     shown = None if _has_dynamic_memory(design) else -2
-    return list(merge_identical_rows([(name, cells[:shown]) for name, cells in found]))
+    return list(merge_identical_rows([(name, cells[:shown]) for name, cells in rows]))
 
 
 def _has_dynamic_memory(design: Design) -> bool:

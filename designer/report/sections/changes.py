@@ -22,11 +22,11 @@ def changes_section(evidence: Evidence) -> Section | None:
         return None
     baseline = known[-1]
     before = baseline.design(design.id)
-    found = difference(before, design)
-    if found.is_empty:
+    changes = difference(before, design)
+    if changes.is_empty:
         return Section(msg("Changes"), (Paragraph(_unchanged(baseline)),))
     impact = consequences(evidence.project, before, design)
-    blocks: list[Block] = [Paragraph(_since(baseline)), Bullets(_changes(found, before, design))]
+    blocks: list[Block] = [Paragraph(_since(baseline)), Bullets(_changes(changes, before, design))]
     rows = (
         *(_figure_row(criterion) for criterion in impact.criteria),
         *(_failure_row(line) for line in impact.failures),
@@ -50,13 +50,13 @@ def _unchanged(baseline: Baseline) -> Message:
     return msg("Nothing has changed since the baseline “{name}”.", name=baseline.name)
 
 
-def _changes(found: Difference, before: Design, after: Design) -> tuple[Text, ...]:
+def _changes(diff: Difference, before: Design, after: Design) -> tuple[Text, ...]:
     texts: list[Text] = []
-    if found.added:
-        texts.append(msg("Added: {names}", names=_names(after, found.added)))
-    if found.removed:
-        texts.append(msg("Removed: {names}", names=_names(before, found.removed)))
-    return (*texts, *altered_texts(found, before, after))
+    if diff.added:
+        texts.append(msg("Added: {names}", names=_names(after, diff.added)))
+    if diff.removed:
+        texts.append(msg("Removed: {names}", names=_names(before, diff.removed)))
+    return (*texts, *altered_texts(diff, before, after))
 
 
 def _names(design: Design, elements: tuple[str, ...]) -> tuple[str, ...]:

@@ -12,8 +12,8 @@ _BLANK = "\u00a0"
 _RESULT = Column(msg("Result"), share=0.2, least=60)
 
 
-def planned_tests(studied: AnalysedDesign) -> tuple[PlannedTest, ...]:
-    return plan_tests(studied.design, studied.failures, studied.migration)
+def planned_tests(variant: AnalysedDesign) -> tuple[PlannedTest, ...]:
+    return plan_tests(variant.design, variant.failures, variant.migration)
 
 
 def plan_section(studied: AnalysedDesign) -> Landscape:
@@ -21,38 +21,38 @@ def plan_section(studied: AnalysedDesign) -> Landscape:
     return Landscape((Section(msg("Test plan"), (Paragraph(rules_of(studied.design)), plan_table(studied))),))
 
 
-def plan_table(studied: AnalysedDesign) -> Table:
-    rows: tuple[Row, ...] = tuple((*_cells(test), _BLANK, _BLANK) for test in planned_tests(studied))
+def plan_table(variant: AnalysedDesign) -> Table:
+    rows: tuple[Row, ...] = tuple((*_cells(test), _BLANK, _BLANK) for test in planned_tests(variant))
     columns = (*_columns(), _RESULT, Column(msg("Tester, date"), share=0.2, least=70))
     return Table(msg("Acceptance tests"), columns, rows)
 
 
-def merged_plan_section(studied: AnalysedDesign) -> Section:
+def merged_plan_section(variant: AnalysedDesign) -> Section:
     """All tests; those of nodes, or of switches, that differ only in the device share a row."""
     alike: defaultdict[object, list[PlannedTest]] = defaultdict(list)
-    for test in planned_tests(studied):
+    for test in planned_tests(variant):
         is_shared = test.event.startswith(("node:", "switch:"))
         alike[(test.method, test.expected, test.limit) if is_shared else test.id].append(test)
-    rows: tuple[Row, ...] = tuple((*_cells(_joined(studied, tests)), _BLANK) for tests in alike.values())
+    rows: tuple[Row, ...] = tuple((*_cells(_joined(variant, tests)), _BLANK) for tests in alike.values())
     return Section(
         msg("Test plan"),
-        (Paragraph(rules_of(studied.design)), Table(msg("Acceptance tests"), (*_columns(), _RESULT), rows)),
+        (Paragraph(rules_of(variant.design)), Table(msg("Acceptance tests"), (*_columns(), _RESULT), rows)),
     )
 
 
-def _joined(studied: AnalysedDesign, tests: list[PlannedTest]) -> PlannedTest:
+def _joined(variant: AnalysedDesign, tests: list[PlannedTest]) -> PlannedTest:
     first = tests[0]
     if len(tests) == 1 or first.method is None:
         return first
-    names = (studied.design.name_of(test.event.partition(":")[2]) for test in tests)
+    names = (variant.design.name_of(test.event.partition(":")[2]) for test in tests)
     devices = ", ".join(f"{name} ({test.id})" for name, test in zip(names, tests, strict=True))
     step = msg("{base}\n{range}", base=msg("One at a time: {devices}", devices=devices), range=first.method)
     return replace(first, id=f"{first.id} …", step=step)
 
 
-def brief_plan_section(studied: AnalysedDesign) -> Section | None:
+def brief_plan_section(variant: AnalysedDesign) -> Section | None:
     """The tests without repetitions or cells for the result; None if there is nothing to test."""
-    tests = planned_tests(studied)
+    tests = planned_tests(variant)
     if not tests:
         return None
     rows: tuple[Row, ...] = tuple(_cells(test) for test in tests if not test.repeats)
@@ -60,7 +60,7 @@ def brief_plan_section(studied: AnalysedDesign) -> Section | None:
         msg("The low-level design adds the tests that repeat these on further nodes.") if len(rows) < len(tests) else ""
     )
     return Section(
-        msg("Test plan"), (Paragraph(rules_of(studied.design)), Table(msg("Acceptance tests"), _columns(), rows, note))
+        msg("Test plan"), (Paragraph(rules_of(variant.design)), Table(msg("Acceptance tests"), _columns(), rows, note))
     )
 
 

@@ -20,21 +20,21 @@ _STATUSES = {
 
 def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table | None:
     """One row per target, with the test that verifies it; None if the design has no failure matrix."""
-    studied = evidence.chosen
-    if not studied.failures:
+    variant = evidence.chosen
+    if not variant.failures:
         return None
     columns = (
         Column(msg("Target"), share=5),
         Column(msg("Required"), share=2),
-        Column(msg("Result in {label}", label=studied.design.label), share=4),
+        Column(msg("Result in {label}", label=variant.design.label), share=4),
         *(Column(msg_in("requirement", "Test"), share=0.2, least=34),) * with_tests,
         Column(msg_in("requirement", "Status"), least=52),
     )
-    tests = {test.event: test.id for test in planned_tests(studied)} if with_tests else None
-    rows = tuple(_row(check, tests) for check in studied.assessment.targets if check.target is not None)
+    tests = {test.event: test.id for test in planned_tests(variant)} if with_tests else None
+    rows = tuple(_row(check, tests) for check in variant.assessment.targets if check.target is not None)
     defaults = (
         msg("These are default targets, which the client is to confirm.")
-        if studied.design.cluster.has_default_targets
+        if variant.design.cluster.has_default_targets
         else ""
     )
     return Table("", columns, rows, defaults)

@@ -15,14 +15,14 @@ from designer.report.sections.views import view_figure
 
 
 def storage_chapter(evidence: Evidence) -> Section:
-    studied = evidence.chosen
-    design, section = studied.design, storage_section(studied)
+    variant = evidence.chosen
+    design, section = variant.design, storage_section(variant)
     view: tuple[Block, ...] = (view_figure(evidence, View.STORAGE),) if design.luns and design.nodes else ()
     if design.replica is None:
         return replace(section, blocks=(*section.blocks, *view, volume_layout(design), *san_sections(design)))
     blocks = (
         *replication_blocks(design),
-        arrays_table(design, studied.assessment.demand),
+        arrays_table(design, variant.assessment.demand),
         *view,
         setup_section(design),
         *by_cluster(design, with_replicas(design), _volumes),

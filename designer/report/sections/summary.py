@@ -111,7 +111,7 @@ def _cut(text: str, most: int) -> str:
 
 def _first(evidence: Evidence) -> Assessment:
     recommendation = evidence.compared.recommendation if evidence.is_comparison else None
-    variants = (studied.assessment for studied in evidence.designs)
+    variants = (variant.assessment for variant in evidence.designs)
     return next(
         (variant for variant in variants if recommendation and variant.design.id == recommendation.design),
         evidence.chosen.assessment,
@@ -167,7 +167,7 @@ class _Page:
     def _case(self, reason: str, *, is_brief: bool) -> Iterator[Message]:
         evidence, chosen = self._evidence, self._chosen
         recommendation = evidence.compared.recommendation if evidence.is_comparison else None
-        is_mixed = not all(studied.design.is_stretched for studied in evidence.designs)
+        is_mixed = not all(variant.design.is_stretched for variant in evidence.designs)
         repeats_options = not (is_brief and is_mixed and evidence.is_comparison)
         if self._reasons:
             yield from (msg("{name}", name=text) for text in self._reasons)
@@ -237,7 +237,7 @@ def _variants(evidence: Evidence) -> Iterator[Block]:
     chosen = evidence.chosen.assessment
     if not chosen.failure_classes:
         return
-    others = ranked([studied.assessment for studied in evidence.designs if studied.failures])
+    others = ranked([variant.assessment for variant in evidence.designs if variant.failures])
     variants = (chosen, *(variant for variant in others if variant is not chosen))[:_VARIANTS]
     cost = next((variant.cost for variant in variants if variant.cost), None)
     columns = (

@@ -50,7 +50,7 @@ class ProseSetter:
             case NestedList():
                 digits = max(len(str(entry.number or 0)) for entry in block.entries)
                 last = len(block.entries) - 1
-                return [self._entry(one, digits, is_last=at == last) for at, one in enumerate(block.entries)]
+                return [self._entry(entry, digits, is_last=at == last) for at, entry in enumerate(block.entries)]
             case Code():
                 return [commands_flowable(Commands(block.text), self._setter, width, is_powershell=False)]
             case PlainTable():

@@ -255,9 +255,9 @@ def _parse_degraded_link(part: str, text: str, design: Design) -> Loss:
             "target-not-degradable",
             msg("“{target}”: only a link can be degraded; use link:ID~loss=2,latency=50.", target=f"{part}~{text}"),
         )
-    found = [_QUALITY.fullmatch(word.strip()) for word in text.split(",")]
-    given = {match["what"]: float(match["number"]) for match in found if match is not None}
-    if None in found or len(given) != len(found):
+    matches = [_QUALITY.fullmatch(word.strip()) for word in text.split(",")]
+    given = {match["what"]: float(match["number"]) for match in matches if match is not None}
+    if None in matches or len(given) != len(matches):
         raise UnknownElement(
             "quality-unreadable",
             msg(

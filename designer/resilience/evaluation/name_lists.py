@@ -46,11 +46,11 @@ def _text(design: Design, node_ids: Sequence[str], *, first: _AllNodesPhrase, ot
     counts: list[Message] = []
     for site in design.sites:
         own = {node.id for node in design.nodes_in(site.id)}
-        found = len(own.intersection(node_ids))
-        if found and found == len(own):
-            counts.append((other if counts else first)(found, site.name))
-        elif found:
-            counts.append(msg("{n} of {total} nodes of {site}", n=found, total=len(own), site=site.name))
+        count = len(own.intersection(node_ids))
+        if count and count == len(own):
+            counts.append((other if counts else first)(count, site.name))
+        elif count:
+            counts.append(msg("{n} of {total} nodes of {site}", n=count, total=len(own), site=site.name))
     return msg("{counts}", counts=tuple(counts))
 
 

@@ -83,14 +83,14 @@ class Chain:
         if ENABLER in self.keys:
             providers |= {ENABLER, *self.providers_of(ENABLER)}  # it starts first even if the disk does not wait for it
         left = sorted(self.keys, key=lambda key: (key not in providers and key != VM, rank[key]))
-        found: list[str] = []
+        chain: list[str] = []
         while left:
             following = next(
                 key for key in left if not {provider for clause in self.needs[key] for provider in clause} & {*left}
             )
             left.remove(following)
-            found.append(following)
-        return tuple(found)
+            chain.append(following)
+        return tuple(chain)
 
     @cached_property
     def downwards(self) -> tuple[str, ...]:
@@ -114,13 +114,13 @@ class Chain:
 
     def providers_of(self, key: str) -> frozenset[str]:
         """Return all direct and transitive providers of ``key``."""
-        found: set[str] = set()
+        providers: set[str] = set()
         stack = [key]
         while stack:
             for clause in self.needs[stack.pop()]:
-                stack += [provider for provider in clause if provider not in found]
-                found |= set(clause)
-        return frozenset(found)
+                stack += [provider for provider in clause if provider not in providers]
+                providers |= set(clause)
+        return frozenset(providers)
 
 
 def chain_of(group: ResourceGroup, kinds: tuple[str, ...]) -> Chain:

@@ -56,9 +56,9 @@ def is_left_halfway(design: Design, vm: VirtualMachine, effort: FailoverKind) ->
     return group is not None and _swap_times_out(design, vm, effort) and pending_limit_ms(group.enabler_resource) < half
 
 
-def _swap_times_out(design: Design, vm: VirtualMachine, effort: FailoverKind) -> bool:
+def _swap_times_out(design: Design, vm: VirtualMachine, kind: FailoverKind) -> bool:
     group = design.group_of(vm.id)
-    if group is None or effort is not FailoverKind.SWAP:
+    if group is None or kind is not FailoverKind.SWAP:
         return False
     is_late = design.cluster.timings.takeover_link_up_ms > pending_limit_ms(group.enabler_resource)
     return is_late and has_enabler(design, group)

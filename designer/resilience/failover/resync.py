@@ -117,7 +117,7 @@ class FullCopy:
 def full_copies(design: Design, lun_ids: Collection[str]) -> tuple[FullCopy, ...]:
     """The full copy of these LUNs, for every two arrays that a replication link joins."""
     rates, wanted = write_rates(design, {vm.id for vm in design.vms}), frozenset(lun_ids)
-    found = []
+    copies = []
     for ends in dict.fromkeys(lun.arrays for lun in design.luns if lun.id in wanted):
         links = links_between(design, Down(), ends)
         if not links:
@@ -125,7 +125,7 @@ def full_copies(design: Design, lun_ids: Collection[str]) -> tuple[FullCopy, ...
         luns = [lun for lun in design.luns if lun.arrays == ends]
         carriers = {link.carrier for link in links}
         limits = (_kib_s(carrier.rate_mbit) for carrier in design.network_links if carrier.id in carriers)
-        found.append(
+        copies.append(
             FullCopy(
                 volume_kib=sum(lun.r1.size_gib for lun in luns if lun.id in wanted) * MIB_PER_GIB * KIB_PER_MIB,
                 bandwidth_kib_s=min((left_kib_s(links, 0), *limits)),
@@ -133,7 +133,7 @@ def full_copies(design: Design, lun_ids: Collection[str]) -> tuple[FullCopy, ...
                 is_assumed=any(rates[lun.id] and entered_mib_s(lun) is None for lun in luns),
             )
         )
-    return tuple(found)
+    return tuple(copies)
 
 
 def unsent_kib(lun: LunPair, rate_kib_s: int, age_us: int) -> int:

@@ -105,7 +105,7 @@ def _sent_us(case: Case, volumes: Mapping[str, int], writes: Sequence[tuple[int,
 
     ``writes`` gives the host write rates in KiB/s by LUN, each with its start time. Host writes have priority.
     """
-    found: dict[str, int] = {}
+    sent_us: dict[str, int] = {}
     left, ahead = dict(volumes), list(writes)
     now, beside = ahead.pop(0)
     while left:
@@ -116,11 +116,13 @@ def _sent_us(case: Case, volumes: Mapping[str, int], writes: Sequence[tuple[int,
             until, beside = ahead.pop(0)
             passed = until - now
         now += passed
-        found |= {lun_id: now for lun_id, time in lasts.items() if time == passed}
+        sent_us |= {lun_id: now for lun_id, time in lasts.items() if time == passed}
         left = {
-            lun_id: volume - volume * passed // lasts[lun_id] for lun_id, volume in left.items() if lun_id not in found
+            lun_id: volume - volume * passed // lasts[lun_id]
+            for lun_id, volume in left.items()
+            if lun_id not in sent_us
         }
-    return found
+    return sent_us
 
 
 def _speeds(case: Case, copying: Collection[str], writes: Mapping[str, int]) -> dict[str, int]:
@@ -143,5 +145,5 @@ def _speeds(case: Case, copying: Collection[str], writes: Mapping[str, int]) -> 
         capacity[between] = left_kib_s(links, beside[ends]) * BITS_PER_KIB
         parts[lun_id] = (between, *sorted(bundles))
     listed = tuple(copying)
-    found = shares([Flow(place, parts[lun_id]) for place, lun_id in enumerate(listed)], capacity)
-    return {lun_id: found[place] // BITS_PER_KIB for place, lun_id in enumerate(listed)}
+    rates = shares([Flow(place, parts[lun_id]) for place, lun_id in enumerate(listed)], capacity)
+    return {lun_id: rates[place] // BITS_PER_KIB for place, lun_id in enumerate(listed)}

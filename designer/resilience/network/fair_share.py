@@ -25,19 +25,19 @@ def shares(flows: Sequence[Flow], capacity_bps: Mapping[str, int]) -> dict[int, 
     """
     left = dict(capacity_bps)
     waiting = list(flows)
-    found: dict[int, int] = {}
+    rates: dict[int, int] = {}
     while waiting:
         users = Counter(part for flow in waiting for part in set(flow.parts))
         each = {part: left[part] // number for part, number in users.items()}
         level = min(_levels(waiting, each))
         settled = [flow for flow in waiting if _is_bound(flow, each, level)]
         for flow in settled:
-            found[flow.serial] = level
+            rates[flow.serial] = level
         for flow in settled:
             for part in flow.parts:
                 left[part] -= level
-        waiting = [flow for flow in waiting if flow.serial not in found]
-    return found
+        waiting = [flow for flow in waiting if flow.serial not in rates]
+    return rates
 
 
 def _levels(waiting: Sequence[Flow], each: Mapping[str, int]) -> Iterator[int]:

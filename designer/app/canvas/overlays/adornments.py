@@ -191,8 +191,8 @@ def dimmed(scene: Scene, refused: frozenset[str]) -> tuple[QPainterPath, ...]:
     for item in scene.items:
         if item.z == SYMBOL_Z and not item.part_of and item.element_id not in refused:
             clear.addPath(painter_path(item.outline))
-    found = [item for item in map(scene.symbol_of, refused) if item is not None and not item.is_line]
-    areas = ((painter_path(item.outline), item.z == SITE_Z) for item in found)
+    symbols = [item for item in map(scene.symbol_of, refused) if item is not None and not item.is_line]
+    areas = ((painter_path(item.outline), item.z == SITE_Z) for item in symbols)
     return tuple(area.subtracted(clear) if is_site else area for area, is_site in areas)
 
 

@@ -137,15 +137,15 @@ class CanvasScene(QObject):
 
     def element_at(self, point: Point) -> str | None:
         """Return the id of the topmost pickable element at the point, or None."""
-        found = self.pickable_at(point)
-        return None if found is None else found.element_id
+        item = self.pickable_at(point)
+        return None if item is None else item.element_id
 
     def pickable_at(self, point: Point) -> SceneItem | None:
         place = Rect(*point, 0, 0)
-        found = next(self._pickable(place), None)
-        if self.reach and (found is None or found.z == SITE_Z):
-            found = next((item for item in self._pickable(place.grown(self.reach)) if item.is_line), found)
-        return found
+        picked = next(self._pickable(place), None)
+        if self.reach and (picked is None or picked.z == SITE_Z):
+            picked = next((item for item in self._pickable(place.grown(self.reach)) if item.is_line), picked)
+        return picked
 
     def elements_in(self, band: Rect, *, touched: bool) -> tuple[str, ...]:
         """Return the ids of the elements inside the band, in drawing order; with ``touched``, also those it crosses.
@@ -153,16 +153,16 @@ class CanvasScene(QObject):
         A site counts only if it is entirely inside. Labels and badges are ignored. A LUN pair is not selected merely
         because the band contains one of its two arrays.
         """
-        area, found = rect_f(band), []
+        area, inside = rect_f(band), []
         for item in self._value.items:
             if not item.element_id or item.element_id in self.unpickable_layers or item.z >= LABEL_Z:
                 continue
             bounds = rect_f(item.bounds)
             meets = bounds.intersects(area) and (not item.is_line or self._shown[item.key].is_hit(band))
             if area.contains(bounds) or (touched and meets and item.z != SITE_Z):
-                found.append(item)
-        keys = {item.key for item in found}
-        selected = (item for item in found if item.part_of not in keys or self._is_whole_in(item.element_id, keys))
+                inside.append(item)
+        keys = {item.key for item in inside}
+        selected = (item for item in inside if item.part_of not in keys or self._is_whole_in(item.element_id, keys))
         return tuple(dict.fromkeys(item.element_id for item in selected))
 
     def _is_whole_in(self, element_id: str, keys: set[str]) -> bool:

@@ -221,11 +221,11 @@ class CanvasTool(Tool):
         return sorted(rects, key=lambda key: (rects[key].y // 40, rects[key].x))
 
     def _rects(self) -> dict[str, Rect]:
-        found: dict[str, Rect] = {}
+        rects: dict[str, Rect] = {}
         for item in self._host.picture.items:
-            if item.element_id and item.element_id not in found and self._host.can_pick(item.element_id):
-                found[item.element_id] = item.bounds
-        return found
+            if item.element_id and item.element_id not in rects and self._host.can_pick(item.element_id):
+                rects[item.element_id] = item.bounds
+        return rects
 
 
 def entry_id_of(data: QMimeData) -> str:

@@ -51,9 +51,9 @@ class JoinTool(CanvasTool):
 
     def press(self, pointer: Pointer) -> None:
         """Connect the clicked element if it is a valid target; otherwise leave the tool."""
-        found = self._host.element_at(pointer.at)
-        if found in self._targets:
-            self._join(found)
+        element_id = self._host.element_at(pointer.at)
+        if element_id in self._targets:
+            self._join(element_id)
         else:
             self._host.finish_tool()
 

@@ -267,13 +267,13 @@ class SelectTool(CanvasTool):
         assert self._pressed is not None
         start, end = self._pressed.at, pointer.at
         touched = self._host.band_touches(is_leftward=end.x < start.x)
-        found = self._host.elements_in(band_rect(start, end), touched=touched)
+        banded = self._host.elements_in(band_rect(start, end), touched=touched)
         if pointer.holds(Qt.KeyboardModifier.ShiftModifier):
-            return (*self._host.selection, *found)
+            return (*self._host.selection, *banded)
         if pointer.holds(Qt.KeyboardModifier.ControlModifier):
-            kept = tuple(element_id for element_id in self._host.selection if element_id not in found)
-            return (*kept, *(element_id for element_id in found if element_id not in self._host.selection))
-        return found
+            kept = tuple(element_id for element_id in self._host.selection if element_id not in banded)
+            return (*kept, *(element_id for element_id in banded if element_id not in self._host.selection))
+        return banded
 
     # Hovering
 
@@ -319,10 +319,10 @@ class SelectTool(CanvasTool):
 
     def _grab_link_end(self, pointer: Pointer) -> bool:
         """Start dragging an end of the selected link, if the pointer is on one."""
-        design, found = self._host.design, self._end_at(pointer)
-        if design is None or found is None:
+        design, end = self._host.design, self._end_at(pointer)
+        if design is None or end is None:
             return False
-        link_id, place, other = found
+        link_id, place, other = end
         ends = ends_of(design, link_id)
         return len(ends) == 2 and self._pull.begin_at_end(link_id, ends[place], other)
 

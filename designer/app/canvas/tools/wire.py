@@ -95,19 +95,21 @@ class LinkDrag:
         A new link from a node or array never ends at a site, so a site's background counts as empty canvas.
         """
         design = self._host.design
-        found = None if self._host.element_at(at) == self._source else self.joint_at(at)
-        if design is None or found is None or self._source is None or self._reconnected is not None:
-            return found
-        is_background = isinstance(design.find(found), Site) and isinstance(design.find(self._source), Node | Array)
-        return None if is_background else found
+        target = None if self._host.element_at(at) == self._source else self.joint_at(at)
+        if design is None or target is None or self._source is None or self._reconnected is not None:
+            return target
+        is_background = isinstance(design.find(target), Site) and isinstance(design.find(self._source), Node | Array)
+        return None if is_background else target
 
     def joint_at(self, at: Point) -> str | None:
         """Return the connectable element here; for an item drawn on a card, the card."""
         design = self._host.design
-        found = self._host.element_at(at)
-        if design is None or found is None:
+        element_id = self._host.element_at(at)
+        if design is None or element_id is None:
             return None
-        return found if allowed_connections.can_start_link(design.find(found)) else self._card_under(design, at)
+        return (
+            element_id if allowed_connections.can_start_link(design.find(element_id)) else self._card_under(design, at)
+        )
 
     def _card_under(self, design: Design, at: Point) -> str | None:
         """Return the node or array under an item that cannot be connected itself, such as a LUN."""
@@ -132,5 +134,5 @@ def _refusals(design: Design, source: str) -> dict[str, Message]:
         for element in design.elements()
         if element.id != source and allowed_connections.can_start_link(element)
     ]
-    found = {target: allowed_connections.refusal(design, source, target) for target in others}
-    return {target: reason for target, reason in found.items() if reason is not None}
+    reasons = {target: allowed_connections.refusal(design, source, target) for target in others}
+    return {target: reason for target, reason in reasons.items() if reason is not None}

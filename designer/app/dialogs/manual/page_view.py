@@ -46,9 +46,9 @@ class PageView(QTextBrowser):
         edge = QTextCursor(self.document())
         edge.movePosition(QTextCursor.MoveOperation.End if back else QTextCursor.MoveOperation.Start)
         for start in (self.textCursor(), edge):
-            found = self.document().find(words, start, flags)
-            if not found.isNull():
-                self.setTextCursor(found)
+            match = self.document().find(words, start, flags)
+            if not match.isNull():
+                self.setTextCursor(match)
                 return True
         return False
 

@@ -34,10 +34,10 @@ def differences(before: Project, after: Project) -> tuple[Message, ...]:
 
 def changes_in(before: Design, after: Design) -> Iterator[Message]:
     """Yield additions, removals and changed properties with old and new values; canvas positions are ignored."""
-    found = difference(before, after)
-    yield from (msg("{what} added", what=title_of(after, key)) for key in _without_groups(after, found.added))
-    yield from (msg("{what} removed", what=title_of(before, key)) for key in _without_groups(before, found.removed))
-    for change in found.altered:
+    changed = difference(before, after)
+    yield from (msg("{what} added", what=title_of(after, key)) for key in _without_groups(after, changed.added))
+    yield from (msg("{what} removed", what=title_of(before, key)) for key in _without_groups(before, changed.removed))
+    for change in changed.altered:
         yield msg(
             "{what}: {property} {old} → {new}",
             what=msg("Cluster") if change.element == CLUSTER else title_of(after, change.element),

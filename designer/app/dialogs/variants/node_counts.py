@@ -32,8 +32,8 @@ def add_counts_field(context: AppContext, form: Form) -> QLineEdit:
 def parse_counts(text: str) -> tuple[Variant, ...]:
     """Return the distinct variants in the text, such as 3+3 and 3+2 Replica; raises ``DesignerError``."""
     parts = re.sub(r"\s*(\+)\s*|\s+(?=replica)", r"\1", text.casefold()).replace(",", " ").replace(";", " ").split()
-    found = [match for part in parts if (match := _COUNTS.fullmatch(part))]
-    if not parts or len(found) < len(parts):
+    matches = [match for part in parts if (match := _COUNTS.fullmatch(part))]
+    if not parts or len(matches) < len(parts):
         message = msg("Enter the nodes at the primary and secondary site, such as 2+2, or a list: 3+3, 4+2, 2+2.")
         raise DesignerError("node-counts", message)
     counts = tuple(
@@ -43,7 +43,7 @@ def parse_counts(text: str) -> tuple[Variant, ...]:
                 int(match[2]),
                 unstretched_product(has_standby=True) if match[3] and int(match[2]) else None,
             )
-            for match in found
+            for match in matches
         )
     )
     if len(counts) > MAX_VARIANTS:

@@ -112,11 +112,11 @@ def likely_rows(cells: Sequence[Sequence[str]]) -> tuple[Rows, ...]:
 def named_columns(rows: Rows, heads: Sequence[str]) -> Columns:
     """Match each heading against the table's own labels and the column names of inventory exports."""
     certain = _own_names(rows)
-    found = headings(heads, _names(rows))
+    by_place = headings(heads, _names(rows))
     specs = {spec.path: spec for spec in columns_of(rows)}
     return tuple(
         None
-        if (matched := found.get(place)) is None
+        if (matched := by_place.get(place)) is None
         else SheetColumn(specs[matched.fact], matched.unit, plain_head(head)[0] in certain[matched.fact])
         for place, head in enumerate(heads)
     )

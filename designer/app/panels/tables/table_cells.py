@@ -295,13 +295,13 @@ def reference_in(design: Design, spec: FieldSpec, text: str) -> str:
     """Resolve a cell's text to an element id. Raises ``ValueError`` like :func:`parsed`."""
     options = spec.options(design) if spec.options is not None else ()
     wanted = folded(text)
-    found = [key for key, name in options if wanted in {folded(name), folded(key)}]
-    if not found:  # inventories often name a site by its town
-        found = [site.id for site in design.sites if wanted == folded(site.place) and site.id in dict(options)]
-    if not found and "." in wanted:  # a host's FQDN, as in exports
-        found = [key for key, name in options if folded(name) == wanted.partition(".")[0]]
-    if len(found) == 1:
-        return found[0]
+    keys = [key for key, name in options if wanted in {folded(name), folded(key)}]
+    if not keys:  # inventories often name a site by its town
+        keys = [site.id for site in design.sites if wanted == folded(site.place) and site.id in dict(options)]
+    if not keys and "." in wanted:  # a host's FQDN, as in exports
+        keys = [key for key, name in options if folded(name) == wanted.partition(".")[0]]
+    if len(keys) == 1:
+        return keys[0]
     names = tuple(name for _, name in options)
     if not names:
         raise ValueError(msg("the variant has no element of that type yet"))

@@ -42,13 +42,13 @@ def attribute(text: str) -> str:
 def run(text: str, style_id: str = "") -> str:
     """Text in a character style, with its line breaks, tabs and right-to-left parts."""
     style = f"<w:rStyle w:val={attribute(style_id)}/>" if style_id else ""
-    found = []
+    runs = []
     for number, part in enumerate(_RIGHT_TO_LEFT.split(xml_safe(text).replace("\r", ""))):
         if part:
             properties = style + ("<w:rtl/>" if number % 2 else "")
             body = escape(part).replace("\n", f"</w:t><w:br/>{_TEXT}").replace("\t", f"</w:t><w:tab/>{_TEXT}")
-            found.append(f"<w:r>{f'<w:rPr>{properties}</w:rPr>' if properties else ''}{_TEXT}{body}</w:t></w:r>")
-    return "".join(found)
+            runs.append(f"<w:r>{f'<w:rPr>{properties}</w:rPr>' if properties else ''}{_TEXT}{body}</w:t></w:r>")
+    return "".join(runs)
 
 
 def paragraph(style_id: str, runs: str = "", properties: str = "") -> str:

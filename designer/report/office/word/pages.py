@@ -39,7 +39,7 @@ def page_setups(
 ) -> tuple[PageSetup, PageSetup]:
     """Return the portrait and landscape setups. A template keeps its margins, and its size unless given ``paper``."""
     main = file.element.body.sectPr
-    found = []
+    setups = []
     for sheet in sheets_of(paper or default):
         section = deepcopy(main)
         size = section.get_or_add_pgSz()
@@ -65,8 +65,8 @@ def page_setups(
             abs(length.pt) if length else 0.0
             for length in (margins.left, margins.right, margins.gutter, margins.top, margins.bottom)
         )
-        found.append(PageSetup(section, Sheet(*lengths, side=(left + right + gutter) / 2, top=top, bottom=bottom)))
-    return found[0], found[1]
+        setups.append(PageSetup(section, Sheet(*lengths, side=(left + right + gutter) / 2, top=top, bottom=bottom)))
+    return setups[0], setups[1]
 
 
 def _set_lengths(element: Element, **lengths: float) -> None:

@@ -35,21 +35,21 @@ from designer.topology.carriers import carriers_of
 
 
 def architecture_section(
-    studied: AnalysedDesign, diagram: tuple[Block, ...] = (), *, with_description: bool = False
+    variant: AnalysedDesign, diagram: tuple[Block, ...] = (), *, with_description: bool = False
 ) -> Section:
     """Describe the design, and name its open and accepted findings."""
-    design = studied.design
+    design = variant.design
     blocks: list[Block] = [Paragraph(design.description)] if with_description and design.description else []
     if design.nodes:
-        topics = (*_equipment(studied), *_links(design), *_operation(studied))
+        topics = (*_equipment(variant), *_links(design), *_operation(variant))
         blocks += [
             Paragraph(
-                sentences(_extent(design), *_protection(studied)) if design.is_stretched else layout_sentences(design)
+                sentences(_extent(design), *_protection(variant)) if design.is_stretched else layout_sentences(design)
             ),
             *diagram,
             topics_table(msg("Part"), msg("Design"), topics),
         ]
-    return Section(msg("Architecture"), (*blocks, *findings_tables(studied.findings)))
+    return Section(msg("Architecture"), (*blocks, *findings_tables(variant.findings)))
 
 
 def _extent(design: Design) -> Message:
@@ -74,9 +74,9 @@ def _has_room_at_each_site(assessment: Assessment) -> bool:
     return room.meets(0) and all(not after.effect.left_off and after.memory.fit is Fit.ENOUGH for after in losses)
 
 
-def _protection(studied: AnalysedDesign) -> Iterator[Message]:
-    design = studied.design
-    if _has_room_at_each_site(studied.assessment):
+def _protection(variant: AnalysedDesign) -> Iterator[Message]:
+    design = variant.design
+    if _has_room_at_each_site(variant.assessment):
         room = SiteText(msg("Each site has memory for all VMs."), msg("Each rack has memory for all VMs."))
         yield room.in_document(design)
     protected = protected_volumes(design)
@@ -90,12 +90,12 @@ def _protection(studied: AnalysedDesign) -> Iterator[Message]:
         yield msg_n("{n} LUN is not replicated.", "{n} LUNs are not replicated.", single)
 
 
-def _equipment(studied: AnalysedDesign) -> Iterator[Topic]:
-    design = studied.design
+def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
+    design = variant.design
     systems = dict.fromkeys(
         msg("{system}, {edition}", system=facts(node.os).label, edition=EDITION[node.edition]) for node in design.nodes
     )
-    yield msg("Servers"), clauses(studied.assessment.hardware.size_text, *systems)
+    yield msg("Servers"), clauses(variant.assessment.hardware.size_text, *systems)
     stores: list[Text] = [
         msg_n("{n} array: {model}", "{n} arrays: {model}", len(lot.parts), model=model)
         if isinstance(model := model_text(lot.example), str)
@@ -129,8 +129,8 @@ def _links(design: Design) -> Iterator[Topic]:
         yield SiteText(msg("Between the sites"), msg("Between the racks")).in_document(design), clauses(*parts)
 
 
-def _operation(studied: AnalysedDesign) -> Iterator[Topic]:
-    design, assessment = studied.design, studied.assessment
+def _operation(variant: AnalysedDesign) -> Iterator[Topic]:
+    design, assessment = variant.design, variant.assessment
     for cluster in real_clusters(design):
         title = msg("Quorum of {name}", name=cluster.cluster.name) if design.replica else msg("Quorum")
         yield title, _quorum(cluster, assessment)

@@ -35,7 +35,7 @@ def addresses_section(studied: AnalysedDesign, *, by_hand: bool = False) -> Sect
         return None
     plan = address_plan(design)
     blocks: list[Block] = []
-    has_proposals = any(planned.is_proposed for found in (plan.subnets, plan.addresses) for planned in found.values())
+    has_proposals = any(planned.is_proposed for by_id in (plan.subnets, plan.addresses) for planned in by_id.values())
     if has_proposals and not by_hand:
         intro = sentences(
             msg("What is marked as proposed has not been assigned yet."),

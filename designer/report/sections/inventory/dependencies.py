@@ -50,7 +50,7 @@ def _classes(design: Design) -> list[tuple[DependencyTree, list[str]]]:
         )
         trees.setdefault(shape, tree)
         names[shape].append(group.name)
-    return sorted(((tree, names[shape]) for shape, tree in trees.items()), key=lambda found: -len(found[1]))
+    return sorted(((tree, names[shape]) for shape, tree in trees.items()), key=lambda pair: -len(pair[1]))
 
 
 def _blocks(lettering: Lettering, tree: DependencyTree, names: Sequence[str], *, briefly: bool) -> Iterator[Block]:

@@ -87,12 +87,12 @@ def injectable_events(design: Design, kind: ActionKind) -> tuple[InjectableEvent
     if kind is ActionKind.CANCEL:
         return tuple(_cancels(design))
     barred = ONLY_REPAIRS if kind is ActionKind.FAIL else ONLY_FAULTS
-    found = [single_event(design, kind, sort, loss) for sort, loss in losses_of(design) if loss.kind not in barred]
+    events = [single_event(design, kind, sort, loss) for sort, loss in losses_of(design) if loss.kind not in barred]
     if kind is ActionKind.FAIL:
-        found += _degraded(design)
-        found += _combined(design)
+        events += _degraded(design)
+        events += _combined(design)
     order = list(EventCategory)
-    return tuple(sorted(found, key=lambda happening: order.index(happening.sort)))
+    return tuple(sorted(events, key=lambda happening: order.index(happening.sort)))
 
 
 def single_event(design: Design, kind: ActionKind, sort: EventCategory, loss: Loss) -> InjectableEvent:
