@@ -14,7 +14,7 @@ from designer.replica.clusters import each_cluster, is_single_host
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.network.migration_options import cluster_facts, parallel_migrations, transport_of
-from designer.storage.racks import spans_racks
+from designer.storage.racks import is_site_aware
 
 
 @record
@@ -32,12 +32,6 @@ def changed_settings(design: Design) -> tuple[ChangedSetting, ...]:
     clusters = (one for one in each_cluster(design) if one.nodes and (design.is_stretched or not is_single_host(one)))
     readers = _resiliency, _heartbeats, _quorum, _migration
     return tuple(dict.fromkeys(setting for cluster in clusters for read in readers for setting in read(cluster)))
-
-
-def is_site_aware(design: Design) -> bool:
-    """Whether the preferred site and the cross-site heartbeat apply: from 2016 on, to a cluster over two sites."""
-    spans_sites = design.is_stretched and not spans_racks(design)
-    return bool(design.nodes) and spans_sites and cluster_facts(design).preferred_site
 
 
 def _resiliency(design: Design) -> Iterator[ChangedSetting]:

@@ -56,10 +56,9 @@ from designer.model.witness import WitnessKind
 from designer.model.workload import MemoryKind, ResourceGroup, ResourceSettings, VirtualMachine
 from designer.planning.storage_choice import is_unstretched
 from designer.resilience.cluster.isolation import STRETCHED_PERIOD_S
-from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.resilience.network.ports import needed_ports
 from designer.storage.arbitration import is_remote, witness_mirror
-from designer.storage.racks import spans_racks
+from designer.storage.racks import heartbeat_between_sites, site_to_prefer
 from designer.topology.down import Down
 from designer.topology.links import connected_sites
 
@@ -367,12 +366,8 @@ def _default_thresholds(steps: FixBuilder, subjects: tuple[str, ...]) -> Message
 
 
 def _prefer_primary(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:  # noqa: ARG001 - fix signature
-    primary = steps.design.site_with_role(SiteRole.PRIMARY)
-    if (
-        primary is None
-        or spans_racks(steps.design)
-        or not any(node.votes for node in steps.design.nodes_in(primary.id))
-    ):
+    primary = site_to_prefer(steps.design)
+    if primary is None or not any(node.votes for node in steps.design.nodes_in(primary.id)):
         return None
     steps.set_cluster("quorum.preferred_site", primary.id)
     return msg("Prefer {site}", site=primary.name)

@@ -11,7 +11,7 @@ from designer.model.site import SiteRole
 from designer.planning.network.layouts import with_following_network
 from designer.planning.storage_change import oldest_era
 from designer.planning.storage_choice import USUAL_INTERVAL_S, is_unstretched
-from designer.storage.racks import spans_racks
+from designer.storage.racks import site_fault_domains
 
 
 def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
@@ -89,7 +89,7 @@ def _quorum_in(design: Design, quorum: QuorumSettings, old: Era, era: Era) -> Qu
     changes: dict[str, object] = {}
     if quorum.dynamic is before.dynamic_quorum:
         changes["dynamic"] = after.dynamic_quorum
-    has_two_sites = not (spans_racks(design) or is_unstretched(design))
+    has_two_sites = primary in site_fault_domains(design) and not is_unstretched(design)
     usual = None if primary is None else primary.id
     if before.preferred_site and not after.dynamic_witness and quorum.preferred_site == usual:
         changes["preferred_site"] = None

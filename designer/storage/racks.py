@@ -1,8 +1,14 @@
 """The two sites of a campus cluster are racks: what texts call them, and where they differ from sites."""
 
+from dataclasses import replace
+
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.design import Design
+from designer.model.era import facts
+from designer.model.link import NetworkRole
+from designer.model.project_data.reliability import Grade, PartFigures, PartKind
+from designer.model.site import Site, SiteRole
 
 
 @record
@@ -32,3 +38,50 @@ def spans_racks(design: Design) -> bool:
 def has_racks(design: Design) -> bool:
     """Whether the design is a campus cluster without arrays, so that texts speak of racks instead of sites."""
     return spans_racks(design) and not design.arrays
+
+
+def site_fault_domains(design: Design) -> tuple[Site, ...]:
+    """Return the primary and secondary site, unless they are racks: for Windows those lie in one site (S87)."""
+    return () if spans_racks(design) else tuple(site for site in design.sites if site.role is not SiteRole.THIRD)
+
+
+def is_site_aware(design: Design) -> bool:
+    """Whether the preferred site and the cross-site heartbeat apply: from 2016 on, to a cluster over two sites."""
+    return design.is_stretched and not spans_racks(design) and all(facts(era).preferred_site for era in design.eras)
+
+
+def site_to_prefer(design: Design) -> Site | None:
+    """Return the site that is usually preferred; no rack can be."""
+    return next((site for site in site_fault_domains(design) if site.role is SiteRole.PRIMARY), None)
+
+
+def preferred_site(design: Design) -> str | None:
+    """Return the preferred site that is set. The racks of a campus cluster share one site, so it has none (S87)."""
+    return None if spans_racks(design) else design.cluster.quorum.preferred_site
+
+
+def heartbeat_between_sites(design: Design) -> tuple[int, int]:
+    """Return the heartbeat delay in ms and the threshold between nodes at different sites; racks share one site."""
+    heartbeat = design.cluster.heartbeat
+    if design.nodes and not spans_racks(design) and all(facts(era).preferred_site for era in design.eras):
+        return heartbeat.cross_site_delay_ms, heartbeat.cross_site_threshold
+    if not any(network.stretched and network.is_clustered for network in design.networks):
+        return heartbeat.cross_subnet_delay_ms, heartbeat.cross_subnet_threshold
+    return heartbeat.same_subnet_delay_ms, heartbeat.same_subnet_threshold
+
+
+def crosses_subnets(design: Design) -> bool:
+    """Whether a document gives the cross-subnet heartbeat: always for two sites, for racks only if they are routed."""
+    return design.is_stretched and not (has_racks(design) and any(network.stretched for network in design.networks))
+
+
+def graded_for(design: Design, figures: PartFigures) -> PartFigures:
+    """The catalogue's site figures are those of data centres; for the racks of a campus they are only an estimate."""
+    if not spans_racks(design) or figures.is_typed or figures.kind not in {PartKind.SITE, PartKind.DISASTER}:
+        return figures
+    return replace(figures, grade=Grade.JUDGEMENT)
+
+
+def local_roles(design: Design) -> set[NetworkRole]:
+    """Return the roles whose networks need not be allowed on the links between the sites."""
+    return {NetworkRole.REPLICATION} if spans_racks(design) else {NetworkRole.REPLICATION, NetworkRole.STORAGE}

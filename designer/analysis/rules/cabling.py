@@ -19,7 +19,7 @@ from designer.planning.network.cables import ports_used
 from designer.planning.network.routing import Router, router_of
 from designer.replica.clusters import has_only_single_hosts
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.racks import spans_racks
+from designer.storage.racks import local_roles
 
 
 def no_switches(design: Design) -> Iterator[Observation]:
@@ -189,7 +189,7 @@ def network_on_no_route(design: Design) -> Iterator[Observation]:
     Replication that is on no route has circuits of its own, the storage traffic of a pool at one site stays there, and
     the core network routes a subnet that has a gateway.
     """
-    exempt = {NetworkRole.REPLICATION} if spans_racks(design) else {NetworkRole.REPLICATION, NetworkRole.STORAGE}
+    exempt = local_roles(design)
     for first, second in site_pairs(design) if design.switches else ():
         links = ip_between(design, first.id, second.id)
         if not links or not all(link.networks for link in links):

@@ -20,8 +20,8 @@ from designer.model.policy import FailureCase
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.resilience.evaluation.name_lists import named
-from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.resilience.network.ports import needed_ports
+from designer.storage.racks import heartbeat_between_sites
 
 _OTHER_TRAFFIC = frozenset({NetworkRole.CLIENT, NetworkRole.CSV, NetworkRole.VM})
 _HEARTBEAT_SETTINGS = {

@@ -13,18 +13,17 @@ from designer.resilience.cluster.votes import (
     has_preferred_site,
     initial_votes,
     lower_priority_node,
-    preferred_site,
     settled_votes,
     tie_break_candidates,
 )
-from designer.storage.racks import SiteText, spans_racks, worded_for
+from designer.storage.racks import SiteText, preferred_site, worded_for
 from designer.topology.down import Down
 
 
 def preference_without_effect(design: Design) -> Iterator[Observation]:
     """QU17: PreferredSite exists from 2016 on; 2012 R2 has a substitute that needs dynamic quorum. Racks have none."""
     site, era = design.cluster.quorum.preferred_site, oldest_era(design)
-    if site is not None and spans_racks(design):
+    if site is not None and preferred_site(design) is None:
         yield Observation(
             (site,),
             msg(

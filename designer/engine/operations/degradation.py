@@ -22,7 +22,6 @@ from designer.engine.narration.links import (
 from designer.model.array import ReplicationMode
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
-from designer.resilience.failover.durations import heartbeat_between_sites
 from designer.resilience.network.link_quality import (
     MOST_MIRROR_LOSS_PPM,
     NO_DEGRADATION,
@@ -32,6 +31,7 @@ from designer.resilience.network.link_quality import (
     mirror_rtt_limit_us,
     silent_after_us,
 )
+from designer.storage.racks import heartbeat_between_sites
 from designer.topology.carriers import as_carried, carriers_of
 
 

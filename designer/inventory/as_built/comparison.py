@@ -23,7 +23,7 @@ from designer.planning.network.hosts import cluster_role, cluster_subnets
 from designer.resilience.network import migration_options
 from designer.resilience.network.migration_path import migration_order
 from designer.storage.lookup import kind_of, pool_of
-from designer.storage.racks import spans_racks
+from designer.storage.racks import is_site_aware
 
 _WITNESSES = {"cloud": QuorumMode.NODE_AND_CLOUD, "share": QuorumMode.NODE_AND_FILE_SHARE}
 _ISOLATION = {
@@ -88,7 +88,7 @@ def _cluster(design: Design, collected: CollectedCluster) -> Iterator[Check]:
 
 def _since_2016(design: Design, of: Subject, seen: Facts) -> Iterator[Check]:
     preferred, resiliency = design.cluster.quorum.preferred_site, design.cluster.resiliency
-    if design.is_stretched and not spans_racks(design):
+    if is_site_aware(design):
         site = (seen.text("PreferredSite") or "") if "PreferredSite" in seen.properties else None
         yield of.word(field_label("preferred_site"), design.name_of(preferred) if preferred else "", site)
     isolation = _ISOLATION.get(seen.text("ResiliencyLevel") or "")

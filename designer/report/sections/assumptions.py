@@ -21,7 +21,7 @@ from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.resync import entered_mib_s
 from designer.resilience.network.migration_options import SMB_CONNECTIONS, saving_percent, transport_of
 from designer.storage.capacity.writes import PEAK_WRITE_MIB_S
-from designer.storage.racks import has_racks
+from designer.storage.racks import crosses_subnets
 from designer.storage.selection import mirrored_volumes
 
 _ESTIMATED, _DOCUMENTED, _MEASURED = "J", "V", "F"
@@ -188,7 +188,7 @@ def _cluster_rows(design: Design) -> list[Row]:
             _DOCUMENTED if is_published_default(design, "same_subnet_threshold") else _ESTIMATED,
         )
     ]
-    if design.is_stretched and not (has_racks(design) and any(network.stretched for network in design.networks)):
+    if crosses_subnets(design):
         rows.append(
             (
                 msg("Heartbeat threshold and interval, across subnets"),

@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from designer.analysis.availability.assess import Availability
 from designer.analysis.availability.dynamic_votes import is_tractable, solve_markov
 from designer.analysis.availability.importance import Cause
-from designer.analysis.availability.logic.components import graded_for
 from designer.analysis.availability.monte_carlo import CONFIDENCE, estimate
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.sensitivity import tornado
@@ -54,6 +53,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.requirements import error_caveat
 from designer.resilience.cluster.outcome import AUTOMATIC
+from designer.storage.racks import graded_for
 
 _MOST_PARTS = 10
 _LEAST_MINUTES = 0.1

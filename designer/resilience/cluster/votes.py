@@ -15,7 +15,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import QuorumMode
 from designer.storage.access import reaches_witness
-from designer.storage.racks import spans_racks
+from designer.storage.racks import preferred_site
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 
@@ -237,11 +237,6 @@ def decisive_pick(design: Design, votes: Votes, groups: Iterable[Iterable[str]])
 def favoured_site(design: Design) -> str | None:
     """Return the site assumed to win a witness race: the preferred site (2016 and newer), else the core group's."""
     return preferred_site(design) if has_preferred_site(design) else core_group_site(design)
-
-
-def preferred_site(design: Design) -> str | None:
-    """Return the preferred site that is set. The racks of a campus cluster share one site, so it has none (S87)."""
-    return None if spans_racks(design) else design.cluster.quorum.preferred_site
 
 
 def has_preferred_site(design: Design) -> bool:

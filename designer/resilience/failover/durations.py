@@ -7,7 +7,6 @@ from collections.abc import Hashable, Sequence
 
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
-from designer.model.era import facts
 from designer.model.policy import Timings
 from designer.model.workload import ResourceSettings, RestartAction, VirtualMachine
 from designer.resilience.cluster.condition import Case, per_case
@@ -18,7 +17,7 @@ from designer.resilience.failover.options import is_tried_in_vain, keeps_enabler
 from designer.resilience.failover.pending_timeout import pending_limit_ms, swap_ms
 from designer.resilience.network.migration_options import shutdown_us
 from designer.storage.access import reaches_witness
-from designer.storage.racks import spans_racks
+from designer.storage.racks import heartbeat_between_sites
 from designer.topology.down import Down
 from designer.topology.reach import partitions
 
@@ -198,16 +197,6 @@ def detection_us(design: Design, lost: Sequence[str], survivors: Sequence[str]) 
     watched = {design.node(node_id).site for node_id in survivors}
     sites = {design.node(node_id).site for node_id in lost}
     return min((same if site in watched else away for site in sites), default=0)
-
-
-def heartbeat_between_sites(design: Design) -> tuple[int, int]:
-    """Return the heartbeat delay in ms and the threshold between nodes at different sites; racks share one site."""
-    heartbeat = design.cluster.heartbeat
-    if design.nodes and not spans_racks(design) and all(facts(era).preferred_site for era in design.eras):
-        return heartbeat.cross_site_delay_ms, heartbeat.cross_site_threshold
-    if not any(network.stretched and network.is_clustered for network in design.networks):
-        return heartbeat.cross_subnet_delay_ms, heartbeat.cross_subnet_threshold
-    return heartbeat.same_subnet_delay_ms, heartbeat.same_subnet_threshold
 
 
 def start_queue_us(design: Design, *, on_node: int, groups: int) -> int:

@@ -32,6 +32,7 @@ from designer.runbook.quoting import quoted
 from designer.runbook.steps import EVERY_NODE, AcceptanceTest, Command, Procedure, Role, Step, is_plain_host
 from designer.runbook.timing.rehearsal import Moves, SitePair
 from designer.runbook.tools import Tool
+from designer.storage.racks import site_fault_domains
 from designer.storage.selection import array_pairs, mirrored_volumes, replica_volumes
 
 PRODUCT_NAMES = {EnablerProduct.SRDF_CE: "SRDF/CE", EnablerProduct.MIRRORVIEW_CE: "MirrorView/CE"}
@@ -213,8 +214,7 @@ def _move_core_group(node: str, dialect: Dialect) -> Command:
 def _site_step(design: Design, dialect: Dialect) -> Iterator[Step]:
     """The sites precede the storage, because Storage Spaces Direct creates a pool for each site that it finds."""
     if is_site_aware(design, dialect):
-        sites = [site for site in design.sites if site.role is not SiteRole.THIRD]
-        yield Step(msg("Configure site awareness"), (cmdlets.name_sites(design, sites),))
+        yield Step(msg("Configure site awareness"), (cmdlets.name_sites(design, site_fault_domains(design)),))
 
 
 def _configuration_steps(design: Design, dialect: Dialect) -> Iterator[Step]:

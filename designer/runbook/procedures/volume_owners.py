@@ -8,12 +8,12 @@ from collections.abc import Iterable, Iterator
 from designer.base.texts import Message, msg
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.model.site import Site, SiteRole
+from designer.model.site import Site
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.steps import Step
 from designer.runbook.timing.rehearsal import Move
-from designer.storage.racks import spans_racks
+from designer.storage.racks import site_fault_domains
 from designer.storage.selection import mirrored_volumes
 from designer.storage.volumes import owner_site, spread_owners
 
@@ -22,8 +22,7 @@ _SOURCES = ("S46", "S140")
 
 def is_site_aware(design: Design, dialect: Dialect) -> bool:
     """Whether Build creates a fault domain for each site; a campus cluster has racks instead."""
-    sites = sum(site.role is not SiteRole.THIRD for site in design.sites)
-    return dialect is Dialect.W2016 and sites > 1 and not spans_racks(design)
+    return dialect is Dialect.W2016 and len(site_fault_domains(design)) > 1
 
 
 def place_volumes(design: Design, dialect: Dialect) -> Iterator[Step]:

@@ -15,7 +15,7 @@ from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import events_of, matrix, row
 from designer.resilience.evaluation.verdict import apply_instant
-from designer.resilience.failover.durations import heartbeat_between_sites
+from designer.storage.racks import heartbeat_between_sites
 from tests.support.agreement import differences
 from tests.support.pool_designs import campus, preferring
 from tests.support.scripts import changes, design, fails, moves, phases, ran, repairs, running_on

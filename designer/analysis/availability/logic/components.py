@@ -6,7 +6,7 @@ outcome of those losses.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from enum import Enum
 from functools import cached_property
 from itertools import cycle
@@ -18,11 +18,11 @@ from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, SanLink
 from designer.model.node import Node
-from designer.model.project_data.reliability import Grade, PartFigures, PartKind, Reliability, Spread
+from designer.model.project_data.reliability import Grade, PartKind, Reliability, Spread
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
-from designer.storage.racks import spans_racks
+from designer.storage.racks import graded_for
 from designer.topology.carriers import cable_routes, carriers_of, runs_on_host_fabrics
 
 
@@ -167,13 +167,6 @@ def wire(
     for step in (_add_switches, _add_links, _add_witness, _add_sites):
         step(builder)
     return Wiring(tuple(builder.parts), tuple(builder.variables), tuple(builder.effects))
-
-
-def graded_for(design: Design, figures: PartFigures) -> PartFigures:
-    """The catalogue's site figures are those of data centres; for the racks of a campus they are only an estimate."""
-    if not spans_racks(design) or figures.is_typed or figures.kind not in {PartKind.SITE, PartKind.DISASTER}:
-        return figures
-    return replace(figures, grade=Grade.JUDGEMENT)
 
 
 @dataclass

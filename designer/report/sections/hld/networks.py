@@ -19,8 +19,7 @@ from designer.report.sections.replica.replication import addresses_text
 from designer.report.sections.topics import Topic, topics_table
 from designer.report.terms import NETWORK_ROLE
 from designer.resilience.evaluation.name_lists import named
-from designer.resilience.failover.durations import heartbeat_between_sites
-from designer.storage.racks import SiteText
+from designer.storage.racks import SiteText, heartbeat_between_sites
 from designer.topology.carriers import carriers_of
 
 _WAN = msg(

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from itertools import compress
 
-from designer.assessment.settings import ChangedSetting, is_site_aware
+from designer.assessment.settings import ChangedSetting
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import (
     US_PER_S,
@@ -40,6 +40,7 @@ from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.options import has_enabler
 from designer.resilience.network.migration_options import parallel_migrations, transport_of
 from designer.resilience.network.ports import PURPOSES, needed_ports, smb_direct_note
+from designer.storage.racks import is_site_aware
 
 _MOST_SIZES = 15
 _MOST_RECORDS = 4
@@ -211,7 +212,7 @@ def _settings(design: Design) -> Iterator[tuple[Text, Text]]:
     yield msg("Same-subnet heartbeat"), _heartbeat(beat.same_subnet_delay_ms, beat.same_subnet_threshold)
     if design.is_stretched:
         yield msg("Cross-subnet heartbeat"), _heartbeat(beat.cross_subnet_delay_ms, beat.cross_subnet_threshold)
-    if is_site_aware(design):
+    if design.nodes and is_site_aware(design):
         preferred = cluster.quorum.preferred_site
         yield msg("Cross-site heartbeat"), _heartbeat(beat.cross_site_delay_ms, beat.cross_site_threshold)
         yield msg("Preferred site"), msg("not set") if preferred is None else design.name_of(preferred)
