@@ -6,7 +6,7 @@ from designer.analysis.design_cache import cached_per_design
 from designer.base.record import record
 from designer.model.design import Design, Element
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, failing
-from designer.resilience.evaluation.matrix import Row, matrix
+from designer.resilience.evaluation.matrix import Row, all_rows, remembered_rows
 from designer.resilience.evaluation.single_failures import failing_elements, worse_ending
 from designer.resilience.evaluation.verdict import Verdict, first_verdicts
 from designer.topology.carriers import cable_routes
@@ -28,9 +28,14 @@ class SingleFailure:
 verdicts_of = cached_per_design(first_verdicts)
 
 
+@cached_per_design
+def rows_of(design: Design) -> Callable[[str], Row]:
+    return remembered_rows(design, verdicts_of(design))
+
+
 def shared_matrix(design: Design, progress: Callable[[float], None] | None = None) -> tuple[Row, ...]:
     """Return the failure matrix, with the verdicts that the rules and the assessment have."""
-    return matrix(design, progress, verdicts_of(design))
+    return all_rows(design, rows_of(design), progress)
 
 
 def single_failures(design: Design, elements: Iterable[Element] | None = None) -> Iterator[SingleFailure]:

@@ -89,7 +89,7 @@ class Assessment:
     @cached_property
     def failure_classes(self) -> tuple[FailureClass, ...]:
         """Empty where no VM runs."""
-        return failure_classes(self.design, self.matrix()) if self.idle_count < len(self.design.vms) else ()
+        return failure_classes(self.design) if self.idle_count < len(self.design.vms) else ()
 
     @cached_property
     def risks(self) -> tuple[Risk, ...]:

@@ -1,21 +1,23 @@
 """The failures of a design by class: every single one, and the combinations that do harm of their own."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from itertools import groupby
 from math import inf
 
 from designer.analysis.outage_causes import Cause, cause_of
+from designer.analysis.single_verdicts import rows_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import Evaluation, evaluation_of, single_evaluations
 from designer.assessment.failure_names import Event, Part, Parts, class_name, parts_of
+from designer.assessment.node_pairs import can_pairs_add_harm
 from designer.assessment.sequences import failure_then_site_evaluations, site_then_node_evaluations
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, failing, parse_target
 from designer.resilience.cluster.outcome import VmVerdict, grounds_of
-from designer.resilience.evaluation.matrix import Row
+from designer.resilience.evaluation.matrix import events_of, node_pairs
 from designer.resilience.evaluation.single_failures import does_harm, left_down, losing_writes, worse_ending
 from designer.storage.failover_table import DataLoss
 from designer.topology.carriers import cable_routes, runs_on_host_fabrics
@@ -41,11 +43,11 @@ class FailureClass:
         return self.worst.gravest.case is not None
 
 
-def failure_classes(design: Design, rows: Iterable[Row]) -> tuple[FailureClass, ...]:
-    """Classify the single failures, the matrix ``rows``, and a site's loss before or after another failure."""
+def failure_classes(design: Design) -> tuple[FailureClass, ...]:
+    """Classify the single failures, those of the matrix, and a site's loss before or after another failure."""
     evaluations = {
         tuple(tuple(_by_element(design, instant)) for instant in evaluation.instants): evaluation
-        for evaluation in _evaluations(design, rows)[::-1]
+        for evaluation in _evaluations(design)[::-1]
     }
     harmful = {event: evaluation.effect for event, evaluation in evaluations.items() if evaluation.effect.is_harmful}
     risky = set(_minimal(design, harmful))
@@ -67,9 +69,12 @@ def _order(failure: FailureClass) -> tuple[object, ...]:
     return not failure.is_single, -len(failure.parts), [[part.value for part in step] for step in failure.parts]
 
 
-def _evaluations(design: Design, rows: Iterable[Row]) -> list[Evaluation]:
+def _evaluations(design: Design) -> list[Evaluation]:
     """The shared fabric is a what-if, unless the replication link is cabled to it."""
     shares_fabrics = any(runs_on_host_fabrics(design, link) for link in design.replication_links)
+    pairs = node_pairs(design)
+    left_out = pairs if pairs and not can_pairs_add_harm(design) else ()
+    rows = map(rows_of(design), (event for event in events_of(design) if event not in left_out))
     events = ((parse_target(row.event, design), row.verdict) for row in rows)
     return [
         *(evaluation for _, evaluation in single_evaluations(design)),

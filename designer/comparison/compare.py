@@ -23,9 +23,12 @@ __all__ = [
     "Column",
     "Comparison",
     "FailureLine",
+    "Ranking",
     "compare",
     "criterion_title",
     "figures",
+    "in_detail",
+    "rank",
     "tabulate",
     "with_priorities",
 ]
@@ -54,6 +57,15 @@ class FailureLine:
     event: str
     title: Message
     verdicts: tuple[Verdict | None, ...]
+
+
+@record
+class Ranking:
+    """The part of a :class:`Comparison` that the overview shows. It needs no criteria and no failure matrix."""
+
+    assessments: tuple[Assessment, ...]
+    recommendation: Recommendation | None
+    suggestion: Suggestion | None
 
 
 @record
@@ -102,11 +114,24 @@ def compare(
     variants = tuple(assess(design, project) for design in designs)
     if early is not None:
         early(variants)
-    table = tabulate(variants, progress, counting)
-    built = [variant for variant in variants if variant.matrix()]
+    return _with_ranking(tabulate(variants, progress, counting), rank(project, variants))
+
+
+def rank(project: Project, variants: Sequence[Assessment], progress: Callable[[float], None] | None = None) -> Ranking:
+    """Rank the project's variants. ``progress`` receives the fraction of them that are assessed, from 0 to 1."""
+    built = [variant for variant in variants if events_of(variant.design)]
     built.sort(key=lambda variant: project.designs.index(variant.design))
-    recommendation = recommendation_of(built, project.priorities.dismissed)
-    return replace(table, recommendation=recommendation, suggestion=suggestion_for(built))
+    if progress is not None:
+        progress(0.0)
+        for done, variant in enumerate(variants, start=1):
+            _ = variant.singles, variant.site_then_node, variant.downtime  # these take longest
+            progress(done / len(variants))
+    return Ranking(tuple(variants), recommendation_of(built, project.priorities.dismissed), suggestion_for(built))
+
+
+def in_detail(ranking: Ranking | Comparison) -> Comparison:
+    """Add the criteria and the failure matrices to a ranking."""
+    return _with_ranking(tabulate(ranking.assessments), ranking)
 
 
 def tabulate(
@@ -150,6 +175,10 @@ class _ProgressSlice:
     def tell(self, share: float) -> None:
         """Report overall progress, given the progress within this slice."""
         self.progress((self.before + share * self.own) / self.whole)
+
+
+def _with_ranking(table: Comparison, ranking: Ranking | Comparison) -> Comparison:
+    return replace(table, recommendation=ranking.recommendation, suggestion=ranking.suggestion)
 
 
 def _failures(columns: Sequence[Column]) -> tuple[FailureLine, ...]:

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from designer.base.texts import Message, msg
-from designer.comparison.compare import Comparison
+from designer.comparison.compare import Comparison, in_detail
 from designer.report.chapter import Chapter
 from designer.report.content import Paragraph, Section
 from designer.report.evidence import Evidence
@@ -24,7 +24,7 @@ def comparison_section(evidence: Evidence) -> Section:
 
 
 def compared_failures_section(evidence: Evidence) -> Section:
-    table = failures_table(evidence.compared)
+    table = failures_table(in_detail(evidence.compared))
     return Section(table.caption, (table,))
 
 

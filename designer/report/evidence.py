@@ -1,14 +1,15 @@
 """Compute the results that the document reports: findings, failure verdicts, a migration run and diagrams."""
 
-from collections.abc import Callable
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any
 
 from designer.analysis.finding import Finding
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.base.record import record
 from designer.base.texts import Message, Translator
-from designer.comparison.compare import Comparison
+from designer.comparison.compare import Comparison, Ranking, in_detail
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.legibility import PAPER_TEXT, SIMPLE_TEXT, least_text_in
 from designer.drawing.graphics.lettering import Lettering
@@ -19,7 +20,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.report.paper import Sheet
 from designer.report.subject import Subject, find_subject
-from designer.resilience.evaluation.matrix import Row
+from designer.resilience.evaluation.matrix import Row, events_of
 from designer.resilience.evaluation.verdict import Verdict
 from designer.runbook.acceptance.migration import simulate_migration
 
@@ -35,7 +36,7 @@ class AnalysedDesign:
 
     design: Design
     findings: tuple[Finding, ...]
-    failures: tuple[Row, ...]
+    failures: Sequence[Row]
     migration: Timeline | None
     migration_refused: Message | None
     scene: Scene
@@ -67,7 +68,7 @@ class Evidence:
     project: Project
     designs: tuple[AnalysedDesign, ...]
     chosen: AnalysedDesign
-    comparison: Comparison | None
+    comparison: Comparison | Ranking | None
     """None if no chapter prints it."""
     translator: Translator
     ruler: TextRuler
@@ -79,7 +80,7 @@ class Evidence:
     """The portrait page of a Word template, if it replaces the paper's."""
 
     @property
-    def compared(self) -> Comparison:
+    def compared(self) -> Comparison | Ranking:
         """The comparison, for the chapters that print it."""
         assert self.comparison is not None
         return self.comparison
@@ -100,7 +101,8 @@ def gather(
 ) -> Evidence:
     """Compare and analyse all designs, or only ``design_id``, for any chapter."""
     subject = find_subject(project, design_id, progress, with_comparison=True)
-    return evidence_for(subject, translator, ruler, today=today, progress=progress)
+    evidence = evidence_for(subject, translator, ruler, today=today, progress=progress)
+    return replace(evidence, comparison=in_detail(evidence.compared))
 
 
 def evidence_for(
@@ -131,7 +133,7 @@ def analysed(assessment: Assessment, translator: Translator, ruler: TextRuler, *
     return AnalysedDesign(
         design=design,
         findings=analyse(design, on),
-        failures=assessment.matrix(),
+        failures=_LazyMatrix(assessment),
         migration=migration,
         migration_refused=refused,
         scene=compose(design, ruler, translator, options=_NO_LEGEND),
@@ -139,3 +141,16 @@ def analysed(assessment: Assessment, translator: Translator, ruler: TextRuler, *
         assessment=assessment,
         lettering=Lettering(ruler, translator),
     )
+
+
+class _LazyMatrix(Sequence[Row]):
+    """A failure matrix that is evaluated when a chapter first reads a row."""
+
+    def __init__(self, assessment: Assessment) -> None:
+        self._assessment = assessment
+
+    def __len__(self) -> int:
+        return len(events_of(self._assessment.design))
+
+    def __getitem__(self, index: int | slice) -> Any:  # noqa: ANN401 - a row, or the rows of a slice
+        return self._assessment.matrix()[index]

@@ -1,13 +1,12 @@
 """The variant that a document is about: the architect's choice, or else the one that ranks first."""
 
 from collections.abc import Callable, Sequence
-from functools import partial
 
 from designer.assessment.assess import Assessment, assess
 from designer.base.errors import ReportFailed
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.comparison.compare import Comparison, compare
+from designer.comparison.compare import Ranking, rank
 from designer.comparison.ranking.order import ranked
 from designer.model.design import Design
 from designer.model.project import Project
@@ -24,7 +23,7 @@ class Subject:
     project: Project
     design: Design
     variants: tuple[Assessment, ...]
-    comparison: Comparison | None
+    comparison: Ranking | None
     warning: Message | None
 
 
@@ -42,9 +41,9 @@ def find_subject(
     designs = project.designs if design_id is None else (project.design(design_id),)
     if not designs:
         raise ReportFailed("report-empty", msg("The project has no design to document. Add one first."))
+    variants = tuple(assess(design, project) for design in designs)
     tell = progress or (lambda _share: None)
-    comparison = _comparison(project, designs, tell) if with_comparison else None
-    variants = _assessments(project, designs, tell) if comparison is None else comparison.assessments
+    comparison = rank(project, variants, lambda share: tell(2 * share / 3)) if with_comparison else None
     first = _first(project, variants, comparison) if design_id is None and needs_ranking(project) else None
     design = (chosen_design(project, first) if design_id is None else None) or designs[0]
     return Subject(project, design, variants, comparison, unexplained_choice(project, first))
@@ -72,28 +71,7 @@ def unexplained_choice(project: Project, first: Design | None) -> Message | None
     return msg("The figures favour {label}, and the recommendation has no reason.", label=first.label)
 
 
-def _comparison(project: Project, designs: Sequence[Design], tell: Callable[[float], None]) -> Comparison:
-    return compare(
-        project,
-        [design.id for design in designs],
-        progress=lambda share: tell(share / 3),
-        counting=lambda share: tell((1 + share) / 3),
-    )
-
-
-def _assessments(project: Project, designs: Sequence[Design], tell: Callable[[float], None]) -> tuple[Assessment, ...]:
-    """Evaluate the failures now, because that takes longest and can report its progress."""
-
-    def progress(done: int, share: float) -> None:
-        tell(2 * (done + share) / len(designs) / 3)
-
-    variants = tuple(assess(design, project) for design in designs)
-    for done, variant in enumerate(variants):
-        variant.matrix(partial(progress, done))
-    return variants
-
-
-def _first(project: Project, variants: Sequence[Assessment], comparison: Comparison | None) -> Design | None:
+def _first(project: Project, variants: Sequence[Assessment], comparison: Ranking | None) -> Design | None:
     if comparison is None:
         return first_ranked(variants)
     return None if comparison.recommendation is None else project.design(comparison.recommendation.design)

@@ -2,8 +2,10 @@
 
 from argparse import Namespace
 from collections.abc import Sequence
+from functools import partial
 from textwrap import wrap
 
+from designer.assessment.assess import assess
 from designer.assessment.outcome_words import OUTCOME_WORDS, Judgement
 from designer.assessment.risks import main_risks
 from designer.assessment.target_texts import targets_text
@@ -14,7 +16,7 @@ from designer.cli.commands.failures import outcome_text
 from designer.cli.console import Console, rounded
 from designer.cli.projects import add_project_options, find_design
 from designer.cli.usage import Options
-from designer.comparison.compare import Comparison, compare
+from designer.comparison.compare import Comparison, Ranking, compare, rank
 from designer.comparison.criterion import Cell, Criterion, Value, with_its_unit
 from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import Answer, KeyRow, key_caveats, key_rows
@@ -46,19 +48,21 @@ def run(arguments: Namespace, console: Console) -> int:
         print_changes(project, arguments.since, console, as_json=arguments.json, design_ids=wanted)
         return 0
     evaluating, counting = msg("Evaluating failures:"), msg("Calculating availability:")
+    if not (arguments.json or arguments.full):
+        designs = project.designs if wanted is None else map(project.design, wanted)
+        ranking = rank(project, [assess(design, project) for design in designs], partial(console.progress, counting))
+        _print_overview(ranking, console)
+        _print_recommendation(project, ranking, console)
+        return 0
     comparison = compare(
-        project,
-        wanted,
-        progress=lambda share: console.progress(evaluating, share),
-        counting=lambda share: console.progress(counting, share),
+        project, wanted, progress=partial(console.progress, evaluating), counting=partial(console.progress, counting)
     )
     if arguments.json:
         console.json(_document(project, comparison, console))
         return 0
     _print_overview(comparison, console)
-    if arguments.full:
-        console.line("")
-        _print_matrix(comparison, console)
+    console.line("")
+    _print_matrix(comparison, console)
     _print_recommendation(project, comparison, console)
     return 0
 
@@ -157,14 +161,15 @@ def _plain(value: Value) -> Value:
     return rounded(value) if isinstance(value, float) else value
 
 
-def _print_overview(comparison: Comparison, console: Console) -> None:
+def _print_overview(comparison: Comparison | Ranking, console: Console) -> None:
     """Print the rows side by side, with each answer's second line below it."""
-    labels = [column.design.label for column in comparison.columns]
+    designs = [variant.design for variant in comparison.assessments]
+    labels = [design.label for design in designs]
     if comparison.suggestion is not None:
         labels.append(console.text(msg("{label} (suggested)", label=comparison.suggestion.label)))
     first = comparison.recommendation and comparison.recommendation.design
-    shown = next((column for column in comparison.columns if column.design.id == first), comparison.columns[0])
-    console.say(msg("Targets: {targets}", targets=targets_text(shown.design)))
+    shown = next((design for design in designs if design.id == first), designs[0])
+    console.say(msg("Targets: {targets}", targets=targets_text(shown)))
     console.line("")
     rows = key_rows(comparison, with_suggestion=True)
     titles = [console.text(row.title) for row in rows]
@@ -184,7 +189,7 @@ def _answer_text(answer: Answer, width: int, console: Console) -> str:
     return "\n".join(lines)
 
 
-def _print_recommendation(project: Project, comparison: Comparison, console: Console) -> None:
+def _print_recommendation(project: Project, comparison: Comparison | Ranking, console: Console) -> None:
     recommendation = comparison.recommendation
     if recommendation is None:
         return

@@ -12,7 +12,7 @@ from designer.assessment.outcome_words import Judgement
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import memory_text, rounded_s, two_digits
-from designer.comparison.compare import Comparison
+from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking.measures import MEMORY, Topic, licence_measure
 from designer.comparison.ranking.order import row_figures, standing
 from designer.comparison.summary import answers
@@ -47,7 +47,7 @@ class KeyRow:
     answers: tuple[Answer, ...]
 
 
-def key_rows(comparison: Comparison, *, with_suggestion: bool = False) -> tuple[KeyRow, ...]:
+def key_rows(comparison: Comparison | Ranking, *, with_suggestion: bool = False) -> tuple[KeyRow, ...]:
     """Summarise a comparison; ``with_suggestion`` adds a last column for its suggestion, if it has one.
 
     The cost is left out until a price is entered, and the errors unless they decide between variants. The planned site
@@ -69,7 +69,7 @@ def rows_before_downtime(variants: Sequence[Assessment]) -> tuple[KeyRow, ...]:
     return _rows(variants, {Topic.DOWNTIME, Topic.TARGETS} if needs_downtime else {Topic.DOWNTIME})
 
 
-def key_caveats(comparison: Comparison) -> tuple[Message, ...]:
+def key_caveats(comparison: Comparison | Ranking) -> tuple[Message, ...]:
     """Return the sentences that must stand below the rows: unequal VMs or targets, and the first variant's errors."""
     variants, recommendation = comparison.assessments, comparison.recommendation
     caveats = design_caveats([variant.design for variant in variants])

@@ -5,7 +5,7 @@ from designer.assessment.outcome_words import Judgement, outcome_impact, worse_e
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.comparison.annual_downtime import yearly
-from designer.comparison.compare import Comparison, criterion_title
+from designer.comparison.compare import Comparison, criterion_title, in_detail
 from designer.comparison.criterion import HEADROOM, Criterion, figure_text
 from designer.comparison.criterion import Cell as Value
 from designer.comparison.summary.failure_groups import failure_groups
@@ -41,7 +41,7 @@ _ASSUMED = frozenset({"blackout-s", "rto-node-s", "rto-site-s"})
 
 def criteria_section(evidence: Evidence) -> Section:
     """Every criterion and every failure, for all variants."""
-    comparison = evidence.compared
+    comparison = in_detail(evidence.compared)
     blocks = (
         *_downtime_chart(evidence),
         _criteria(comparison),
@@ -63,7 +63,7 @@ def _criteria(comparison: Comparison) -> Table:
 
 def _downtime_chart(evidence: Evidence) -> tuple[Block, ...]:
     """A bar chart of annual downtime by cause; nothing if fewer than two variants have a result."""
-    found = [yearly(column.design, column.typed) for column in evidence.compared.columns]
+    found = [yearly(variant.design, variant.reliability) for variant in evidence.compared.assessments]
     known = [(result.design, result.label, result.minutes) for result in found if result.minutes is not None]
     if len(known) < 2:
         return ()

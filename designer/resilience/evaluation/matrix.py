@@ -1,10 +1,13 @@
 """The failure matrix: the standard events that every comparison shows, and their effect on a design."""
 
 from collections.abc import Callable, Iterator
+from functools import cache
+from itertools import product
 
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.design import Design
+from designer.model.node import Node
 from designer.model.products import mediator_of
 from designer.model.site import SiteRole
 from designer.replica.clusters import each_cluster
@@ -44,6 +47,15 @@ def events_of(design: Design) -> tuple[str, ...]:
     )
 
 
+def node_pairs(design: Design) -> dict[str, tuple[Node, Node]]:
+    """Return the events in which one node fails at each site of a stretched cluster, with their nodes."""
+    primary, secondary = design.site_with_role(SiteRole.PRIMARY), design.site_with_role(SiteRole.SECONDARY)
+    if primary is None or secondary is None or design.replica is not None:
+        return {}
+    pairs = product(design.nodes_in(primary.id), design.nodes_in(secondary.id))
+    return {f"node:{first.id}+node:{second.id}": (first, second) for first, second in pairs}
+
+
 def matrix(
     design: Design,
     progress: Callable[[float], None] | None = None,
@@ -54,13 +66,27 @@ def matrix(
     ``progress`` receives the fraction of events evaluated, above 0 and up to 1. ``verdict_of`` is the design's
     :func:`first_verdicts`, if the caller has one already.
     """
-    verdict_of, events, rows = verdict_of or first_verdicts(design), events_of(design), []
-    for number, event in enumerate(events, start=1):
-        instants = parse_target(event, design)
-        rows.append(Row(event, describe(design, instants), evaluate_in_turn(design, instants, verdict_of)))
+    return all_rows(design, remembered_rows(design, verdict_of or first_verdicts(design)), progress)
+
+
+def all_rows(design: Design, row_of: Callable[[str], Row], progress: Callable[[float], None] | None) -> tuple[Row, ...]:
+    events, rows = events_of(design), []
+    for event in events:
+        rows.append(row_of(event))
         if progress is not None:
-            progress(number / len(events))
+            progress(len(rows) / len(events))
     return tuple(rows)
+
+
+def remembered_rows(design: Design, verdict_of: Callable[[Instant], Verdict]) -> Callable[[str], Row]:
+    """Return a function that evaluates each event once. ``verdict_of`` is the design's :func:`first_verdicts`."""
+
+    @cache
+    def row_of(event: str) -> Row:
+        instants = parse_target(event, design)
+        return Row(event, describe(design, instants), evaluate_in_turn(design, instants, verdict_of))
+
+    return row_of
 
 
 def row(design: Design, event: str, start: Condition | None = None) -> Row:
@@ -72,7 +98,7 @@ def row(design: Design, event: str, start: Condition | None = None) -> Row:
 def _events(design: Design, primary: str, secondary: str) -> Iterator[str]:
     ours, theirs = design.nodes_in(primary), design.nodes_in(secondary)
     yield from (f"node:{node.id}" for node in design.nodes)
-    yield from (f"node:{first.id}+node:{second.id}" for first in ours for second in theirs)
+    yield from node_pairs(design)
     yield from (f"nodes:{site}" for site, nodes in ((primary, ours), (secondary, theirs)) if nodes)
     if design.arrays or not design.pool_nodes:
         yield from _storage_events(design, primary, secondary)

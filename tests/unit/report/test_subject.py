@@ -70,7 +70,7 @@ def test_check_before_final_lists_the_errors_of_the_same_variant():
     ],
 )
 def test_a_document_that_prints_no_comparison_makes_none(monkeypatch, options):
-    monkeypatch.delattr("designer.report.subject.compare")
+    monkeypatch.delattr("designer.report.subject.rank")
 
     book = load_workbook(io.BytesIO(report(PROJECT, translator=ENGLISH, kind="xlsx", **options)))
 

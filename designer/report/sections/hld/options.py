@@ -68,10 +68,10 @@ def _description(evidence: Evidence, design: Design) -> Text:
 def _overview(evidence: Evidence) -> Iterator[Table]:
     """Yield the key rows, with the chosen variant tinted; many variants are divided evenly among several tables."""
     comparison = evidence.compared
-    titles: list[Text] = [column.design.label for column in comparison.columns]
+    titles: list[Text] = [variant.design.label for variant in comparison.assessments]
     if comparison.suggestion is not None:
         titles.append(msg("Suggested: {label}", label=comparison.suggestion.label))
-    chosen = [column.design.id for column in comparison.columns].index(evidence.chosen.design.id)
+    chosen = [variant.design.id for variant in comparison.assessments].index(evidence.chosen.design.id)
     rows = key_rows(comparison, with_suggestion=True)
     note = sentences(
         msg("Each row shows the worst of the failures that it names; times are estimates."),
