@@ -1,5 +1,6 @@
 """Gives each step of a run its topic, by its kind, and groups like steps into passages."""
 
+from collections.abc import Sequence
 from enum import Enum, auto
 from itertools import chain, groupby
 
@@ -268,7 +269,7 @@ def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
 def moving_vms(steps: tuple[Step, ...]) -> dict[str, Procedure]:
     """Return the first migration or move of each VM that has one during these steps."""
     by_vm: dict[str, Procedure] = {}
-    seen: tuple[Procedure, ...] = ()
+    seen: Sequence[Procedure] = ()
     for step in steps:
         for procedure in exchanged(seen, step.state.procedures)[1]:
             if procedure.kind in MOVEMENTS:

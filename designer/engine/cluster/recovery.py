@@ -74,8 +74,7 @@ def _waiting_vms(context: EventContext) -> list[VirtualMachine]:
     waited = {
         procedure.subject for procedure in context.plan.procedures.of_kind(context.state, ProcedureKind.ISOLATION)
     }
-    busy = plan.procedures.subjects(state)
-    idle = (vm for vm in plan.residents.on(state, None) if vm.id not in busy)
+    idle = plan.residents.unattended(state)
     found = [
         plan.vms[vm.id] for vm in idle if vm.id in plan.group_index and (vm.node not in waited or vm.id in plan.roles)
     ]

@@ -68,9 +68,8 @@ _NO_TARGET = msg("Its restart attempts are exhausted, and no node is available f
 
 def watch_resources(context: EventContext) -> None:
     """Monitor the resources of running groups: detect faults and apply the restart policy."""
-    for group in context.state.groups:
-        if group.faults or group.vm in context.plan.with_further:
-            _watch(context, group)
+    for group in context.plan.troubled_groups(context.state):
+        _watch(context, group)
 
 
 def _watch(context: EventContext, group: GroupState) -> None:

@@ -14,6 +14,7 @@ from designer.engine.kernel.state import (
     FabricCondition,
     FabricState,
     GroupState,
+    GroupStatus,
     Health,
     NodeCondition,
     NodeState,
@@ -26,6 +27,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
+from designer.engine.kernel.tracking.differences import Grouping
 from designer.engine.kernel.tracking.procedures import ProcedureIndex
 from designer.engine.kernel.tracking.residents import Residents
 from designer.engine.kernel.tracking.storage import StorageAnswers
@@ -69,6 +71,8 @@ class Plan:
         self.procedures = ProcedureIndex()
         self.residents = Residents(self.design, self.procedures)
         self.storage = StorageAnswers(self.design, self.down)
+        self.pairs_by_state: Grouping[PairCondition] = Grouping(attrgetter("state"))
+        self._groups_by_trouble = Grouping(self._is_troubled)
         self._last_down: tuple[object, Down] = (None, Down())
         self._quorums: dict[tuple[Votes, Down], Quorum] = {}
         self._reached: dict[tuple[Down, str], tuple[str, ...]] = {}
@@ -212,6 +216,13 @@ class Plan:
     def with_further(self) -> frozenset[str]:
         """VMs whose groups have additional resources, and the other roles, which always have some."""
         return frozenset(group.vm for group in self.design.groups if group.further_resources or group.vm in self.roles)
+
+    def troubled_groups(self, state: ClusterState) -> list[GroupState]:
+        """Return the groups that have a fault, or have additional resources and are not fully online."""
+        return self._groups_by_trouble.select(state.groups, True)
+
+    def _is_troubled(self, group: GroupState) -> bool:
+        return bool(group.faults) or (group.vm in self.with_further and group.status is not GroupStatus.ONLINE)
 
     @cached_property
     def roles(self) -> frozenset[str]:

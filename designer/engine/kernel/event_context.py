@@ -37,7 +37,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Outcome, Step
-from designer.engine.kernel.tracking.differences import spliced
+from designer.engine.kernel.tracking.rope import spliced
 from designer.engine.kernel.write_accounting import STORAGE_PATHS, after_change, swapped_by, updated_writes, writing
 from designer.model.array import PairState
 from designer.storage.failover_table import CopyAge

@@ -4,7 +4,7 @@ A fingerprint covers the state only, never texts or the program version.
 """
 
 import json
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import Field, fields
 from enum import Enum
 from functools import lru_cache
@@ -41,7 +41,7 @@ class _Collection:
 
     def __init__(self, name: str) -> None:
         self._name = name
-        self._parts: tuple[Any, ...] = ()
+        self._parts: Sequence[Any] = ()
         self._digests: list[bytes] = []
         self._whole = b""
 

@@ -4,7 +4,7 @@ A violation is a bug in the engine, never a finding about the design.
 """
 
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cache, cached_property
 from operator import attrgetter, is_not
@@ -315,6 +315,6 @@ _PARTS = tuple(sorted({part for parts in _LOOKS_AT.values() for part in parts}))
 _read_inputs = attrgetter(*_PARTS)
 
 
-def _changed(before: tuple[_Part, ...], after: tuple[_Part, ...]) -> tuple[_Part, ...]:
+def _changed(before: Sequence[_Part], after: Sequence[_Part]) -> tuple[_Part, ...]:
     """Return the parts of ``after`` that differ from ``before`` by identity."""
     return tuple(after[place] for place in changed_places(before, after))

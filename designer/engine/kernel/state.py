@@ -4,6 +4,7 @@ Times are integer microseconds, memory whole MiB, data volumes whole KiB. There 
 on every platform. States change only through the tables of :mod:`designer.engine.kernel.machines`.
 """
 
+from collections.abc import Sequence
 from dataclasses import field, replace
 from enum import IntEnum, StrEnum
 from typing import TypeVar
@@ -565,7 +566,7 @@ class ReplicaState:
 
 @record
 class ClusterState:
-    """The complete state at one instant. Tuples are in design order.
+    """The complete state at one instant. Collections are in design order; a long sequence may be a ``Rope``.
 
     ``sites`` holds the health of each site's own network, which is down only in a site failure. ``links`` holds all
     links: replication, network, SAN and witness paths. ``witness`` is None if the design has none. ``queue`` names VMs
@@ -590,11 +591,11 @@ class ClusterState:
     links: tuple[PartState, ...]
     witness: PartState | None
     quorum: QuorumState
-    pairs: tuple[PairCondition, ...]
-    writes: tuple[PairWrites, ...]
-    groups: tuple[GroupState, ...]
-    vms: tuple[VmState, ...]
-    procedures: tuple[Procedure, ...] = ()
+    pairs: Sequence[PairCondition]
+    writes: Sequence[PairWrites]
+    groups: Sequence[GroupState]
+    vms: Sequence[VmState]
+    procedures: Sequence[Procedure] = ()
     queue: tuple[str, ...] = ()
     moved: tuple[Moved, ...] = ()
     next_serial: int = 1

@@ -29,6 +29,7 @@ from designer.engine.kernel.compile import Plan, rate_kib_s
 from designer.engine.kernel.event_queue import Entry, EventQueue
 from designer.engine.kernel.events import Advance
 from designer.engine.kernel.state import ClusterState, Procedure, QuorumState, VmState
+from designer.engine.kernel.tracking.rope import Rope
 from designer.engine.kernel.write_accounting import changed_kib, updated_writes
 from designer.model.array import PairState, ReplicationMode
 
@@ -179,7 +180,7 @@ class StateKeys:
             return _NOTHING
         if isinstance(part, str | bool):
             return _Serialized(part, str(part))
-        if isinstance(part, tuple):
+        if isinstance(part, tuple | Rope):
             if part and not hasattr(part[0], "__dataclass_fields__"):
                 return _Serialized(part, str(part))
             return self._serialize_fields(part, (("", item) for item in part))

@@ -281,7 +281,7 @@ def _continue_resyncs(context: EventContext, down: Down) -> None:
 
 
 def _pairs_in(context: EventContext, states: Collection[PairState]) -> list[PairCondition]:
-    return [pair for pair in context.state.pairs if pair.state in states]
+    return context.plan.pairs_by_state.select(context.state.pairs, *states)
 
 
 def _is_written(context: EventContext, pair: PairCondition) -> bool:

@@ -1,6 +1,7 @@
 """Two clusters on one clock: each has its own plan and state, and their steps are told over the whole design."""
 
-from collections.abc import Callable, Iterable, Iterator
+from bisect import bisect_left
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from heapq import heappush
@@ -34,7 +35,8 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
-from designer.engine.kernel.tracking.differences import changed_places
+from designer.engine.kernel.tracking.differences import Grouping, changed_places
+from designer.engine.kernel.tracking.rope import spliced
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 
@@ -80,18 +82,25 @@ class _Collection:
 
     def __init__(self, run: "JoinedRun", name: str, key: str, ids: Iterable[str]) -> None:
         self._run, self._read, self._key = run, attrgetter(name), attrgetter(key)
-        self._seen: dict[Side, tuple[object, ...]] = {side: (None,) * len(self._read(side.state)) for side in run.sides}
-        self._parts: dict[str, object] = dict.fromkeys(ids)
-        self._joined: tuple[object, ...] = ()
+        self._seen: dict[Side, Sequence[object]] = {side: (None,) * len(self._read(side.state)) for side in run.sides}
+        self._rank_by_id = {element_id: rank for rank, element_id in enumerate(ids)}
+        self._ranks: list[int] = []
+        self._joined: Sequence[object] = ()
 
-    def joined(self) -> tuple[object, ...]:
+    def joined(self) -> Sequence[object]:
         for side, seen in self._seen.items():
             if (parts := self._read(side.state)) is not seen:
                 for part in map(parts.__getitem__, changed_places(seen, parts)):
-                    if (key := self._key(part)) in self._parts and self._run.side_of(key) is side:
-                        self._parts[key] = part
-                self._seen[side], self._joined = parts, tuple(filter(None, self._parts.values()))
+                    if (key := self._key(part)) in self._rank_by_id and self._run.side_of(key) is side:
+                        self._put(self._rank_by_id[key], part)
+                self._seen[side] = parts
         return self._joined
+
+    def _put(self, rank: int, part: object) -> None:
+        place = bisect_left(self._ranks, rank)
+        replaced = self._ranks[place : place + 1].count(rank)
+        self._ranks[place : place + replaced] = (rank,)
+        self._joined = spliced(self._joined, place, replaced, part)
 
 
 class JoinedRun:
@@ -101,6 +110,8 @@ class JoinedRun:
         self.design, self.clusters = design, clusters_of(design)
         self.primary, self.standby = self.sides = _sides(self.clusters, begins_at_min)
         self.failed_over: set[str] = set()
+        self.replicated = replicated = {vm.id for vm in self.clusters.replicated}
+        self._replicated_by_condition: Grouping[VmState] = Grouping(lambda vm: vm.id in replicated and vm.condition)
         standby = self.clusters.standby
         self._at_standby = standby.by_id.keys() - self.clusters.primary.by_id.keys() | {standby.nodes[0].site}
         self.replica = ReplicaState(self.standby.quorum, self.standby.state.witness)
@@ -239,9 +250,8 @@ class JoinedRun:
 
     def _replica(self) -> ReplicaState:
         replica, standby = self.replica, self.standby
-        is_idle = replica.status is ReplicaStatus.REPLICATING and all(
-            self.primary.vm(vm.id).condition is VmCondition.FAILED for vm in self.clusters.replicated
-        )
+        failed = self._replicated_by_condition.count(self.primary.state.vms, VmCondition.FAILED)
+        is_idle = replica.status is ReplicaStatus.REPLICATING and failed == len(self.replicated)
         status = ReplicaStatus.STOPPED if is_idle else replica.status
         return evolve(replica, standby=standby.quorum, standby_witness=standby.state.witness, status=status)
 

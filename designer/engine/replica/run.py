@@ -37,7 +37,6 @@ class TwoClusters:
         self._schedule = Schedule(self.plan, scenario, run.agenda)
         self._protection = Protection(run, max((action.at_ms for action in scenario.actions), default=0) * US_PER_MS)
         self._failovers = Failovers(run, self._protection)
-        self._replicated = {vm.id for vm in run.clusters.replicated}
         self._followed = self._outline()
 
     def steps(self) -> Iterator[Step]:
@@ -75,7 +74,7 @@ class TwoClusters:
 
     def _watch(self, step: Step) -> None:
         """A VM that boots after anything but a crash of its guest has a broken log (S274)."""
-        if step.subject not in self._replicated or step.subject in self._run.failed_over:
+        if step.subject not in self._run.replicated or step.subject in self._run.failed_over:
             return
         if step.kind is StepKind.GUEST_CRASHED:
             self._protection.spare_log(step.subject)

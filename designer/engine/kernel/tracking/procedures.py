@@ -2,11 +2,12 @@
 
 from bisect import bisect_left
 from collections import Counter, defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from operator import attrgetter
 
 from designer.engine.kernel.state import Act, ClusterState, Procedure, ProcedureKind
-from designer.engine.kernel.tracking.differences import exchanged, spliced
+from designer.engine.kernel.tracking.differences import exchanged
+from designer.engine.kernel.tracking.rope import spliced
 
 serial_of = attrgetter("serial")
 """The sort key of a state's procedures: they are listed in the order in which they started."""
@@ -27,7 +28,7 @@ class ProcedureIndex:
     """Looks up the procedures of any state, fastest if it differs little from the last one asked about."""
 
     def __init__(self) -> None:
-        self._procedures: tuple[Procedure, ...] = ()
+        self._procedures: Sequence[Procedure] = ()
         self._by_serial: _Table = {}
         self._by_subject: dict[str, _Table] = {}
         self._by_kind: defaultdict[ProcedureKind, _Table] = defaultdict(dict)
@@ -90,7 +91,7 @@ class ProcedureIndex:
         self._follow(state)
         return self._by_subject.keys()
 
-    def edited(self, state: ClusterState, serial: int, new: Procedure | None) -> tuple[Procedure, ...]:
+    def edited(self, state: ClusterState, serial: int, new: Procedure | None) -> Sequence[Procedure]:
         """Return the state's procedures after adding, replacing or removing the one with this serial number."""
         old = self.numbered(state, serial)
         gone, come = [old] if old else [], [new] if new else []
@@ -102,7 +103,7 @@ class ProcedureIndex:
         if state.procedures is not self._procedures:
             self._apply(state.procedures, *exchanged(self._procedures, state.procedures))
 
-    def _apply(self, procedures: tuple[Procedure, ...], gone: list[Procedure], come: list[Procedure]) -> None:
+    def _apply(self, procedures: Sequence[Procedure], gone: list[Procedure], come: list[Procedure]) -> None:
         self._procedures = procedures
         self._revisions.update(procedure.target for procedure in (*gone, *come))
         for procedure in gone:

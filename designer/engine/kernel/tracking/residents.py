@@ -1,10 +1,11 @@
 """The VMs that use each node's memory."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 from typing import NamedTuple
 
-from designer.engine.kernel.state import ON_A_NODE, ClusterState, VmCondition, VmState
-from designer.engine.kernel.tracking.differences import changed_places
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, Procedure, VmCondition, VmState
+from designer.engine.kernel.tracking.differences import changed_places, exchanged
 from designer.engine.kernel.tracking.procedures import ProcedureIndex
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
@@ -25,17 +26,30 @@ class Residents:
         self._design = design
         self._procedures = procedures
         self._index = {vm.id: place for place, vm in enumerate(design.vms)}
-        self._vms: tuple[VmState, ...] = ()
+        self._vms: Sequence[VmState] = ()
         self._places: list[tuple[str, str | None]] = [(vm.id, None) for vm in design.vms]
         self._placement: tuple[tuple[str, str | None], ...] | None = None
         self._on: defaultdict[str | None, set[int]] = defaultdict(set, {None: set(range(len(design.vms)))})
         self._paused: set[int] = set()
+        self._unattended = set(self._on[None])
+        """The VMs that were off without a procedure when last asked about, and those that have moved since."""
+        self._procedures_seen: Sequence[Procedure] = ()
         self._loads: dict[str | None, tuple[int, Load]] = {}
 
-    def on(self, state: ClusterState, node_id: str | None) -> list[VmState]:
-        """Return the VMs on the node, or for None those that are off, in design order."""
+    def on(self, state: ClusterState, node_id: str) -> list[VmState]:
+        """Return the VMs on the node, in design order."""
         self._follow(state)
         return [state.vms[place] for place in sorted(self._on[node_id])]
+
+    def unattended(self, state: ClusterState) -> list[VmState]:
+        """Return the VMs that are off and have no procedure, in design order."""
+        self._follow(state)
+        ended, _ = exchanged(self._procedures_seen, state.procedures)
+        self._procedures_seen = state.procedures
+        self._unattended.update(self._index[old.subject] for old in ended if old.subject in self._index)
+        busy, off = self._procedures.subjects(state), self._on[None]
+        self._unattended = {place for place in self._unattended & off if self._places[place][0] not in busy}
+        return [state.vms[place] for place in sorted(self._unattended)]
 
     def paused(self, state: ClusterState) -> list[VmState]:
         """Return the VMs in the PausedCritical state, in design order."""
@@ -67,6 +81,7 @@ class Residents:
             if old != new:
                 self._on[old].remove(place)
                 self._on[new].add(place)
+                self._unattended.add(place)
                 self._loads.pop(old, None)
                 self._loads.pop(new, None)
                 self._places[place], self._placement = (vm.id, new), None

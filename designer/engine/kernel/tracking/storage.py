@@ -1,6 +1,6 @@
 """What the resilience layer says about each VM's storage, asked again only when something it depends on changes."""
 
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from typing import Any, TypeVar
 
 from designer.engine.kernel.state import ClusterState, PairCondition, QuorumState, VmState
@@ -39,8 +39,8 @@ class StorageAnswers:
                 self._users[lun_id].append(place)
         self._down: Down | None = None
         self._quorum: QuorumState | None = None
-        self._pairs: tuple[PairCondition, ...] = ()
-        self._vms: tuple[VmState, ...] = ()
+        self._pairs: Sequence[PairCondition] = ()
+        self._vms: Sequence[VmState] = ()
         self._judged: list[JudgedPair] = []
         self._case: Case | None = None
         self._placed: Case | None = None
@@ -113,7 +113,7 @@ class StorageAnswers:
             self._forget(changed_places(self._vms, state.vms))
             self._vms = state.vms
 
-    def _follow_pairs(self, pairs: tuple[PairCondition, ...]) -> None:
+    def _follow_pairs(self, pairs: Sequence[PairCondition]) -> None:
         if not self._pairs:
             self._judged, self._case = list(map(judged, pairs)), None
         for place in changed_places(self._pairs, pairs):

@@ -12,7 +12,8 @@ from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.fingerprint import state_digest, state_digests
 from designer.engine.kernel.safety import INVARIANTS, Change, violations
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, ProcedureKind, VmCondition
-from designer.engine.kernel.tracking.differences import exchanged, spliced
+from designer.engine.kernel.tracking.differences import exchanged
+from designer.engine.kernel.tracking.rope import spliced
 from designer.model.era import Era
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace, build

@@ -1,0 +1,76 @@
+"""Long collections of a state, kept in chunks so that consecutive states share all but the chunk that changed."""
+
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, chain
+from typing import TypeVar, overload
+
+CHUNK_LENGTH = 64
+"""A collection up to this length is a plain tuple."""
+
+_Part = TypeVar("_Part")
+
+
+class Rope(Sequence[_Part]):
+    """An immutable sequence of two or more chunks (a rope of two levels). It equals the tuple of its parts.
+
+    ``starts`` holds the position of each chunk's first part, and then the length.
+    """
+
+    __slots__ = ("chunks", "starts")
+
+    def __init__(self, chunks: tuple[tuple[_Part, ...], ...], starts: tuple[int, ...] = ()) -> None:
+        self.chunks = chunks
+        self.starts = starts or (0, *accumulate(map(len, chunks)))
+
+    def __len__(self) -> int:
+        return self.starts[-1]
+
+    def __iter__(self) -> Iterator[_Part]:
+        return chain.from_iterable(self.chunks)
+
+    @overload
+    def __getitem__(self, place: int) -> _Part: ...
+
+    @overload
+    def __getitem__(self, place: slice) -> tuple[_Part, ...]: ...
+
+    def __getitem__(self, place: int | slice) -> _Part | tuple[_Part, ...]:
+        if isinstance(place, slice) or place < 0:
+            return tuple(self)[place]
+        index = bisect_right(self.starts, place) - 1
+        return self.chunks[index][place - self.starts[index]]
+
+    def __eq__(self, other: object) -> bool:
+        if isinstance(other, Rope) and other.starts == self.starts:
+            return other.chunks == self.chunks
+        return isinstance(other, tuple | Rope) and len(other) == len(self) and tuple(other) == tuple(self)
+
+    def __hash__(self) -> int:
+        return hash(tuple(self))
+
+    def __repr__(self) -> str:
+        return repr(tuple(self))
+
+
+def spliced(parts: Sequence[_Part], place: int, removed: int, *new: _Part) -> Sequence[_Part]:
+    """Return ``parts`` with ``new`` instead of ``removed`` parts at ``place``: none or one."""
+    if type(parts) is not Rope:
+        edited = _spliced_tuple(tuple(parts), place, removed, new)
+        return edited if len(edited) <= CHUNK_LENGTH else Rope(_chunks_of(edited))
+    index = bisect_right(parts.starts, place, hi=len(parts.chunks)) - 1
+    edited = _spliced_tuple(parts.chunks[index], place - parts.starts[index], removed, new)
+    if len(new) == removed:
+        return Rope(_spliced_tuple(parts.chunks, index, 1, (edited,)), parts.starts)
+    chunks = _spliced_tuple(parts.chunks, index, 1, _chunks_of(edited))
+    return Rope(chunks) if len(chunks) > 1 else chunks[0]
+
+
+def _spliced_tuple(parts: tuple[_Part, ...], place: int, removed: int, new: tuple[_Part, ...]) -> tuple[_Part, ...]:
+    listed = list(parts)
+    listed[place : place + removed] = new
+    return tuple(listed)
+
+
+def _chunks_of(parts: tuple[_Part, ...]) -> tuple[tuple[_Part, ...], ...]:
+    return tuple(parts[start : start + CHUNK_LENGTH] for start in range(0, len(parts), CHUNK_LENGTH))
