@@ -5,12 +5,14 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QSize, Qt, Signal
 from PySide6.QtGui import QAction, QKeySequence, QResizeEvent
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QLayout, QPushButton, QWidget
+from PySide6.QtWidgets import QLayout, QPushButton, QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, row
+from designer.app.widgets.parts import styled_label
 from designer.base.texts import msg_in
 
 if TYPE_CHECKING:
@@ -104,14 +106,11 @@ class _SearchButton(QPushButton):
         self.setMinimumWidth(self.fontMetrics().horizontalAdvance(text) + _EDGES)
         self.setMaximumWidth(_WIDEST)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the keyboard with the canvas
-        row = QHBoxLayout(self)
-        row.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
-        row.setContentsMargins(0, 0, 8, 0)
-        self._keys = QLabel()
-        self._keys.setProperty("role", "faint")
+        self._keys = styled_label(role="faint")
         self._keys.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        row.addStretch(1)
-        row.addWidget(self._keys)
+        layout = row(STRETCH, self._keys, margins=(0, 0, 8, 0))
+        layout.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
+        self.setLayout(layout)
         action.changed.connect(self._update_shortcut_label)
         self._update_shortcut_label()
 

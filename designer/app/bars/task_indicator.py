@@ -1,9 +1,10 @@
 """The status bar's display of the running background task: its name, its progress and a Cancel button."""
 
 from PySide6.QtCore import QTimer
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QProgressBar, QToolButton, QWidget
+from PySide6.QtWidgets import QLabel, QProgressBar, QToolButton, QWidget
 
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, row
 from designer.base.texts import Message, msg
 
 _POLL_MS = 400
@@ -25,12 +26,7 @@ class TaskIndicator(QWidget):
         self.cancel.setText(context.text(msg("Cancel")))
         self.cancel.setAutoRaise(True)
         self.cancel.clicked.connect(self._cancel)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(8)
-        row.addStretch(1)
-        for part in (self.name, self.bar, self.cancel):
-            row.addWidget(part)
+        self.setLayout(row(STRETCH, self.name, self.bar, self.cancel, spacing=8))
         self._timer = QTimer(self)
         self._timer.setInterval(_POLL_MS)
         self._timer.timeout.connect(self._show_progress)

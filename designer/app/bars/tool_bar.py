@@ -13,6 +13,7 @@ from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
 from designer.app.services.preferences import Preferences
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.parts import push_button
 from designer.app.widgets.theme import PADDING, TOOL_BAR
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Face
@@ -70,9 +71,8 @@ class ToolBar(QToolBar):
         self._modes = ModeSwitch(context, actions)
         self._after_tools = self.addWidget(self.title)
         self.present = action_button(actions.action("view.present"))
-        self.export = QPushButton(context.text(msg_in("action", "Export")))
+        self.export = push_button(context, msg_in("action", "Export"), accent=True)
         self.export.setObjectName("export")
-        self.export.setProperty("kind", "primary")
         self.export.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.export.setMenu(export)
         self.export.setEnabled(self.present.isEnabled())

@@ -2,10 +2,12 @@
 
 from PySide6.QtCore import QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QIcon
-from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QTabBar, QToolButton, QWidget
+from PySide6.QtWidgets import QSizePolicy, QTabBar, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, aligned, container, row
+from designer.app.widgets.parts import icon_button
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import ReorderDesigns
@@ -45,21 +47,11 @@ class VariantTabs(QWidget):
         self._bar.setUsesScrollButtons(True)
         self._bar.setElideMode(Qt.TextElideMode.ElideRight)
         self._bar.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
-        more = self.more = QToolButton()
-        more.setIcon(context.icon("plus"))
-        more.setToolTip(context.text(msg("Add a variant")))
-        more.setAccessibleName(more.toolTip())
-        more.clicked.connect(self._ask_more)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(6, 0, 6, 0)
-        row.setSpacing(2)
-        row.addWidget(self._bar, 0, Qt.AlignmentFlag.AlignBottom)
-        row.addWidget(more)
-        row.addStretch(1)
-        self.tools = QWidget()
-        self._tool_row = QHBoxLayout(self.tools)
-        self._tool_row.setContentsMargins(0, 0, 2, 0)
-        row.addWidget(self.tools)
+        self.more = icon_button(context, "plus", msg("Add a variant"), self._ask_more)
+        self._tool_row = row(margins=(0, 0, 2, 0))
+        self.tools = container(self._tool_row)
+        tabs = aligned(self._bar, Qt.AlignmentFlag.AlignBottom)
+        self.setLayout(row(tabs, self.more, STRETCH, self.tools, margins=(6, 0), spacing=2))
         self._bar.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
         self._bar.setMinimumWidth(_NARROWEST)
         self._bar.currentChanged.connect(self._show_chosen)

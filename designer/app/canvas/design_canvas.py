@@ -1,7 +1,7 @@
 """The canvas widget of Design mode: assembles its parts, switches tools and follows the document."""
 
 from PySide6.QtCore import QPoint, Qt, Signal
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.canvas_overlays import CanvasOverlays
 from designer.app.canvas.canvas_view import CanvasView
@@ -25,6 +25,7 @@ from designer.app.commands.removal_keys import holds_elements
 from designer.app.document.document_controller import Change, DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.notices import notice_of
+from designer.app.widgets.layouts import column
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Point
@@ -65,9 +66,7 @@ class DesignCanvas(QWidget):
         view.setAccessibleName(context.text(msg("Canvas")))
         view.setAcceptDrops(True)
         holds_elements(view)
-        layout = QVBoxLayout(self)
-        layout.setContentsMargins(0, 0, 0, 0)
-        layout.addWidget(view)
+        self.setLayout(column(view))
         self._drawn = DrawnVariant(view, controller, context)
         self._navigator = Navigator(view, controller)
         self._editor = InlineEditing(view, controller, context)

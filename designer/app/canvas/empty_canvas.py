@@ -2,12 +2,14 @@
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from designer.app.canvas.platform_button import PlatformButton
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import FROM_STYLE, STRETCH, aligned, column, row
+from designer.app.widgets.parts import styled_label
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 
@@ -23,28 +25,22 @@ class EmptyCanvas(QWidget):
         self._actions = actions
         picture = QLabel()
         picture.setPixmap(context.icons.pixmap("sitemap", Role.FAINT, 40))
-        self.title, self._hint = QLabel(), QLabel()
-        self.title.setProperty("role", "title")
-        self._hint.setProperty("role", "dim")
-        column = QVBoxLayout(self)
-        column.setSpacing(10)
-        row = QHBoxLayout()
-        row.setSpacing(8)
-        row.addStretch(1)
+        self.title, self._hint = styled_label(role="title"), styled_label(role="dim")
         self._buttons: dict[str, QPushButton] = {}
         for action_id in ("insert.site", "variant.new", "file.import"):
             button = self._buttons[action_id] = QPushButton(actions.action(action_id).iconText())
             button.setObjectName(action_id)
             button.clicked.connect(self._trigger_action)
-            row.addWidget(button)
         self._buttons["insert.site"].setText(context.text(msg("Insert a site")))
         self._buttons["insert.site"].setProperty("kind", "primary")
         self._buttons["variant.new"].setText(context.text(msg("New cluster wizard…")))
-        row.addStretch(1)
         self.platform = PlatformButton(controller, context)
-        for widget in (picture, self.title, self.platform, self._hint):
-            column.addWidget(widget, 0, Qt.AlignmentFlag.AlignHCenter)
-        column.addLayout(row)
+        head = (
+            aligned(widget, Qt.AlignmentFlag.AlignHCenter)
+            for widget in (picture, self.title, self.platform, self._hint)
+        )
+        buttons = row(STRETCH, *self._buttons.values(), STRETCH, spacing=8)
+        self.setLayout(column(*head, buttons, margins=FROM_STYLE, spacing=10))
         self.hide()
 
     def show_hints(self, *, variant: bool) -> None:

@@ -88,9 +88,7 @@ class PictureView(QGraphicsView):
         self._minimap = Minimap(self._canvas, self)
         self._minimap.outdated.connect(self.viewport().update)
         self._pixel_cache = ViewCache()
-        self._settle = QTimer(self)
-        self._settle.setSingleShot(True)
-        self._settle.setInterval(_SETTLE_MS)
+        self._settle = QTimer(self, singleShot=True, interval=_SETTLE_MS)
         self._settle.timeout.connect(self._repaint_fully)
         for bar in (self.horizontalScrollBar(), self.verticalScrollBar()):
             bar.valueChanged.connect(self._follow_move)

@@ -2,12 +2,13 @@
 
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel
+from PySide6.QtWidgets import QFrame, QLabel
 
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.count_field import CountField
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import row
 from designer.base.texts import msg, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.quick_fixes import missing_parts
@@ -35,10 +36,7 @@ class VmCount(QFrame):
             f"#vmCount {{ background: #{context.ink[Role.PANEL]}; border: 1px solid #{context.ink[Role.PRIMARY]};"
             " border-radius: 6px; }"
         )
-        row = QHBoxLayout(self)
-        row.setContentsMargins(2 * _GAP, _GAP, _GAP, _GAP)
-        row.addWidget(QLabel(question))
-        row.addWidget(self.field)
+        self.setLayout(row(QLabel(question), self.field, margins=(2 * _GAP, _GAP, _GAP, _GAP)))
         self.field.valueChanged.connect(self._add)
         self.field.entered.connect(self._close)
         self.field.editingFinished.connect(self._close)

@@ -1,10 +1,11 @@
 """The buttons that zoom and fit the diagram."""
 
 from PySide6.QtCore import QPoint, Qt
-from PySide6.QtWidgets import QHBoxLayout, QToolButton, QWidget
+from PySide6.QtWidgets import QToolButton, QWidget
 
 from designer.app.canvas.picture_view import PictureView
 from designer.app.commands.actions import ActionSet
+from designer.app.widgets.layouts import row
 
 _ACTIONS = "view.zoom_out", "view.zoom_in", "view.fit"
 _GAP, _BUTTON = 8, 28
@@ -20,16 +21,15 @@ class ZoomButtons(QWidget):
         self.setCursor(Qt.CursorShape.ArrowCursor)
         self.setAttribute(Qt.WidgetAttribute.WA_NoMousePropagation)
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(0)
+        line = row(spacing=0)
+        self.setLayout(line)
         for action in map(actions.action, _ACTIONS):
             button = QToolButton()
             button.setDefaultAction(action)
             button.setAccessibleName(action.iconText())
             button.setFixedSize(_BUTTON, _BUTTON)
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # Tab walks the elements; the actions have shortcuts
-            row.addWidget(button)
+            line.addWidget(button)
         self.adjustSize()
         canvas.resized.connect(self._reposition)
 

@@ -4,7 +4,9 @@ from collections.abc import Mapping
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QPushButton, QWidget
+from PySide6.QtWidgets import QButtonGroup, QFrame, QPushButton, QWidget
+
+from designer.app.widgets.layouts import row
 
 
 class ActionSegments(QFrame):
@@ -15,14 +17,13 @@ class ActionSegments(QFrame):
         self.setObjectName("segments")
         self._actions = tuple(actions.values())
         self._group = QButtonGroup(self)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(1, 1, 1, 1)
-        row.setSpacing(0)
+        layout = row(margins=1, spacing=0)
+        self.setLayout(layout)
         for position, (name, action) in enumerate(actions.items()):
             if position:
                 line = QFrame()
                 line.setFixedWidth(1)
-                row.addWidget(line)
+                layout.addWidget(line)
             button = QPushButton(action.iconText())
             button.setObjectName(name)
             button.setProperty("kind", "segment")
@@ -31,7 +32,7 @@ class ActionSegments(QFrame):
             button.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus on the page
             button.setToolTip(action.toolTip())
             self._group.addButton(button, position)
-            row.addWidget(button)
+            layout.addWidget(button)
             action.changed.connect(self._follow)
         self._group.idClicked.connect(self._choose)
         self._follow()

@@ -4,16 +4,17 @@ import platform
 
 from PySide6 import __version__ as pyside_version
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QDialogButtonBox, QHBoxLayout, QPlainTextEdit, QTabWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QPlainTextEdit, QTabWidget, QWidget
 
 from designer import __version__
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import PADDING, plain_area, plain_label
 from designer.assets.loader import resource_bytes
-from designer.base.texts import msg, msg_in
+from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
 
 PARTS: tuple[tuple[str, str], ...] = (
@@ -36,21 +37,10 @@ _TEXTS = (("IBM Plex", "fonts/OFL-IBM-Plex.txt"), ("Tabler Icons", "icons/LICENS
 
 class AboutDialog(Dialog):
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "aboutDialog", context.text(msg("About Geocluster Designer")), size=(560, 520))
         self._context = context
-        self.setObjectName("aboutDialog")
-        self.setWindowTitle(context.text(msg("About Geocluster Designer")))
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING + 4, PADDING + 4, PADDING + 4, PADDING + 4)
-        column.setSpacing(8)
-        head = QHBoxLayout()
-        head.setSpacing(PADDING)
         picture = plain_label(context, "")
         picture.setPixmap(context.icons.pixmap("topology-star-3", Role.PRIMARY, 40))
-        head.addWidget(picture)
-        names = QVBoxLayout()
-        names.setSpacing(0)
-        names.addWidget(plain_label(context, "Geocluster Designer", points=15, face=Face.SEMIBOLD))
         self.version = plain_label(
             context,
             msg(
@@ -62,21 +52,16 @@ class AboutDialog(Dialog):
             role=Role.DIM,
         )
         self.version.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
-        names.addWidget(self.version)
-        head.addLayout(names, 1)
-        column.addLayout(head)
+        name = plain_label(context, "Geocluster Designer", points=15, face=Face.SEMIBOLD)
+        head = row(picture, grows(column(name, self.version, spacing=0)), spacing=PADDING)
         text = msg(
             "Draws, checks, simulates, compares and documents two-site failover clusters. Works offline, with no "
             "account and no telemetry."
         )
-        column.addWidget(plain_label(context, text, wrap=True))
-        column.addWidget(plain_label(context, msg("Free software under the MIT licence."), role=Role.DIM))
-        column.addWidget(self._build_tabs(), 1)
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        buttons.button(QDialogButtonBox.StandardButton.Close).setText(context.text(msg_in("action", "Close")))
-        buttons.rejected.connect(self.reject)
-        column.addWidget(buttons)
-        self.resize(560, 520)
+        purpose = plain_label(context, text, wrap=True)
+        licence = plain_label(context, msg("Free software under the MIT licence."), role=Role.DIM)
+        buttons = ButtonBox(self, context)
+        self.setLayout(column(head, purpose, licence, grows(self._build_tabs()), buttons, margins=16, spacing=8))
 
     def _build_tabs(self) -> QTabWidget:
         tabs = QTabWidget()
@@ -89,12 +74,9 @@ class AboutDialog(Dialog):
         self.parts.set_widths((260, 200), stretch=0)
         tabs.addTab(self.parts, self._context.text(msg("Components")))
         for name, path in _TEXTS:
-            area, inner = plain_area()
             text = QPlainTextEdit(resource_bytes(path).decode("utf-8"))
             text.setReadOnly(True)
             text.setFont(interface_font(8.5, Face.MONO))
             text.setLineWrapMode(QPlainTextEdit.LineWrapMode.WidgetWidth)
-            inner.setContentsMargins(0, 8, 0, 0)
-            inner.addWidget(text)
-            tabs.addTab(area, name)
+            tabs.addTab(plain_area(column(text, margins=(0, 8, 0, 0), spacing=0)), name)
         return tabs

@@ -1,10 +1,11 @@
 """A prompt for one line of text, such as a name or a label."""
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QDialogButtonBox, QLabel, QLineEdit, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QLineEdit, QWidget
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column
 from designer.base.texts import Message, msg
 
 
@@ -16,29 +17,17 @@ class TextPrompt(Dialog):
     def __init__(
         self, context: AppContext, title: Message, label: Message, text: str = "", *, parent: QWidget | None = None
     ) -> None:
-        super().__init__(parent)
-        self.setObjectName("ask-text")
-        self.setWindowTitle(context.text(title))
+        super().__init__(parent, "ask-text", context.text(title))
         self.setMinimumWidth(380)
         self.line = QLineEdit(text)
         self.line.selectAll()
-        buttons = QDialogButtonBox.StandardButton
-        self.buttons = QDialogButtonBox(buttons.Ok | buttons.Cancel)
-        self.buttons.button(buttons.Ok).setText(context.text(msg("OK")))
-        self.buttons.button(buttons.Cancel).setText(context.text(msg("Cancel")))
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
-        column.addWidget(QLabel(context.text(label)))
-        column.addWidget(self.line)
-        column.addWidget(self.buttons)
+        self.buttons = ButtonBox(self, context, msg("OK"), self._submit)
+        self.setLayout(column(QLabel(context.text(label)), self.line, self.buttons, margins=16, spacing=10))
         self.line.textChanged.connect(self._check)
-        self.buttons.accepted.connect(self._submit)
-        self.buttons.rejected.connect(self.reject)
         self._check()
 
     def _check(self) -> None:
-        self.buttons.button(QDialogButtonBox.StandardButton.Ok).setEnabled(bool(self.line.text().strip()))
+        self.buttons.main.setEnabled(bool(self.line.text().strip()))
 
     def _submit(self) -> None:
         self.accept()

@@ -1,7 +1,7 @@
 """Dialog for customising the toolbar; changes apply immediately."""
 
 from PySide6.QtCore import QSize, Qt
-from PySide6.QtWidgets import QDialogButtonBox, QLineEdit, QTreeWidget, QTreeWidgetItem, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QDialogButtonBox, QLineEdit, QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.bars.tool_bar import ALIGN, tools_of
 from designer.app.commands.actions import with_custom_shortcuts
@@ -9,7 +9,8 @@ from designer.app.commands.key_lists import key_groups
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
-from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, grows
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 
@@ -22,11 +23,8 @@ class ToolsDialog(Dialog):
     """A checkable list of all actions that have an icon, grouped by menu."""
 
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "choose-tools", context.text(msg("Customise toolbar")), size=(420, 560))
         self._context = context
-        self.setObjectName("choose-tools")
-        self.setWindowTitle(context.text(msg("Customise toolbar")))
-        self.resize(420, 560)
         self.filter = QLineEdit()
         self.filter.setPlaceholderText(context.text(msg("Filter…")))
         self.filter.textChanged.connect(self._apply_filter)
@@ -35,18 +33,11 @@ class ToolsDialog(Dialog):
         self.tree.setRootIsDecorated(False)
         self.tree.setIconSize(QSize(ICON_SIZE, ICON_SIZE))
         self.tree.setAccessibleName(self.windowTitle())
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        buttons.button(QDialogButtonBox.StandardButton.Close).setText(context.text(msg("Close")))
-        buttons.rejected.connect(self.reject)
+        buttons = ButtonBox(self, context)
         self.usual = buttons.addButton(context.text(msg("Default tools")), QDialogButtonBox.ButtonRole.ResetRole)
         self.usual.setAutoDefault(False)
         self.usual.clicked.connect(self._restore_defaults)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
-        column.addWidget(self.filter)
-        column.addWidget(self.tree, 1)
-        column.addWidget(buttons)
+        self.setLayout(column(self.filter, grows(self.tree), buttons, margins=16, spacing=10))
         self._groups: dict[QTreeWidgetItem, list[QTreeWidgetItem]] = {}
         self._fill()
         self._update_checks()

@@ -1,21 +1,15 @@
 """The glossary dialog: a searchable list of technical terms."""
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import (
-    QDialogButtonBox,
-    QFrame,
-    QLabel,
-    QLineEdit,
-    QScrollArea,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from designer.analysis.sources import titled
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
-from designer.base.texts import msg, msg_in
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import STRETCH, column, container, scroll_area
+from designer.app.widgets.parts import styled_label
+from designer.base.texts import msg
 from designer.help.glossary import TERMS, Term
 
 
@@ -23,40 +17,18 @@ class GlossaryDialog(Dialog):
     """Lists all terms, filtered by name or definition."""
 
     def __init__(self, context: AppContext, parent: QWidget | None = None, *, sought: str = "") -> None:
-        super().__init__(parent)
+        super().__init__(parent, "glossary", context.text(msg("Glossary")), size=(560, 620))
         self._context = context
-        self.setObjectName("glossary")
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.setWindowTitle(context.text(msg("Glossary")))
-        self.resize(560, 620)
         self.field = QLineEdit()
         self.field.setPlaceholderText(context.text(msg("Filter…")))
         self.field.setAccessibleName(context.text(msg("Find a term")))
-        self.nothing = QLabel(context.text(msg("No matches.")))
-        self.nothing.setProperty("role", "dim")
-        body = QWidget()
-        lines = QVBoxLayout(body)
-        lines.setContentsMargins(2, 2, 12, 2)
-        lines.setSpacing(14)
+        self.nothing = styled_label(context.text(msg("No matches.")), role="dim")
         self.entries = tuple(_Entry(context, term) for term in TERMS)
-        for entry in self.entries:
-            lines.addWidget(entry)
-        lines.addWidget(self.nothing)
-        lines.addStretch(1)
-        area = QScrollArea()
+        lines = column(*self.entries, self.nothing, STRETCH, margins=(2, 2, 12, 2), spacing=14)
+        area = scroll_area(container(lines), framed=False)
         area.setAccessibleName(self.windowTitle())
-        area.setFrameShape(QFrame.Shape.NoFrame)
-        area.setWidgetResizable(True)
-        area.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        area.setWidget(body)
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        buttons.button(QDialogButtonBox.StandardButton.Close).setText(context.text(msg_in("action", "Close")))
-        buttons.rejected.connect(self.reject)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
-        for widget in (self.field, area, buttons):
-            column.addWidget(widget)
+        self.setLayout(column(self.field, area, ButtonBox(self, context), margins=16, spacing=10))
         self.field.textChanged.connect(self._apply_filter)
         self.field.setText(sought)
         self._apply_filter(sought)
@@ -79,16 +51,13 @@ class _Entry(QWidget):
         meaning = context.text(term.meaning)
         self.name = term.name
         self.words = folded(f"{term.name} {meaning}")
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(3)
+        layout = column(spacing=3)
+        self.setLayout(layout)
         sources = " · ".join(titled(reference) for reference in term.references)
         for text, role in ((term.name, "title"), (meaning, ""), (sources, "faint")):
             if text:
-                label = QLabel(text)
-                label.setProperty("role", role)
-                label.setWordWrap(True)
+                label = styled_label(text, role=role, wrap=True)
                 label.setTextInteractionFlags(
                     Qt.TextInteractionFlag.TextSelectableByMouse | Qt.TextInteractionFlag.TextSelectableByKeyboard
                 )
-                column.addWidget(label)
+                layout.addWidget(label)

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from PySide6.QtWidgets import QHBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.dialogs.variants.form import Form, PreviewDialog, choose
 from designer.app.dialogs.variants.layout_field import LayoutField, SanField
@@ -10,7 +10,8 @@ from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.dialogs.variants.node_counts import add_counts_field, parse_counts, variant_facts
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, push_button, section_head
+from designer.app.widgets.layouts import STRETCH, extend, row
+from designer.app.widgets.parts import PADDING, secondary_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in
 from designer.base.units import MIB_PER_GIB, US_PER_MS, milliseconds_text, rate_text
@@ -47,10 +48,10 @@ class NewClusterDialog(PreviewDialog):
         self.names.changed.connect(self._update)
         self.right.insertWidget(0, self.names)
         self._build_overrides()
-        self.classic = push_button(context, msg("Classic 2008 R2 cluster"), icon="history")
-        self.classic.setToolTip(context.text(msg("Fills in a 2+1 cluster with EMC arrays and a LUN for each VM")))
-        self.classic.setAutoDefault(False)
-        self.classic.clicked.connect(self.show_classic)
+        tip = msg("Fills in a 2+1 cluster with EMC arrays and a LUN for each VM")
+        self.classic = secondary_button(
+            context, msg("Classic 2008 R2 cluster"), self.show_classic, icon="history", tip=tip
+        )
         self.foot.insertWidget(0, self.classic)
         self.resize(1200, 660)
         self._show_blueprint(replace(todays_blueprint(), witness=WitnessPlace.CLOUD))
@@ -101,8 +102,7 @@ class NewClusterDialog(PreviewDialog):
         self.policy = form.choice(msg("Failover between sites"), _POLICIES)
         self.unconfigured = form.flag(msg("Configure the Cluster Enabler later"))
         form.changed.connect(self._update)
-        self.left.addWidget(form)
-        self.left.addStretch(1)
+        extend(self.left, form, STRETCH)
 
     def _build_overrides(self) -> None:
         memory, links = (Form(self._context, label_width=0, field_width=176) for _ in range(2))
@@ -114,14 +114,10 @@ class NewClusterDialog(PreviewDialog):
         self.migration = links.number(msg("LAN"), 0, MAX_MIGRATION_MBIT, "Mbit/s")
         self.rtt = links.decimal(msg("Latency (RTT)"), 0, 1000, "ms", digits=2)
         self._links = links
-        across = QHBoxLayout()
-        across.setSpacing(2 * PADDING)
         for form in (memory, links):
             form.changed.connect(self._update)
-            across.addWidget(form)
-        across.addStretch(1)
-        self.right.addWidget(section_head(self._context, msg("Memory and inter-site links")))
-        self.right.addLayout(across)
+        head = section_head(self._context, msg("Memory and inter-site links"))
+        extend(self.right, head, row(memory, links, STRETCH, spacing=2 * PADDING))
 
     def _show_blueprint(self, blueprint: Blueprint) -> None:
         self._is_filling = True

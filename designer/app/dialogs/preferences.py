@@ -1,23 +1,14 @@
 """The Preferences dialog: settings for this computer, shared by all projects. All but text size apply at once."""
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import (
-    QCheckBox,
-    QComboBox,
-    QDialogButtonBox,
-    QFormLayout,
-    QHBoxLayout,
-    QLabel,
-    QLineEdit,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QCheckBox, QComboBox, QFormLayout, QLabel, QLineEdit, QVBoxLayout, QWidget
 
 from designer.app.modes.document.document_settings import LANGUAGE_NAMES
 from designer.app.services.context import AppContext
 from designer.app.services.preferences import SIZES, Band, Theme
-from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import PADDING, plain_label, section_head
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, extend, form, gap, grows, row
+from designer.app.widgets.parts import PADDING, hint_label, label_for, plain_label, section_head
 from designer.base.texts import LANGUAGES, Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 
@@ -32,26 +23,16 @@ class PreferencesDialog(Dialog):
     """Saves each change immediately; there is no OK button."""
 
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "preferencesDialog", context.text(msg("Preferences")))
         self._context = context
         self._fields: list[QWidget] = []
-        self.setObjectName("preferencesDialog")
-        self.setWindowTitle(context.text(msg("Preferences")))
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING + 4, PADDING + 4, PADDING + 4, PADDING + 4)
-        column.setSpacing(8)
-        halves = QHBoxLayout()
-        halves.setSpacing(2 * PADDING)
-        column.addLayout(halves)
-        self._build_appearance(_half(halves))
-        self._build_canvas(_half(halves))
+        left, right = column(spacing=8), column(spacing=8)
+        self._build_appearance(left)
+        self._build_canvas(right)
+        halves = row(grows(left), grows(right), spacing=2 * PADDING)
         privacy = msg("Everything stays on this computer: no account, no telemetry, no network.")
-        column.addSpacing(4)
-        column.addWidget(plain_label(context, privacy, points=9.0, role=Role.FAINT, wrap=True))
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        buttons.button(QDialogButtonBox.StandardButton.Close).setText(context.text(msg_in("action", "Close")))
-        buttons.rejected.connect(self.reject)
-        column.addWidget(buttons)
+        note = hint_label(context, privacy, role=Role.FAINT)
+        self.setLayout(column(halves, gap(4), note, ButtonBox(self, context), margins=16, spacing=8))
         self.setMinimumWidth(680)
         self._connect()
 
@@ -118,9 +99,7 @@ class PreferencesDialog(Dialog):
         form = self._section(column, msg("User"))
         self.author = QLineEdit(preferences.author)
         self._row(form, msg("Your name"), self.author)
-        note = plain_label(
-            self._context, msg("Recorded in decisions and waivers."), points=9.0, role=Role.DIM, wrap=True
-        )
+        note = hint_label(self._context, msg("Recorded in decisions and waivers."))
         self.author.setAccessibleDescription(note.text())
         form.addRow("", note)
         column.addStretch(1)
@@ -139,14 +118,10 @@ class PreferencesDialog(Dialog):
         self.author.editingFinished.connect(self._set_author)
 
     def _section(self, column: QVBoxLayout, title: Message) -> QFormLayout:
-        column.addSpacing(4)
-        column.addWidget(section_head(self._context, title))
-        form = QFormLayout()
-        form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
-        form.setVerticalSpacing(6)
-        form.setHorizontalSpacing(PADDING)
-        column.addLayout(form)
-        return form
+        fields = form(spacing=(PADDING, 6))
+        fields.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
+        extend(column, gap(4), section_head(self._context, title), fields)
+        return fields
 
     def _choice(self, form: QFormLayout, label: Message) -> QComboBox:
         box = QComboBox()
@@ -154,10 +129,8 @@ class PreferencesDialog(Dialog):
         return box
 
     def _row(self, form: QFormLayout, label: Message, field: QWidget) -> None:
-        name = QLabel(self._context.text(label))
+        name = label_for(field, QLabel(self._context.text(label)))
         name.setMinimumWidth(96)
-        name.setBuddy(field)
-        field.setAccessibleName(name.text())
         form.addRow(name, field)
         self._fields.append(field)
 
@@ -166,7 +139,7 @@ class PreferencesDialog(Dialog):
         column.addWidget(box)
         self._fields.append(box)
         if text is not None:
-            note = plain_label(self._context, text, points=9.0, role=Role.DIM, wrap=True)
+            note = hint_label(self._context, text)
             note.setContentsMargins(23, 0, 0, 2)
             column.addWidget(note)
             box.setAccessibleDescription(note.text())
@@ -204,13 +177,6 @@ class PreferencesDialog(Dialog):
 
     def _set_author(self) -> None:
         self._context.preferences.author = self.author.text().strip()
-
-
-def _half(row: QHBoxLayout) -> QVBoxLayout:
-    column = QVBoxLayout()
-    column.setSpacing(8)
-    row.addLayout(column, 1)
-    return column
 
 
 def _theme_name(theme: Theme) -> Message:

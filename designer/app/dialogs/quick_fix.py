@@ -1,14 +1,15 @@
 """Preview of a quick fix: what it changes, and which findings it resolves or introduces."""
 
 from PySide6.QtCore import QRect, QSize, Qt
-from PySide6.QtWidgets import QDialogButtonBox, QLabel, QListWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QListWidget, QVBoxLayout, QWidget
 
 from designer.analysis.finding import Finding, Severity
 from designer.analysis.run import analyse
 from designer.app.dialogs.recovering.change_list import changes_in
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import ROW, section_head
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, extend, grows
+from designer.app.widgets.parts import ROW, section_head, styled_label
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.editing.quick_fixes.trade_offs import TRADE_OFFS
 from designer.editing.undo.command import Command
@@ -31,46 +32,35 @@ class FixDialog(Dialog):
         command: Command,
         parent: QWidget | None = None,
     ) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "fix", context.text(msg("Fix {rule}", rule=finding.rule)))
         self.command = command
-        self.setObjectName("fix")
-        self.setWindowTitle(context.text(msg("Fix {rule}", rule=finding.rule)))
         after = command.apply(project)
         resolved, introduced = _diff_findings(project, after, design_id)
         self.cost = _cost(finding.rule, introduced)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
+        layout = column(margins=16, spacing=10)
+        self.setLayout(layout)
         for text in filter(None, (finding.message, command.label(project), TRADE_OFFS.get(finding.rule))):
-            label = QLabel(context.text(text))
-            label.setWordWrap(True)
-            column.addWidget(label)
+            layout.addWidget(styled_label(context.text(text), wrap=True))
         changes = changes_in(project.design(design_id), after.design(design_id))
-        self.changes = self._list(context, column, msg("What it changes"), tuple(changes))
+        self.changes = self._list(context, layout, msg("What it changes"), tuple(changes))
         effects = [msg("{rule} resolved: {text}", rule=old.rule, text=old.message) for old in resolved]
         effects += [msg("{rule} introduced: {text}", rule=new.rule, text=new.message) for new in introduced]
         count = msg_n("{n} finding changes", "{n} findings change", len(effects))
-        self.effects = self._list(context, column, count, tuple(effects))
-        buttons = QDialogButtonBox.StandardButton
-        self.buttons = QDialogButtonBox(buttons.Ok | buttons.Cancel)
-        self.buttons.button(buttons.Ok).setText(context.text(msg_in("action", "Fix")))
-        self.buttons.button(buttons.Cancel).setText(context.text(msg("Cancel")))
-        self.buttons.accepted.connect(self.accept)
-        self.buttons.rejected.connect(self.reject)
-        column.addStretch()
-        column.addWidget(self.buttons)
+        self.effects = self._list(context, layout, count, tuple(effects))
+        self.buttons = ButtonBox(self, context, msg_in("action", "Fix"))
+        layout.addStretch()
+        layout.addWidget(self.buttons)
         self.ensurePolished()
-        self.resize(_WIDTH, column.totalHeightForWidth(_WIDTH))
+        self.resize(_WIDTH, layout.totalHeightForWidth(_WIDTH))
 
     def _list(
         self, context: AppContext, column: QVBoxLayout, title: Message, lines: tuple[Message, ...]
     ) -> QListWidget:
-        column.addWidget(section_head(context, title))
         shown = QListWidget()
         shown.setWordWrap(True)
         shown.setAccessibleName(context.text(title))
         shown.addItems([context.text(line) for line in lines])
-        column.addWidget(shown, 1)
+        extend(column, section_head(context, title), grows(shown))
         high = _fit_lines(shown)
         shown.setMinimumHeight(min(_MAX_LIST_HEIGHT, high))
         shown.setMaximumHeight(high)

@@ -7,12 +7,9 @@ from PySide6.QtWidgets import (
     QHBoxLayout,
     QHeaderView,
     QKeySequenceEdit,
-    QLabel,
     QLineEdit,
-    QPushButton,
     QTreeWidget,
     QTreeWidgetItem,
-    QVBoxLayout,
     QWidget,
 )
 
@@ -22,7 +19,9 @@ from designer.app.commands.key_lists import KeyGroup, key_groups
 from designer.app.dialogs.key_files import KeyFiles
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, grows, row
+from designer.app.widgets.parts import secondary_button, styled_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 
@@ -33,11 +32,8 @@ class ShortcutsDialog(Dialog):
     """A searchable list of all actions; a shortcut already used by another action is refused."""
 
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "shortcuts", context.text(msg("Keyboard shortcuts")), size=(560, 620))
         self._context = context
-        self.setObjectName("shortcuts")
-        self.setWindowTitle(context.text(msg("Keyboard shortcuts")))
-        self.resize(560, 620)
         self._filter = QLineEdit()
         self._filter.setPlaceholderText(context.text(msg("Filter…")))
         self._filter.setAccessibleName(self._filter.placeholderText())
@@ -50,23 +46,15 @@ class ShortcutsDialog(Dialog):
         head = self.tree.header()
         head.setSectionResizeMode(0, QHeaderView.ResizeMode.ResizeToContents)
         head.setStretchLastSection(True)
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        buttons.button(QDialogButtonBox.StandardButton.Close).setText(context.text(msg("Close")))
-        buttons.rejected.connect(self.reject)
+        buttons = ButtonBox(self, context)
         self.files = KeyFiles(context, self)
         self.files.status_reported.connect(self._show_status)
         self.files.taken.connect(self._fill)
         more = buttons.addButton(context.text(msg("Print and share")), QDialogButtonBox.ButtonRole.ActionRole)
         more.setMenu(self.files.menu())
         more.setAutoDefault(False)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
-        column.addWidget(self._filter)
-        column.addWidget(self.tree, 1)
-        column.addLayout(self._build_editor())
-        column.addWidget(self._status)
-        column.addWidget(buttons)
+        editor = self._build_editor()
+        self.setLayout(column(self._filter, grows(self.tree), editor, self._status, buttons, margins=16, spacing=10))
         self.tree.currentItemChanged.connect(self._load_editor)
         self._fill()
         self._load_editor()
@@ -86,26 +74,14 @@ class ShortcutsDialog(Dialog):
         self._status.setText("" if message is None else self._context.text(message))
 
     def _build_editor(self) -> QHBoxLayout:
-        self._status = QLabel()
-        self._status.setProperty("role", "error")
-        self._status.setWordWrap(True)
+        self._status = styled_label(role="error", wrap=True)
         self.keys = QKeySequenceEdit()
         self.keys.setMaximumSequenceLength(1)
         self.keys.setAccessibleName(self._context.text(msg("New shortcut for the selected action")))
-        self.set = QPushButton(self._context.text(msg("Assign shortcut")))
-        self.none = QPushButton(self._context.text(msg("No shortcut")))
-        self.usual = QPushButton(self._context.text(msg("Default shortcut")))
-        row = QHBoxLayout()
-        row.addWidget(self.keys, 1)
-        for button, slot in (
-            (self.set, self._assign),
-            (self.none, self._unassign),
-            (self.usual, self._restore_default),
-        ):
-            button.setAutoDefault(False)
-            button.clicked.connect(slot)
-            row.addWidget(button)
-        return row
+        self.set = secondary_button(self._context, msg("Assign shortcut"), self._assign)
+        self.none = secondary_button(self._context, msg("No shortcut"), self._unassign)
+        self.usual = secondary_button(self._context, msg("Default shortcut"), self._restore_default)
+        return row(grows(self.keys), self.set, self.none, self.usual)
 
     def _selected_action(self) -> str:
         item = self.tree.currentItem()

@@ -4,7 +4,7 @@ from functools import partial
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QComboBox, QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QComboBox, QWidget
 
 from designer.analysis.finding import Finding
 from designer.analysis.lookups import oldest_era
@@ -15,7 +15,8 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.parts import EmptyState, plain_label, push_button
+from designer.app.widgets.layouts import STRETCH, column, grows, row, stack
+from designer.app.widgets.parts import EmptyState, plain_label, secondary_button
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.reshape import AddDerivedDesign
@@ -33,13 +34,10 @@ class VersionChangeDialog(Dialog):
     def __init__(
         self, controller: DocumentController, context: AppContext, design: Design, parent: QWidget | None = None
     ) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "anotherEra", context.text(msg("Another Windows version")), size=(720, 480))
         self._controller = controller
         self._context = context
         self._design = design
-        self.setObjectName("anotherEra")
-        self.setWindowTitle(context.text(msg("Another Windows version")))
-        self.resize(720, 480)
         self.era = QComboBox()
         name = context.text(msg("If all nodes of {label} ran", label=design.label))
         self.era.setAccessibleName(name)
@@ -54,9 +52,7 @@ class VersionChangeDialog(Dialog):
         headings = msg_in("column", "Change"), msg("Rule"), msg("Description")
         self.table.facts.show([Cell(context.text(heading)) for heading in headings], ())
         text = msg("No findings are added or resolved.")
-        self._stack = QStackedWidget()
-        self._stack.addWidget(self.table)
-        self._stack.addWidget(EmptyState(context, "shield-check", msg("Same findings"), text))
+        self._stack = stack(self.table, EmptyState(context, "shield-check", msg("Same findings"), text))
         self._build(name)
         self.era.currentIndexChanged.connect(self._evaluate)
         self._evaluate()
@@ -83,29 +79,12 @@ class VersionChangeDialog(Dialog):
     # Layout
 
     def _build(self, name: str) -> None:
-        head = QHBoxLayout()
-        head.setSpacing(8)
-        head.addWidget(plain_label(self._context, name))
-        head.addWidget(self.era)
-        head.addStretch(1)
-        self.add = push_button(self._context, msg("Add as a variant"), icon="plus")
-        self.add.setToolTip(self._context.text(msg("Add it as a new variant for comparison")))
-        self.add.clicked.connect(self.add_variant)
-        close = push_button(self._context, msg_in("action", "Close"))
-        close.clicked.connect(self.reject)
-        foot = QHBoxLayout()
-        foot.setSpacing(8)
-        foot.addStretch(1)
-        for button in (self.add, close):
-            button.setAutoDefault(False)
-            foot.addWidget(button)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(12)
-        column.addLayout(head)
-        column.addWidget(self.summary_label)
-        column.addWidget(self._stack, 1)
-        column.addLayout(foot)
+        head = row(plain_label(self._context, name), self.era, STRETCH, spacing=8)
+        tip = msg("Add it as a new variant for comparison")
+        self.add = secondary_button(self._context, msg("Add as a variant"), self.add_variant, icon="plus", tip=tip)
+        close = secondary_button(self._context, msg_in("action", "Close"), self.reject)
+        foot = row(STRETCH, self.add, close, spacing=8)
+        self.setLayout(column(head, self.summary_label, grows(self._stack), foot, margins=16, spacing=12))
 
     # Results
 

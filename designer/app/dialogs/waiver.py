@@ -1,19 +1,13 @@
 """The waiver dialog: accepts a finding with a reason, an owner and an expiry date."""
 
 from PySide6.QtCore import QDate, Qt
-from PySide6.QtWidgets import (
-    QDialogButtonBox,
-    QFormLayout,
-    QLabel,
-    QLineEdit,
-    QPlainTextEdit,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QFormLayout, QLineEdit, QPlainTextEdit, QWidget
 
 from designer.analysis.finding import Finding
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, form
+from designer.app.widgets.parts import styled_label
 from designer.base.texts import msg, msg_in
 from designer.model.note import Waiver
 
@@ -25,50 +19,31 @@ class WaiverDialog(Dialog):
     """Requires a reason before it can be confirmed."""
 
     def __init__(self, context: AppContext, finding: Finding, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "waiver", context.text(msg("Accept {rule}", rule=finding.rule)))
         self.finding = finding
         self._context = context
-        self.setObjectName("waiver")
-        self.setWindowTitle(context.text(msg("Accept {rule}", rule=finding.rule)))
         self.setMinimumWidth(460)
-        what = QLabel(context.text(finding.message))
-        what.setWordWrap(True)
+        what = styled_label(context.text(finding.message), wrap=True)
         self.reason = QPlainTextEdit()
         self.reason.setTabChangesFocus(True)
         self.reason.setPlaceholderText(context.text(msg("Why this finding is acceptable")))
         self.reason.setFixedHeight(96)
         self.owner = QLineEdit(context.preferences.author)
-        buttons = QDialogButtonBox.StandardButton
-        self.buttons = QDialogButtonBox(buttons.Ok | buttons.Cancel)
-        self.buttons.button(buttons.Ok).setText(context.text(msg_in("action", "Accept")))
-        self.buttons.button(buttons.Cancel).setText(context.text(msg("Cancel")))
-        self.buttons.button(buttons.Ok).setEnabled(False)
-        form = self._form(context)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(12)
-        column.addWidget(what)
-        column.addLayout(form)
-        column.addWidget(self.buttons)
+        self.buttons = ButtonBox(self, context, msg_in("action", "Accept"))
+        self.buttons.main.setEnabled(False)
+        self.setLayout(column(what, self._form(context), self.buttons, margins=16, spacing=12))
         self.reason.textChanged.connect(self._validate)
         self.expires.textChanged.connect(self._validate)
-        self.buttons.accepted.connect(self.accept)
-        self.buttons.rejected.connect(self.reject)
         self.reason.setFocus()
 
     def _form(self, context: AppContext) -> QFormLayout:
         self.expires = QLineEdit()
         self.expires.setPlaceholderText(context.text(msg("YYYY-MM-DD; leave empty for no expiry")))
-        self._error = QLabel()
-        self._error.setProperty("role", "error")
-        self._error.setWordWrap(True)
-        form = QFormLayout()
+        self._error = styled_label(role="error", wrap=True)
         rows = ((msg("Reason"), self.reason), (msg("Accepted by"), self.owner), (msg("Valid until"), self.expires))
-        for name, field in rows:
-            field.setAccessibleName(context.text(name))
-            form.addRow(context.text(name), field)
-        form.addRow("", self._error)
-        return form
+        fields = form(*((context.text(name), field) for name, field in rows))
+        fields.addRow("", self._error)
+        return fields
 
     def waiver(self) -> Waiver:
         """Return the waiver as entered."""
@@ -86,8 +61,7 @@ class WaiverDialog(Dialog):
         self._error.setText("" if fits else self._context.text(msg("Enter a date such as {day}.", day="2027-03-31")))
         if day and day < QDate.currentDate().toString(Qt.DateFormat.ISODate):
             self._error.setText(self._context.text(msg("That date has passed, so the finding stays open.")))
-        ok = self.buttons.button(QDialogButtonBox.StandardButton.Ok)
-        ok.setEnabled(fits and bool(self.reason.toPlainText().strip()))
+        self.buttons.main.setEnabled(fits and bool(self.reason.toPlainText().strip()))
 
 
 def _parse_date(typed: str) -> str | None:

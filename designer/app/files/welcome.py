@@ -12,9 +12,7 @@ from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QShowEvent
 from PySide6.QtWidgets import (
     QAbstractButton,
     QFrame,
-    QGridLayout,
     QHBoxLayout,
-    QLineEdit,
     QListWidget,
     QListWidgetItem,
     QMenu,
@@ -27,7 +25,17 @@ from designer.app.files.thumbnails import THUMBNAIL, Thumbnails
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.design_card import DesignCard
-from designer.app.widgets.parts import PADDING, Panel, page_style, plain_label, push_button, section_head
+from designer.app.widgets.layouts import LEFT, STRETCH, TOP, aligned, column, extend, grid, grows, row
+from designer.app.widgets.parts import (
+    PADDING,
+    Panel,
+    filter_field,
+    named,
+    page_style,
+    plain_label,
+    push_button,
+    section_head,
+)
 from designer.app.widgets.preview import scene_of
 from designer.assets.samples import SAMPLES, Sample
 from designer.base.errors import DesignerError
@@ -93,16 +101,12 @@ class WelcomePage(QWidget):
         self.setStyleSheet(page_style(context))
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.setAcceptDrops(True)
-        outer = QVBoxLayout(self)
-        outer.setContentsMargins(0, 0, 0, 0)
-        outer.setSpacing(0)
         self._banner = self._build_banner()
-        outer.addWidget(self._banner)
         self._scroll = QScrollArea()
         self._scroll.setObjectName("onGround")
         self._scroll.setWidgetResizable(True)
         self._scroll.setFrameShape(QFrame.Shape.NoFrame)
-        outer.addWidget(self._scroll, 1)
+        self.setLayout(column(self._banner, grows(self._scroll), spacing=0))
 
     def showEvent(self, event: QShowEvent) -> None:
         """Build the content lazily, so that starting with a file skips it."""
@@ -120,22 +124,16 @@ class WelcomePage(QWidget):
         inside = QWidget()
         inside.setObjectName("modePage")
         self._scroll.setWidget(inside)
-        centred = QHBoxLayout(inside)
-        centred.setContentsMargins(2 * PADDING, 2 * PADDING, 2 * PADDING, PADDING)
         body = QWidget()
         body.setMaximumWidth(1360)
-        centred.addWidget(body)
-        grid = QGridLayout(body)
-        grid.setContentsMargins(0, 0, 0, 0)
-        grid.setHorizontalSpacing(2 * PADDING)
-        grid.setVerticalSpacing(PADDING)
-        grid.addLayout(self._build_head(), 0, 0, 1, 2)
-        grid.addLayout(self._build_starts(), 1, 0)
-        grid.addLayout(self._build_recent(), 1, 1)
-        grid.addLayout(self._build_samples(), 2, 0, 1, 2)
-        grid.setRowStretch(3, 1)
-        grid.setColumnStretch(0, 3)
-        grid.setColumnStretch(1, 1)
+        inside.setLayout(row(body, margins=(2 * PADDING, 2 * PADDING, 2 * PADDING, PADDING)))
+        cells = grid(spacing=(2 * PADDING, PADDING), shares=(3, 1))
+        body.setLayout(cells)
+        cells.addLayout(self._build_head(), 0, 0, 1, 2)
+        cells.addLayout(self._build_starts(), 1, 0)
+        cells.addLayout(self._build_recent(), 1, 1)
+        cells.addLayout(self._build_samples(), 2, 0, 1, 2)
+        cells.setRowStretch(3, 1)
         context.preferences.changed.connect(self._on_preference)
         self.show_recent()
 
@@ -181,41 +179,31 @@ class WelcomePage(QWidget):
         banner = QFrame()
         banner.setObjectName("notice")
         banner.setProperty("tone", "warning")
-        row = QHBoxLayout(banner)
-        row.setContentsMargins(2 * PADDING, 6, PADDING, 6)
         self._banner_text = plain_label(self._context, "", face=Face.MEDIUM)
-        row.addWidget(self._banner_text)
-        row.addStretch(1)
+        line = row(self._banner_text, STRETCH, margins=(2 * PADDING, 6, PADDING, 6))
+        banner.setLayout(line)
         for text, choice, accent in (
             (msg("Restore"), "restore", True),
             (msg("Compare…"), "compare", False),
             (msg("Discard"), "discard", False),
         ):
-            button = push_button(self._context, text, accent=accent)
+            button = push_button(self._context, text, self._choose_recovery, accent=accent)
             button.setObjectName(f"recovery:{choice}")
-            button.clicked.connect(self._choose_recovery)
-            row.addWidget(button)
+            line.addWidget(button)
         banner.hide()
         return banner
 
     def _build_head(self) -> QHBoxLayout:
-        across, head = QHBoxLayout(), QVBoxLayout()
-        head.setSpacing(2)
-        head.addWidget(plain_label(self._context, "Geocluster Designer", points=18, face=Face.SEMIBOLD))
         text = msg("Design a two-site failover cluster, simulate its failures, and generate the design document.")
-        head.addWidget(plain_label(self._context, text, points=10.5, role=Role.DIM, wrap=True))
-        across.addLayout(head, 1)
-        self.tour = push_button(self._context, msg("Guided tour"), icon="flag")
-        self.tour.clicked.connect(self.tour_requested)
-        across.addWidget(self.tour, 0, Qt.AlignmentFlag.AlignTop)
-        return across
+        head = column(
+            plain_label(self._context, "Geocluster Designer", points=18, face=Face.SEMIBOLD),
+            plain_label(self._context, text, points=10.5, role=Role.DIM, wrap=True),
+            spacing=2,
+        )
+        self.tour = push_button(self._context, msg("Guided tour"), self.tour_requested, icon="flag")
+        return row(grows(head), aligned(self.tour, TOP))
 
     def _build_starts(self) -> QVBoxLayout:
-        column = QVBoxLayout()
-        column.setSpacing(PADDING)
-        column.addWidget(section_head(self._context, msg_in("welcome", "New project")))
-        cards = QHBoxLayout()
-        cards.setSpacing(PADDING)
         self.cards: list[DesignCard] = []
         words = self._context.wording
         for counts, text in _STARTS:
@@ -225,47 +213,29 @@ class WelcomePage(QWidget):
             card.setObjectName(f"start:{blueprint.label}")
             card.clicked.connect(self._start)
             self.cards.append(card)
-            cards.addWidget(card, 1)
-        row = QHBoxLayout()
-        row.setSpacing(8)
-        self.open = push_button(self._context, msg("Open…"), icon="folder-open")
-        self.open.clicked.connect(self.open_requested)
-        self.inventory = push_button(self._context, msg("Import an inventory…"), icon="file-import")
-        self.inventory.setToolTip(self._context.text(msg("Size a new cluster from an RVTools export or a list of VMs")))
-        self.inventory.clicked.connect(self.import_requested)
-        self.generate = push_button(self._context, msg("New cluster wizard…"), icon="wand")
-        self.generate.clicked.connect(self._generate)
-        self.empty = push_button(self._context, msg("Empty project"), icon="file", accent=True)
+        self.open = push_button(self._context, msg("Open…"), self.open_requested, icon="folder-open")
+        tip = msg("Size a new cluster from an RVTools export or a list of VMs")
+        self.inventory = push_button(
+            self._context, msg("Import an inventory…"), self.import_requested, icon="file-import", tip=tip
+        )
+        self.generate = push_button(self._context, msg("New cluster wizard…"), self._generate, icon="wand")
+        self.empty = push_button(self._context, msg("Empty project"), self._start_empty, icon="file", accent=True)
         self.empty.setObjectName("start:empty")
-        self.empty.clicked.connect(self._start_empty)
-        for button in (self.empty, self.generate, self.inventory, self.open):
-            row.addWidget(button)
-        row.addStretch(1)
-        row.addWidget(plain_label(self._context, msg("or drop a file here"), points=9.0, role=Role.FAINT))
-        column.insertLayout(1, row)
-        column.addLayout(cards)
-        return column
+        drop = plain_label(self._context, msg("or drop a file here"), points=9.0, role=Role.FAINT)
+        buttons = row(self.empty, self.generate, self.inventory, self.open, STRETCH, drop, spacing=8)
+        cards = row(*map(grows, self.cards), spacing=PADDING)
+        return column(section_head(self._context, msg_in("welcome", "New project")), buttons, cards, spacing=PADDING)
 
     def _build_recent(self) -> QVBoxLayout:
-        column, panel = QVBoxLayout(), Panel()
-        column.setSpacing(PADDING)
+        panel = Panel()
         self._tour_room = QWidget()
         self._tour_room.setObjectName("start:tour")
         self._tour_room.hide()
-        column.addWidget(self._tour_room)
-        column.addWidget(section_head(self._context, msg("Recent projects")))
-        column.addWidget(panel, 1)
         panel.setMinimumWidth(240)
-        self.recent_filter = QLineEdit()
-        self.recent_filter.setPlaceholderText(self._context.text(msg("Filter…")))
-        self.recent_filter.setAccessibleName(self._context.text(msg("Filter the recent projects")))
-        self.recent_filter.setClearButtonEnabled(True)
+        self.recent_filter = filter_field(self._context, msg("Filter the recent projects"))
         self.recent_filter.textChanged.connect(self._filter_recent)
         self.recent_filter.installEventFilter(self)
-        panel.column.addWidget(self.recent_filter)
-        self.recent = QListWidget()
-        self.recent.setObjectName("recentProjects")
-        self.recent.setAccessibleName(self._context.text(msg("Recent projects")))
+        self.recent = named(QListWidget(), "recentProjects", self._context.text(msg("Recent projects")))
         self.recent.setMinimumHeight(160)
         self.recent.installEventFilter(self)
         self.recent.setIconSize(THUMBNAIL)
@@ -273,22 +243,18 @@ class WelcomePage(QWidget):
         self.recent.itemClicked.connect(self._open_recent)
         self.recent.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.recent.customContextMenuRequested.connect(self._show_recent_menu)
-        panel.column.addWidget(self.recent, 1)
         self._no_recent = plain_label(self._context, "", role=Role.DIM, wrap=True)
         self._no_recent.setAlignment(Qt.AlignmentFlag.AlignTop | Qt.AlignmentFlag.AlignLeft)
-        panel.column.addWidget(self._no_recent, 1)
-        self.discarded = push_button(self._context, msg("Discarded work…"), icon="history")
-        self.discarded.clicked.connect(self.discarded_requested)
+        self.discarded = push_button(self._context, msg("Discarded work…"), self.discarded_requested, icon="history")
         self.discarded.hide()
-        panel.column.addWidget(self.discarded, 0, Qt.AlignmentFlag.AlignLeft)
-        return column
+        extend(
+            panel.column, self.recent_filter, grows(self.recent), grows(self._no_recent), aligned(self.discarded, LEFT)
+        )
+        head = section_head(self._context, msg("Recent projects"))
+        return column(self._tour_room, head, grows(panel), spacing=PADDING)
 
     def _build_samples(self) -> QVBoxLayout:
-        column = QVBoxLayout()
-        column.setSpacing(PADDING)
-        column.addWidget(section_head(self._context, msg("Samples")))
-        grid = QGridLayout()
-        grid.setSpacing(PADDING)
+        cells = grid(spacing=(PADDING, PADDING))
         self.samples: list[DesignCard] = []
         for place, sample in enumerate(SAMPLES):
             card = DesignCard(self._context, sample.title, sample.shows, None)
@@ -299,9 +265,8 @@ class WelcomePage(QWidget):
             card.setObjectName(f"sample:{sample.name}")
             card.clicked.connect(self._open_sample)
             self.samples.append(card)
-            grid.addWidget(card, *divmod(place, _SAMPLES_PER_ROW))
-        column.addLayout(grid)
-        return column
+            cells.addWidget(card, *divmod(place, _SAMPLES_PER_ROW))
+        return column(section_head(self._context, msg("Samples")), cells, spacing=PADDING)
 
     def _draw_sample(self, card: DesignCard, sample: Sample) -> None:
         card.show_scene(self._sample_scene(sample))

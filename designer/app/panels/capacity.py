@@ -7,13 +7,15 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import QModelIndex, Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QFrame, QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
 from designer.app.document.document_controller import Change, CheckResult, DocumentController
 from designer.app.panels.sizing_table import SizingTable
 from designer.app.services.context import AppContext
+from designer.app.widgets import layouts
 from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.layouts import STRETCH, container, scroll_area
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.base.texts import msg, msg_in
 from designer.base.units import memory_text, percent_text
@@ -96,23 +98,10 @@ class CapacityTable(QWidget):
 
     def _build(self) -> None:
         """Stack both tables in one scroll area."""
-        inside = QWidget()
-        inside.setObjectName("scrolled")
-        column = QVBoxLayout(inside)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(10)
-        column.addWidget(self.table)
-        column.addWidget(self.sizes)
-        column.addStretch(1)
-        scroll = QScrollArea()
+        inside = container(layouts.column(self.table, self.sizes, STRETCH, spacing=10), "scrolled")
+        scroll = scroll_area(inside, framed=False)
         scroll.setAccessibleName(self.table.accessibleName())
-        scroll.setFrameShape(QFrame.Shape.NoFrame)
-        scroll.setWidgetResizable(True)
-        scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        scroll.setWidget(inside)
-        layout = QVBoxLayout(self)
-        layout.setContentsMargins(0, 0, 0, 0)
-        layout.addWidget(scroll)
+        self.setLayout(layouts.column(scroll))
 
     def _on_document_changed(self, change: Change) -> None:
         if change.before.prices != change.after.prices:

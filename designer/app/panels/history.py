@@ -2,11 +2,12 @@
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QListWidget, QListWidgetItem, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QListWidget, QListWidgetItem, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import ROW
+from designer.app.widgets.layouts import column
+from designer.app.widgets.parts import ROW, named
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 
@@ -20,12 +21,8 @@ class HistoryPanel(QWidget):
         super().__init__(parent)
         self._controller = controller
         self._context = context
-        self.list = QListWidget()
-        self.list.setObjectName("history-list")
-        self.list.setAccessibleName(context.text(msg("History")))
-        layout = QVBoxLayout(self)
-        layout.setContentsMargins(6, 4, 6, 0)
-        layout.addWidget(self.list)
+        self.list = named(QListWidget(), "history-list", context.text(msg("History")))
+        self.setLayout(column(self.list, margins=(6, 4, 6, 0)))
         self.list.itemClicked.connect(self._go_to_step)
         self.list.itemActivated.connect(self._go_to_step)
         controller.history_changed.connect(self._fill)

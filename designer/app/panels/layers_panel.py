@@ -3,11 +3,13 @@
 from functools import partial
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QToolButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QLabel, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
+from designer.app.widgets.layouts import STRETCH, column, gap, grows, row
+from designer.app.widgets.parts import push_button, styled_label
 from designer.app.widgets.theme import PADDING, ROW
 from designer.base.texts import Message, msg
 from designer.drawing.diagram.layers import Layer, layer_name, layer_of
@@ -26,21 +28,11 @@ class LayersPanel(QWidget):
         self.eyes: dict[Layer, QToolButton] = {}
         self.locks: dict[Layer, QToolButton] = {}
         self._counts: dict[Layer, QLabel] = {}
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        column.setSpacing(2)
-        for layer in _ORDER:
-            column.addLayout(self._row(layer))
-        self.all = QPushButton(context.text(msg("Show all layers")))
-        self.all.clicked.connect(controller.layers.show_all)
-        hint = QLabel(context.text(msg("Hiding a layer affects only this view. Documents always show all layers.")))
-        hint.setProperty("role", "dim")
-        hint.setWordWrap(True)
-        column.addSpacing(8)
-        column.addWidget(self.all)
-        column.addSpacing(4)
-        column.addWidget(hint)
-        column.addStretch(1)
+        layers = [self._row(layer) for layer in _ORDER]
+        self.all = push_button(context, msg("Show all layers"), controller.layers.show_all)
+        text = msg("Hiding a layer affects only this view. Documents always show all layers.")
+        hint = styled_label(context.text(text), role="dim", wrap=True)
+        self.setLayout(column(*layers, gap(8), self.all, gap(4), hint, STRETCH, margins=PADDING, spacing=2))
         controller.layers.changed.connect(self.refresh)
         for signal in (controller.document_changed, controller.document_opened, controller.design_shown):
             signal.connect(self.refresh)
@@ -67,19 +59,11 @@ class LayersPanel(QWidget):
         self.all.setEnabled(bool(choice.unpickable_layers))
 
     def _row(self, layer: Layer) -> QHBoxLayout:
-        row = QHBoxLayout()
-        row.setSpacing(6)
         self.eyes[layer] = self._button(partial(self._toggle_shown, layer))
         self.locks[layer] = self._button(partial(self._toggle_locked, layer))
-        self._counts[layer] = QLabel()
-        self._counts[layer].setProperty("role", "faint")
-        row.addWidget(self.eyes[layer])
-        name = QLabel(self._context.text(layer_name(layer)))
-        name.setWordWrap(True)
-        row.addWidget(name, 1)
-        row.addWidget(self._counts[layer])
-        row.addWidget(self.locks[layer])
-        return row
+        self._counts[layer] = styled_label(role="faint")
+        name = styled_label(self._context.text(layer_name(layer)), wrap=True)
+        return row(self.eyes[layer], grows(name), self._counts[layer], self.locks[layer], spacing=6)
 
     def _button(self, toggle: "partial[None]") -> QToolButton:
         button = QToolButton()

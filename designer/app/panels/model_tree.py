@@ -6,7 +6,7 @@ from html import escape
 
 from PySide6.QtCore import QEvent, QItemSelectionModel, QMimeData, QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QDragMoveEvent, QDropEvent, QHelpEvent, QKeyEvent
-from PySide6.QtWidgets import QAbstractItemView, QTreeWidget, QTreeWidgetItem, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.commands.removal_keys import holds_elements
 from designer.app.document.document_controller import Change, DocumentController
@@ -14,6 +14,7 @@ from designer.app.formatting.descriptions import SITE_ROLES, icon_of, spoken, ti
 from designer.app.panels.tree_drop import drop_of
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
+from designer.app.widgets.layouts import column
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
@@ -68,9 +69,7 @@ class ModelTree(QWidget):
         holds_elements(self.tree)
         self.tree.setObjectName("model-tree")
         self.tree.setAccessibleName(context.text(msg("Model")))
-        layout = QVBoxLayout(self)
-        layout.setContentsMargins(4, 4, 4, 0)
-        layout.addWidget(self.tree)
+        self.setLayout(column(self.tree, margins=(4, 4, 4, 0)))
         self.tree.ensurePolished()  # before the first row, which sets the uniform row height
         self.tree.itemSelectionChanged.connect(self._publish_selection)
         self.tree.itemDoubleClicked.connect(self._ask_rename)

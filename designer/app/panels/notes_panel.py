@@ -1,14 +1,15 @@
 """The Notes panel: the variant's description and its canvas notes."""
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QListWidget, QListWidgetItem, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QListWidget, QListWidgetItem, QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
 from designer.app.panels.fields.commit_fields import CommitArea
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
-from designer.app.widgets.parts import plain_label, section_head
+from designer.app.widgets.layouts import LEFT, aligned, column, grows
+from designer.app.widgets.parts import named, plain_label, push_button, section_head
 from designer.app.widgets.theme import PADDING
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
@@ -28,31 +29,20 @@ class NotesPanel(QWidget):
         self._controller = controller
         self._context = context
         self._actions = actions
-        self.description = CommitArea()
+        self.description = named(CommitArea(), "description", context.text(msg("Variant description")))
         TextLimit(self.description, context, Design, "description")
-        self.description.setObjectName("description")
-        self.description.setAccessibleName(context.text(msg("Variant description")))
         hint = msg("Describe the purpose of this variant and the reasons for its design.")
         self.description.setPlaceholderText(context.text(hint))
-        self.notes = QListWidget()
-        self.notes.setObjectName("notes-list")
-        self.notes.setAccessibleName(context.text(msg("Notes on the canvas")))
+        self.notes = named(QListWidget(), "notes-list", context.text(msg("Notes on the canvas")))
         self.notes.setWordWrap(True)
         self._none = plain_label(
             context, msg("No notes yet. Add one to annotate the diagram."), role=Role.DIM, wrap=True
         )
         self._none.setAlignment(Qt.AlignmentFlag.AlignTop | Qt.AlignmentFlag.AlignLeft)
-        self._add = QPushButton(context.text(msg("Add a note")))
-        self._add.clicked.connect(self._add_note)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        column.setSpacing(6)
-        column.addWidget(section_head(context, msg("Variant description")))
-        column.addWidget(self.description, 2)
-        column.addWidget(section_head(context, msg("Notes on the canvas")))
-        column.addWidget(self.notes, 3)
-        column.addWidget(self._none, 3)
-        column.addWidget(self._add, 0, Qt.AlignmentFlag.AlignLeft)
+        self._add = push_button(context, msg("Add a note"), self._add_note)
+        description = (section_head(context, msg("Variant description")), grows(self.description, 2))
+        notes = (section_head(context, msg("Notes on the canvas")), grows(self.notes, 3), grows(self._none, 3))
+        self.setLayout(column(*description, *notes, aligned(self._add, LEFT), margins=PADDING, spacing=6))
         self.description.wanted.connect(self._commit)
         controller.open_field.wanted.connect(self.description.commit_pending)
         self.notes.itemClicked.connect(self._select)

@@ -4,8 +4,9 @@ from collections.abc import Callable, Collection
 
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QKeyEvent, QPaintEvent, QResizeEvent, QShowEvent, QWindow
-from PySide6.QtWidgets import QSizePolicy, QTabWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QSizePolicy, QTabWidget, QWidget
 
+from designer.app.widgets.layouts import column
 from designer.app.widgets.theme import TABS
 
 
@@ -83,8 +84,8 @@ class _Placeholder(QWidget):
         self._build = build
         self._name = name
         self._panel: QWidget | None = None
-        self._column = QVBoxLayout(self)
-        self._column.setContentsMargins(0, 0, 0, 0)
+        self._column = column()
+        self.setLayout(self._column)
 
     def panel(self) -> QWidget:
         """Return the panel, building it on first use."""

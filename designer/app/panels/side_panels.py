@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
-from PySide6.QtWidgets import QDockWidget, QMainWindow, QToolButton, QWidget
+from PySide6.QtWidgets import QDockWidget, QMainWindow, QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController
@@ -12,6 +12,7 @@ from designer.app.panels import pane_focus
 from designer.app.panels.lazy_panels import LazyPanels
 from designer.app.panels.panel_tabs import PanelTabs
 from designer.app.services.context import AppContext
+from designer.app.widgets.parts import icon_button
 from designer.base.texts import Message, msg, msg_in
 
 SIDES = {
@@ -48,11 +49,7 @@ class SidePanels(QObject):
             window.setCorner(corner, SIDES[side])
         for side in ("left", "right"):
             self.docks[side].setMinimumWidth(_MIN_WIDTH)
-        self.close_bottom = QToolButton()
-        self.close_bottom.setIcon(context.icon("x"))
-        self.close_bottom.setToolTip(context.text(msg_in("action", "Close")))
-        self.close_bottom.setAccessibleName(self.close_bottom.toolTip())
-        self.close_bottom.clicked.connect(self._hide_bottom)
+        self.close_bottom = icon_button(context, "x", msg_in("action", "Close"), self._hide_bottom)
         self.tabs["bottom"].setCornerWidget(self.close_bottom)
         controller.document_opened.connect(self._hide_bottom)
         self.docks["bottom"].installEventFilter(self)

@@ -5,14 +5,15 @@ from dataclasses import replace
 from functools import partial
 
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.app.document.document_controller import CheckResult, DocumentController
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.lazy_refresh import LazyRefresh
-from designer.app.widgets.parts import PADDING, plain_label, separator
+from designer.app.widgets.parts import PADDING, hint_label, separator
 from designer.app.widgets.verdicts import verdict_cell
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -68,19 +69,11 @@ class VoteTable(QWidget):
         )
         self.members.setAccessibleName(text(msg("Members and their votes")))
         self.losses.setAccessibleName(text(msg("Votes left after a failure")))
-        row = QHBoxLayout()
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(0)
-        row.addWidget(self.members, 1)
-        row.addWidget(separator(context, vertical=True))
-        row.addWidget(self.losses, 2)
-        outer = QVBoxLayout(self)
-        outer.setContentsMargins(0, 0, 0, 0)
-        outer.addLayout(row, 1)
-        self.why = plain_label(context, "", points=9.0, role=Role.DIM, wrap=True)
+        self.why = hint_label(context)
         self.why.setContentsMargins(PADDING, 4, PADDING, 6)
         self.why.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
-        outer.addWidget(self.why)
+        tables = row(grows(self.members), separator(context, vertical=True), grows(self.losses, 2), spacing=0)
+        self.setLayout(column(grows(tables), self.why))
         self._fit_columns()
         self.members.clicked.connect(self._select_member)
         self.losses.selectionModel().currentRowChanged.connect(self._show_reason)

@@ -10,17 +10,7 @@ from PySide6.QtPrintSupport import (  # noqa: TID251 - pages are set elsewhere; 
     QPrinter,
     QPrinterInfo,
 )
-from PySide6.QtWidgets import (
-    QDialog,
-    QFileDialog,
-    QFormLayout,
-    QHBoxLayout,
-    QLabel,
-    QProgressBar,
-    QStackedWidget,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QDialog, QFileDialog, QProgressBar, QWidget
 
 from designer.app.canvas.screenshots import ImageExport, Subject
 from designer.app.document.document_controller import DocumentController
@@ -33,7 +23,8 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import PADDING, EmptyState, plain_label, push_button, section_head
+from designer.app.widgets.layouts import FROM_STYLE, STRETCH, column, container, form, grows, row, stack
+from designer.app.widgets.parts import EmptyState, plain_label, push_button, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
@@ -63,9 +54,7 @@ class PrintDialog(Dialog):
         subject: Subject | None,
         parent: QWidget,
     ) -> None:
-        super().__init__(parent)
-        self.setObjectName("print")
-        self.setWindowTitle(context.text(msg("Print")))
+        super().__init__(parent, "print", context.text(msg("Print")))
         self._controller = controller
         self._context = context
         self._pictures = pictures
@@ -134,53 +123,28 @@ class PrintDialog(Dialog):
     # Layout
 
     def _build(self) -> None:
-        across = QHBoxLayout(self)
-        across.setContentsMargins(0, 0, 0, 0)
-        across.setSpacing(0)
-        self._centre = QStackedWidget()
         self.preview = PagePreview(self._context)
         self.preview.setAccessibleName(self._context.text(msg("Pages to be printed")))
         self._waiting = EmptyState(self._context, "hourglass", msg("Generating the pages…"))
         self._refused = EmptyState(self._context, "info-circle", msg("There is nothing to print"))
-        for page in (self._waiting, self.preview, self._refused):
-            self._centre.addWidget(page)
-        across.addWidget(self._centre, 1)
-        side = QWidget()
-        side.setFixedWidth(_SIDE)
-        across.addWidget(side)
-        column = QVBoxLayout(side)
-        column.setContentsMargins(PADDING + 4, PADDING + 4, PADDING + 4, PADDING + 4)
-        column.setSpacing(8)
-        column.addWidget(section_head(self._context, msg("What to print")))
+        self._centre = stack(self._waiting, self.preview, self._refused)
         self.subject = ChoiceBox()
         self.subject.setAccessibleName(self._context.text(msg("What to print")))
-        column.addWidget(self.subject)
-        column.addWidget(self._build_paper())
         self._count = plain_label(self._context, "", role=Role.DIM, wrap=True)
-        column.addWidget(self._count)
-        column.addStretch(1)
         self._notice = plain_label(self._context, "", role=Role.DIM, wrap=True)
-        column.addWidget(self._notice)
         self._progress = QProgressBar()
         self._progress.setTextVisible(False)
         self._progress.hide()
-        column.addWidget(self._progress)
-        self.print_button = push_button(self._context, msg("Print…"), icon="printer", accent=True)
-        self.pdf_button = push_button(self._context, msg("Save as PDF…"), icon="file-type-pdf")
-        self.cancel_button = push_button(self._context, msg("Cancel"))
-        for button, slot in (
-            (self.print_button, self.ask_printer),
-            (self.pdf_button, self.save_pdf),
-            (self.cancel_button, self.reject),
-        ):
-            button.clicked.connect(slot)
-            column.addWidget(button)
+        self.print_button = push_button(self._context, msg("Print…"), self.ask_printer, icon="printer", accent=True)
+        self.pdf_button = push_button(self._context, msg("Save as PDF…"), self.save_pdf, icon="file-type-pdf")
+        self.cancel_button = push_button(self._context, msg("Cancel"), self.reject)
+        choices = (section_head(self._context, msg("What to print")), self.subject, self._build_paper(), self._count)
+        buttons = (self.print_button, self.pdf_button, self.cancel_button)
+        side = container(column(*choices, STRETCH, self._notice, self._progress, *buttons, margins=16, spacing=8))
+        side.setFixedWidth(_SIDE)
+        self.setLayout(row(grows(self._centre), side, spacing=0))
 
     def _build_paper(self) -> QWidget:
-        self._paper_options = QWidget()
-        form = QFormLayout(self._paper_options)
-        form.setContentsMargins(0, 8, 0, 0)
-        form.setVerticalSpacing(6)
         self.paper, self.across = ChoiceBox(), ChoiceBox()
         for paper in Paper:
             self.paper.addItem(paper.value, paper.value)
@@ -188,11 +152,9 @@ class PrintDialog(Dialog):
         for number in range(2, _MAX_SHEETS_ACROSS + 1):
             wide = msg_n("{n} sheet wide", "{n} sheets wide", number)
             self.across.addItem(self._context.text(wide), number)
-        for text, box in ((msg("Paper"), self.paper), (msg_in("print", "Size"), self.across)):
-            label = QLabel(self._context.text(text))
-            label.setBuddy(box)
-            box.setAccessibleName(label.text())
-            form.addRow(label, box)
+        text = self._context.text
+        fields = (text(msg("Paper")), self.paper), (text(msg_in("print", "Size")), self.across)
+        self._paper_options = container(form(*fields, margins=(0, 8, 0, 0), spacing=(FROM_STYLE, 6)))
         return self._paper_options
 
     def _fill(self, subject: Subject | None) -> None:

@@ -7,21 +7,13 @@ from itertools import takewhile
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QIcon, QKeyEvent
-from PySide6.QtWidgets import (
-    QApplication,
-    QFrame,
-    QHeaderView,
-    QLabel,
-    QLineEdit,
-    QTreeWidget,
-    QTreeWidgetItem,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QApplication, QFrame, QHeaderView, QLineEdit, QTreeWidget, QTreeWidgetItem, QWidget
 from shiboken6 import isValid
 
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import column
+from designer.app.widgets.parts import named, styled_label
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
@@ -131,15 +123,10 @@ class CommandPalette(QFrame):
         self._previous_focus: QWidget | None = None
         self.sought = ""
         """The query at the time an entry was last run."""
-        self._field = QLineEdit()
-        self._field.setObjectName("palette-field")
+        self._field = named(QLineEdit(), "palette-field", context.text(msg("Search or run…")))
         self._field.setPlaceholderText(context.text(msg("Search for an element or command")))
-        self._field.setAccessibleName(context.text(msg("Search or run…")))
-        self._no_matches = QLabel()
-        self._no_matches.setProperty("role", "dim")
-        self._list = QTreeWidget()
-        self._list.setObjectName("palette-list")
-        self._list.setAccessibleName(context.text(msg("Search results")))
+        self._no_matches = styled_label(role="dim")
+        self._list = named(QTreeWidget(), "palette-list", context.text(msg("Search results")))
         self._list.setColumnCount(2)
         self._list.setHeaderHidden(True)
         self._list.setRootIsDecorated(False)
@@ -149,12 +136,7 @@ class CommandPalette(QFrame):
         self._list.header().setStretchLastSection(False)
         self._list.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
         self._list.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(8, 8, 8, 8)
-        column.setSpacing(6)
-        column.addWidget(self._field)
-        column.addWidget(self._no_matches)
-        column.addWidget(self._list)
+        self.setLayout(column(self._field, self._no_matches, self._list, margins=8, spacing=6))
         self._field.textChanged.connect(self._search)
         self._field.installEventFilter(self)
         self._list.itemClicked.connect(self._run_clicked)

@@ -2,10 +2,11 @@
 
 from PySide6.QtCore import QPoint, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QKeySequence, QPainter, QPaintEvent, QPen, QShortcut
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QToolButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import plain_label, push_button
+from designer.app.widgets.layouts import STRETCH, column, gap, grows, row
+from designer.app.widgets.parts import icon_button, plain_label, push_button
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 
@@ -61,33 +62,17 @@ class TourCard(QWidget):
         self._place = plain_label(context, "", points=8.5, face=Face.SEMIBOLD, role=Role.PRIMARY)
         self._title = plain_label(context, "", points=12, face=Face.SEMIBOLD, wrap=True)
         self._text = plain_label(context, "", wrap=True)
-        leave = QToolButton()
-        leave.setIcon(context.icon("x"))
-        leave.setToolTip(context.text(msg("End the tour (Esc)")))
-        leave.setAccessibleName(context.text(msg("End the tour (Esc)")))
-        leave.clicked.connect(self.end_asked)
+        leave = icon_button(context, "x", msg("End the tour (Esc)"), self.end_asked)
         self._done = QLabel()
         self._done.setPixmap(context.icons.pixmap("circle-check", Role.ONLINE))
         self._done.hide()
-        self.button = push_button(context, msg("Next"), accent=True)
+        self.button = push_button(context, msg("Next"), self.next_asked, accent=True)
         self.button.setAutoDefault(True)  # answers Enter
-        self.button.clicked.connect(self.next_asked)
         keys = QKeySequence(_NEXT_KEYS).toString(QKeySequence.SequenceFormat.NativeText)
-        head, foot = QHBoxLayout(), QHBoxLayout()
-        head.addWidget(self._title, 1)
-        head.addWidget(self._place)
-        head.addWidget(leave)
-        foot.addWidget(plain_label(context, keys, points=8.5, role=Role.FAINT))
-        foot.addStretch(1)
-        foot.addWidget(self._done)
-        foot.addWidget(self.button)
-        column = self._column = QVBoxLayout(self)
-        column.setContentsMargins(16, 8, 12, 12)
-        column.setSpacing(4)
-        column.addLayout(head)
-        column.addWidget(self._text)
-        column.addSpacing(4)
-        column.addLayout(foot)
+        foot = row(plain_label(context, keys, points=8.5, role=Role.FAINT), STRETCH, self._done, self.button)
+        head = row(grows(self._title), self._place, leave)
+        self._column = column(head, self._text, gap(4), foot, margins=(16, 8, 12, 12), spacing=4)
+        self.setLayout(self._column)
         shortcut = QShortcut(QKeySequence(_NEXT_KEYS), window)
         shortcut.activated.connect(self._press)
         self._shortcut = shortcut

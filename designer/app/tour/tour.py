@@ -34,9 +34,7 @@ class Tour(QObject):
         self._timer = QTimer(self)
         self._timer.setInterval(_POLL_MS)
         self._timer.timeout.connect(self.look)
-        self._next = QTimer(self)
-        self._next.setSingleShot(True)
-        self._next.setInterval(_TICK_MS)
+        self._next = QTimer(self, singleShot=True, interval=_TICK_MS)
         self._next.timeout.connect(self._advance)
 
     @property

@@ -10,17 +10,16 @@ from PySide6.QtWidgets import (
     QCheckBox,
     QDialog,
     QDialogButtonBox,
-    QHBoxLayout,
     QLabel,
     QPushButton,
     QRadioButton,
-    QVBoxLayout,
     QWidget,
 )
 
 from designer.app.commands.mnemonics import chosen_letters, marked, read
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, column, row
 from designer.app.widgets.parts import Slot
 from designer.base.texts import Message, msg, msg_in
 
@@ -48,28 +47,23 @@ class Dialog(QDialog):
 
     def lay_out(self, *parts: QWidget, acting: Sequence[QPushButton], ending: Sequence[QPushButton]) -> None:
         """Stack the parts above a button row, with ``acting`` on the left and ``ending`` on the right."""
-        row = QHBoxLayout()
-        for button in acting:
-            row.addWidget(button)
-        row.addStretch(1)
-        for button in ending:
-            row.addWidget(button)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(12)
-        for part in parts:
-            column.addWidget(part)
-        column.addLayout(row)
+        self.setLayout(column(*parts, row(*acting, STRETCH, *ending), margins=16, spacing=12))
 
 
 class ButtonBox(QDialogButtonBox):
     """Close alone, or Cancel and a button that says ``action`` and calls ``slot`` or else accepts the dialog."""
 
     def __init__(
-        self, dialog: QDialog, context: AppContext, action: Message | None = None, slot: Slot | None = None
+        self,
+        dialog: QDialog,
+        context: AppContext,
+        action: Message | None = None,
+        slot: Slot | None = None,
+        *,
+        button: QDialogButtonBox.StandardButton = _Button.Ok,
     ) -> None:
-        super().__init__(_Button.Close if action is None else _Button.Ok | _Button.Cancel)
-        self.main = self.button(_Button.Close if action is None else _Button.Ok)
+        super().__init__(_Button.Close if action is None else button | _Button.Cancel)
+        self.main = self.button(_Button.Close if action is None else button)
         self.main.setText(context.text(action or msg_in("action", "Close")))
         self.rejected.connect(dialog.reject)
         if action is not None:

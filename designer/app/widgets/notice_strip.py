@@ -6,11 +6,13 @@ A transient notice lies over the status bar, so that it neither covers the pictu
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLabel, QPushButton, QSizePolicy, QToolButton, QWidget
+from PySide6.QtWidgets import QBoxLayout, QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
+from designer.app.widgets.layouts import FROM_STYLE, row
+from designer.app.widgets.parts import icon_button, styled_label
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Role
 
@@ -42,26 +44,17 @@ class NoticeStrip(QFrame):
         self._notice: Notice | None = None
         self._persistent: tuple[Notice, ...] = ()
         self._icon = QLabel()
-        self._text = QLabel()
-        self._text.setWordWrap(True)
+        self._text = styled_label(wrap=True)
         self._text.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
         self._text.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
         self._action, self._other = QPushButton(), QPushButton()
         for button in (self._action, self._other):
             button.setProperty("kind", "link")
             button.clicked.connect(self._run_action)
-        close = QToolButton()
-        close.setIcon(context.icon("x"))
-        close.setToolTip(context.text(msg("Close message")))
-        close.setAccessibleName(context.text(msg("Close message")))
-        close.clicked.connect(self._dismiss)
-        row = self._row = QHBoxLayout(self)
-        row.setSpacing(8)
-        for widget in (self._icon, self._text, self._action, self._other, close):
-            row.addWidget(widget)
-        self._leave = QTimer(self)
-        self._leave.setSingleShot(True)
-        self._leave.setInterval(_TIMEOUT_MS)
+        close = icon_button(context, "x", msg("Close message"), self._dismiss)
+        self._row = row(self._icon, self._text, self._action, self._other, close, margins=FROM_STYLE, spacing=8)
+        self.setLayout(self._row)
+        self._leave = QTimer(self, singleShot=True, interval=_TIMEOUT_MS)
         self._leave.timeout.connect(self._dismiss)
         self.hide()
 

@@ -8,7 +8,6 @@ from PySide6.QtGui import QAction, QFont
 from PySide6.QtWidgets import (
     QAbstractSpinBox,
     QFrame,
-    QHBoxLayout,
     QLabel,
     QLayout,
     QLineEdit,
@@ -16,12 +15,12 @@ from PySide6.QtWidgets import (
     QPushButton,
     QSizePolicy,
     QToolButton,
-    QVBoxLayout,
     QWidget,
 )
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, column, container, row
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 
@@ -41,9 +40,8 @@ class Panel(QFrame):
     def __init__(self, *, padding: int = PADDING, spacing: int = 2 * UNIT, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setObjectName("card")
-        self.column = QVBoxLayout(self)
-        self.column.setContentsMargins(padding, padding, padding, padding)
-        self.column.setSpacing(spacing)
+        self.column = column(margins=padding, spacing=spacing)
+        self.setLayout(self.column)
 
 
 class EmptyState(QWidget):
@@ -51,26 +49,16 @@ class EmptyState(QWidget):
 
     def __init__(self, context: AppContext, icon: str, title: Message, text: Message | None = None) -> None:
         super().__init__()
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        column.setSpacing(2 * UNIT)
-        column.addStretch(1)
         picture = QLabel()
         picture.setPixmap(context.icons.pixmap(icon, Role.FAINT, 32))
-        picture.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        column.addWidget(picture)
         self.title = plain_label(context, title, points=11.0, face=Face.SEMIBOLD, wrap=True)
-        self.title.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        column.addWidget(self.title)
         self.text = plain_label(context, text or "", role=Role.DIM, wrap=True)
-        self.text.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        column.addWidget(self.text)
-        self.text.setVisible(text is not None)  # only after adding it: without a parent it would open as a window
-        self.buttons = QHBoxLayout()
-        self.buttons.setSpacing(2 * UNIT)
-        self.buttons.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        column.addLayout(self.buttons)
-        column.addStretch(1)
+        self.buttons = row(spacing=2 * UNIT)
+        parts = (picture, self.title, self.text, self.buttons)
+        for part in parts:
+            part.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        self.setLayout(column(STRETCH, *parts, STRETCH, margins=PADDING, spacing=2 * UNIT))
+        self.text.setVisible(text is not None)
 
     def set_text(self, context: AppContext, title: Message, text: Message | None) -> None:
         """Replace the title and the text."""
@@ -148,9 +136,10 @@ class Scrolled(QWidget):
     Without this, the layout reserves the height needed at the minimum width and leaves a gap below.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, layout: QLayout) -> None:
         super().__init__()
         self.setObjectName("scrolled")
+        self.setLayout(layout)
 
     def minimumSizeHint(self) -> QSize:
         least, layout, room = super().minimumSizeHint(), self.layout(), self.parentWidget()
@@ -257,15 +246,11 @@ def separator(context: AppContext, *, vertical: bool = False) -> QFrame:
     return line
 
 
-def plain_area(*, vertical: bool = True) -> tuple[QWidget, QVBoxLayout | QHBoxLayout]:
-    """Create a borderless area in the panel colour, and its layout."""
-    area = QWidget()
-    area.setObjectName("plainArea")
+def plain_area(layout: QLayout) -> QWidget:
+    """Wrap a layout in a borderless area of the panel colour."""
+    area = container(layout, "plainArea")
     area.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-    layout: QVBoxLayout | QHBoxLayout = QVBoxLayout(area) if vertical else QHBoxLayout(area)
-    layout.setContentsMargins(0, 0, 0, 0)
-    layout.setSpacing(0)
-    return area, layout
+    return area
 
 
 def clear(layout: QLayout) -> None:

@@ -2,11 +2,13 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtWidgets import QDialogButtonBox, QLabel, QListWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QListWidget, QWidget
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
-from designer.base.texts import Message, msg_in
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, grows
+from designer.app.widgets.parts import styled_label
+from designer.base.texts import Message
 
 _WIDTH, _HEIGHT = 560, 400
 
@@ -15,21 +17,11 @@ class ReadingListDialog(Dialog):
     def __init__(
         self, context: AppContext, parent: QWidget | None, *, title: Message, head: Message, lines: Sequence[Message]
     ) -> None:
-        super().__init__(parent)
-        self.setWindowTitle(context.text(title))
-        self.resize(_WIDTH, _HEIGHT)
-        heading = QLabel(context.text(head))
-        heading.setWordWrap(True)
+        super().__init__(parent, title=context.text(title), size=(_WIDTH, _HEIGHT))
+        heading = styled_label(context.text(head), wrap=True)
         self.list = QListWidget()
         self.list.setAccessibleName(heading.text())
         self.list.setWordWrap(True)
         self.list.addItems([context.text(line) for line in lines])
-        self.buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        self.buttons.button(QDialogButtonBox.StandardButton.Close).setText(context.text(msg_in("action", "Close")))
-        self.buttons.rejected.connect(self.reject)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
-        column.addWidget(heading)
-        column.addWidget(self.list, 1)
-        column.addWidget(self.buttons)
+        self.buttons = ButtonBox(self, context)
+        self.setLayout(column(heading, grows(self.list), self.buttons, margins=16, spacing=10))

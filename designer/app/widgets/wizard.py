@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QHBoxLayout, QListWidget, QSizePolicy, QStackedWid
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import ICON, PADDING, plain_label, push_button, separator
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
@@ -19,19 +20,11 @@ class Wizard(Dialog):
     """A subclass adds its pages to ``stack``, and what belongs under them to ``column``."""
 
     def __init__(self, context: AppContext, titles: Sequence[Message], parent: QWidget | None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, size=(1240, 700))
         self._context = context
         buttons = self._build_buttons()
-        outer, across = QVBoxLayout(self), QHBoxLayout()
-        outer.setContentsMargins(0, 0, 0, 0)
-        outer.setSpacing(0)
-        outer.addLayout(across, 1)
-        across.addWidget(self._build_steps(titles))
-        across.addWidget(separator(context, vertical=True))
-        across.addLayout(self._build_column(), 1)
-        outer.addWidget(separator(context))
-        outer.addLayout(buttons)
-        self.resize(1240, 700)
+        across = row(self._build_steps(titles), separator(context, vertical=True), grows(self._build_column()))
+        self.setLayout(column(grows(across), separator(context), buttons, spacing=0))
 
     def _build_steps(self, titles: Sequence[Message]) -> QListWidget:
         self.steps = QListWidget()
@@ -52,35 +45,22 @@ class Wizard(Dialog):
         self.intro = plain_label(self._context, "", role=Role.DIM, wrap=True)
         self.intro.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         self.stack = QStackedWidget()
-        head, self.column = QVBoxLayout(), QVBoxLayout()
-        head.setSpacing(4)
-        head.addWidget(self.title)
-        head.addWidget(self.intro)
-        self.column.setContentsMargins(_MARGIN, _MARGIN, _MARGIN, PADDING)
-        self.column.setSpacing(PADDING)
-        self.column.addLayout(head)
-        self.column.addWidget(self.stack, 1)
+        head = column(self.title, self.intro, spacing=4)
+        self.column = column(head, grows(self.stack), margins=(_MARGIN, _MARGIN, _MARGIN, PADDING), spacing=PADDING)
         return self.column
 
     def _build_buttons(self) -> QHBoxLayout:
-        self.status = ElidedLabel()
-        self.status.setProperty("role", "dim")
-        self.back = push_button(self._context, msg_in("wizard", "Back"))
-        self.next = push_button(self._context, msg_in("wizard", "Next"))
-        self.cancel = push_button(self._context, msg("Cancel"))
+        self.status = ElidedLabel(role="dim")
+        self.back = push_button(self._context, msg_in("wizard", "Back"), self._go_back)
+        self.next = push_button(self._context, msg_in("wizard", "Next"), self._go_on)
+        self.cancel = push_button(self._context, msg("Cancel"), self.reject)
         self.next.setDefault(True)
-        self.back.clicked.connect(self._go_back)
-        self.next.clicked.connect(self._go_on)
-        self.cancel.clicked.connect(self.reject)
-        row = self.foot = QHBoxLayout()
-        row.setContentsMargins(_MARGIN, PADDING, _MARGIN, PADDING)
-        row.setSpacing(8)
-        row.addWidget(self.status, 1)
-        for button in (self.back, self.next, self.cancel):
+        buttons = (self.back, self.next, self.cancel)
+        for button in buttons:
             button.setParent(self)  # as the first children they keep their mnemonics on every page
             button.setMinimumWidth(88)
-            row.addWidget(button)
-        return row
+        self.foot = row(grows(self.status), *buttons, margins=(_MARGIN, PADDING), spacing=8)
+        return self.foot
 
     def _mark_steps(self, place: int, stop: int, *, is_stopped: bool) -> None:
         """Tick the steps passed, and disable those beyond ``stop``."""

@@ -4,12 +4,13 @@ from collections.abc import Iterable
 
 from PySide6.QtCore import QRect, QSize, Qt
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QToolButton, QWidget
+from PySide6.QtWidgets import QFrame, QToolButton, QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.mnemonics import MnemonicMenu
 from designer.app.services.context import AppContext
 from designer.app.services.icons import ICON_SIZE
+from designer.app.widgets.layouts import row
 from designer.base.texts import msg
 
 _BUTTONS = (
@@ -31,18 +32,17 @@ class AlignBar(QFrame):
         self.setObjectName("popup")
         self.setAccessibleName(context.text(msg("Align and distribute")))
         self.setCursor(Qt.CursorShape.ArrowCursor)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(4, 3, 4, 3)
-        row.setSpacing(1)
+        line = row(margins=(4, 3), spacing=1)
+        self.setLayout(line)
         for group in _BUTTONS:
-            if row.count():
-                row.addSpacing(8)
+            if line.count():
+                line.addSpacing(8)
             for action_id in group:
                 button = self._button()
                 button.setDefaultAction(actions.action(action_id))
                 button.setAccessibleName(actions.action(action_id).iconText())
-                row.addWidget(button)
-        row.addSpacing(8)
+                line.addWidget(button)
+        line.addSpacing(8)
         more = self._button()
         more.setIcon(context.icon("dots"))
         more.setToolTip(context.text(msg("More arrange options")))
@@ -52,7 +52,7 @@ class AlignBar(QFrame):
         menu = MnemonicMenu("", more)
         menu.addActions([actions.action(action_id) for action_id in _MORE])
         more.setMenu(menu)
-        row.addWidget(more)
+        line.addWidget(more)
         self._obstacles: tuple[QRect, ...] = ()
         self.hide()
 

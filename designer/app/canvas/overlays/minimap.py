@@ -35,9 +35,7 @@ class Minimap(QObject):
         self._pixels: QPixmap | None = None
         self._background: tuple[object, QPixmap] | None = None
         """Cache key and pixmap of everything except the dots."""
-        self._debounce = QTimer(self)
-        self._debounce.setSingleShot(True)
-        self._debounce.setInterval(_DEBOUNCE_MS)
+        self._debounce = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
         self._debounce.timeout.connect(self.outdated)
 
     def frame(self, view: QRect) -> QRect:

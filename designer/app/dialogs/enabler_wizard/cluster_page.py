@@ -3,13 +3,12 @@
 from collections.abc import Iterable
 from functools import partial
 
-from PySide6.QtWidgets import QGridLayout
-
 from designer.analysis.rules.products import PRODUCT_LABELS
 from designer.app.dialogs.enabler_wizard.page import Page
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.layouts import extend, grid, grows
 from designer.app.widgets.parts import PADDING, plain_label
 from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import Message, msg
@@ -30,27 +29,13 @@ class ClusterPage(Page):
         self._drawn: Design | None = None
         self._set_aside: dict[str, Draft] = {}
         self.variant, self.product, self.version, self.policy = ChoiceBox(), ChoiceBox(), ChoiceBox(), ChoiceBox()
-        fields = (
-            (self.variant, msg("Variant"), 4),
-            (self.product, msg("Product"), 3),
-            (self.version, msg("Version"), 2),
-            (self.policy, msg("Default group policy"), 4),
-        )
-        grid = QGridLayout()
-        grid.setHorizontalSpacing(PADDING)
-        grid.setVerticalSpacing(4)
-        for place, (box, text, share) in enumerate(fields):
-            grid.addWidget(self._label_for(box, text), 0, place)
-            grid.addWidget(box, 1, place)
-            grid.setColumnStretch(place, share)
-        self.column.addLayout(grid)
+        boxes = (self.variant, self.product, self.version, self.policy)
+        titles = (msg("Variant"), msg("Product"), msg("Version"), msg("Default group policy"))
+        cells = grid(list(map(self._label_for, boxes, titles)), boxes, spacing=(PADDING, 4), shares=(4, 3, 2, 4))
         self.set_aside_note = plain_label(context, "", role=Role.PENDING, wrap=True)
-        self.column.addWidget(self.set_aside_note)
         self.picture = ScenePreview(context)
-        self.column.addWidget(self.picture, 1)
-        self.state = ElidedLabel()
-        self.state.setProperty("role", "dim")
-        self.column.addWidget(self.state)
+        self.state = ElidedLabel(role="dim")
+        extend(self.column, cells, self.set_aside_note, grows(self.picture), self.state)
         self.variant.activated.connect(self._choose_variant)
         self.product.activated.connect(partial(self._set, self.product, "enabler.product"))
         self.version.activated.connect(partial(self._set, self.version, "enabler.version"))

@@ -6,15 +6,7 @@ from dataclasses import replace
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import (
-    QAbstractItemView,
-    QHBoxLayout,
-    QLineEdit,
-    QListWidget,
-    QListWidgetItem,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QAbstractItemView, QListWidget, QListWidgetItem, QVBoxLayout, QWidget
 
 from designer.app.dialogs.enabler_wizard.page import Page, names
 from designer.app.search.command_palette import folded
@@ -22,7 +14,8 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Row
-from designer.app.widgets.parts import PADDING, separator
+from designer.app.widgets.layouts import column, container, gap, grows, row
+from designer.app.widgets.parts import PADDING, filter_field, separator
 from designer.base.texts import msg, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.enabler.draft import Draft
@@ -76,13 +69,8 @@ class GroupsPage(Page):
     def __init__(self, context: AppContext, draft: Draft) -> None:
         intro = msg("Set each group's policy, preferred owners and LUNs. A change applies to all selected groups.")
         super().__init__(context, draft, intro)
-        across = QHBoxLayout()
-        across.setSpacing(PADDING)
-        self.column.addLayout(across, 1)
-        across.addLayout(self._build_table(), 1)
-        across.addWidget(separator(context, vertical=True))
-        self.editor = self._build_editor()
-        across.addWidget(self.editor)
+        table, self.editor = self._build_table(), self._build_editor()
+        self.column.addLayout(row(grows(table), separator(context, vertical=True), self.editor, spacing=PADDING), 1)
         self.filter.textChanged.connect(self._refresh)
         self.select_all.clicked.connect(self.groups.selectAll)
         self.groups.selectionModel().selectionChanged.connect(self._show_selected)
@@ -95,52 +83,33 @@ class GroupsPage(Page):
         self.first_control = self.groups
 
     def _build_table(self) -> QVBoxLayout:
-        self.filter = QLineEdit()
-        self.filter.setPlaceholderText(self._context.text(msg("Filter…")))
-        self.filter.setAccessibleName(self._context.text(msg("Filter the groups")))
-        self.filter.setClearButtonEnabled(True)
+        self.filter = filter_field(self._context, msg("Filter the groups"))
         self.select_all = self._button(msg("Select all"))
         headings = (msg("Group"), msg("LUNs"), msg("Policy"), msg("Preferred owners"))
         self.groups = self._table(msg("Groups"), headings, (4, 4, 5, 5))
         self.groups.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
-        row = QHBoxLayout()
-        row.addWidget(self.filter, 1)
-        row.addWidget(self.select_all)
-        column = QVBoxLayout()
-        column.setSpacing(8)
-        column.addLayout(row)
-        column.addWidget(self.groups, 1)
-        return column
+        return column(row(grows(self.filter), self.select_all), grows(self.groups), spacing=8)
 
     def _build_editor(self) -> QWidget:
-        editor = QWidget()
-        editor.setFixedWidth(_EDITOR_WIDTH)
-        column = QVBoxLayout(editor)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(6)
-        self.title = ElidedLabel()
-        self.title.setProperty("role", "title")
-        column.addWidget(self.title)
+        self.title = ElidedLabel(role="title")
         self.policy = ChoiceBox()
         self.policy.setPlaceholderText(self._context.text(msg("Different values")))
         for policy in _POLICIES:
             self.policy.addItem(
                 self._context.text(msg("Cluster default") if policy is None else name_of_choice(policy))
             )
-        column.addWidget(self._label_for(self.policy, msg("Policy")))
-        column.addWidget(self.policy)
         self.owners, self.luns = CheckList(), CheckList()
-        column.addWidget(self._label_for(self.owners, msg("Preferred owners")))
-        column.addWidget(self.owners, 1)
         self.up, self.down = self._button(msg("Move up"), "arrow-up"), self._button(msg("Move down"), "arrow-down")
-        moves = QHBoxLayout()
-        column.addLayout(moves)
-        moves.addWidget(self.up)
-        moves.addWidget(self.down)
         self._luns_label = self._label_for(self.luns, msg("LUNs"))
-        column.addSpacing(8)
-        column.addWidget(self._luns_label)
-        column.addWidget(self.luns, 1)
+        policy_parts = (self._label_for(self.policy, msg("Policy")), self.policy)
+        owner_parts = (
+            self._label_for(self.owners, msg("Preferred owners")),
+            grows(self.owners),
+            row(self.up, self.down),
+        )
+        lun_parts = (gap(8), self._luns_label, grows(self.luns))
+        editor = container(column(self.title, *policy_parts, *owner_parts, *lun_parts, spacing=6))
+        editor.setFixedWidth(_EDITOR_WIDTH)
         return editor
 
     def _refresh(self) -> None:

@@ -7,6 +7,7 @@ from designer.app.dialogs.enabler_wizard.page import Page, names
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.layouts import extend, gap, grows
 from designer.app.widgets.parts import section_head
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
@@ -29,11 +30,8 @@ class DiscoveryPage(Page):
         self.nodes = self._table(msg("Nodes"), headings, (3, 5, 7, 4, 6))
         headings = (msg("LUN"), msg("Size"), msg("Role"), msg("Access"), msg("Pair state"), msg("Other copy"))
         self.luns = self._table(msg("LUNs"), headings, (5, 3, 2, 4, 4, 4), numeric=1)
-        self.caption = ElidedLabel()
-        self.caption.setProperty("role", "dim")
-        self.column.addWidget(self.nodes, 2)
-        self.column.addWidget(self.caption)
-        self.column.addWidget(self.luns, 3)
+        self.caption = ElidedLabel(role="dim")
+        extend(self.column, grows(self.nodes, 2), self.caption, grows(self.luns, 3))
         self.nodes.selectionModel().currentRowChanged.connect(self._show_luns)
         self.first_control = self.nodes
 
@@ -99,11 +97,8 @@ class InstallPage(Page):
         self.nodes = self._table(msg("Nodes"), headings, (3, 5, 7, 5, 6))
         headings = (msg("Resource"), msg("Possible owners"), msg("State"))
         self.resource = self._table(msg("Cluster resource"), headings, (8, 12, 6))
-        self.column.addWidget(section_head(context, msg("Service on the nodes")))
-        self.column.addWidget(self.nodes)
-        self.column.addSpacing(8)
-        self.column.addWidget(section_head(context, msg("Cluster resource")))
-        self.column.addWidget(self.resource, 1)
+        extend(self.column, section_head(context, msg("Service on the nodes")), self.nodes, gap(8))
+        extend(self.column, section_head(context, msg("Cluster resource")), grows(self.resource))
         self.first_control = self.nodes
 
     def _refresh(self) -> None:

@@ -4,11 +4,12 @@ from functools import partial
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QPushButton, QScrollArea, QSizePolicy, QVBoxLayout
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QPushButton, QScrollArea, QSizePolicy
 
 from designer.analysis.finding import Severity, source_text
 from designer.app.commands.mnemonics import shown
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import TOP, aligned, column, extend, row
 from designer.app.widgets.parts import ICON, PADDING, Scrolled, clear, plain_label
 from designer.app.widgets.severities import severity_name, severity_pixmap
 from designer.base.texts import Message, msg
@@ -32,11 +33,8 @@ class ObstacleList(QScrollArea):
         super().__init__()
         self._context = context
         self.buttons: list[QPushButton] = []
-        content = Scrolled()
-        self._cards = QVBoxLayout(content)
-        self._cards.setContentsMargins(0, 0, 0, 0)
-        self._cards.setSpacing(8)
-        self.setWidget(content)
+        self._cards = column(spacing=8)
+        self.setWidget(Scrolled(self._cards))
         self.setWidgetResizable(True)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.setAccessibleName(context.text(msg("Obstacles")))
@@ -71,27 +69,24 @@ class ObstacleList(QScrollArea):
         icon = QLabel()
         icon.setPixmap(severity_pixmap(self._context, severity))
         icon.setAccessibleName(self._context.text(severity_name(severity)))
-        column = QVBoxLayout()
-        column.setSpacing(4)
-        self._add_card(severity.value, icon).addLayout(column, 1)
-        column.addWidget(self._text(obstacle.message, face=Face.MEDIUM))
+        layout = column(spacing=4)
+        self._add_card(severity.value, icon).addLayout(layout, 1)
+        layout.addWidget(self._text(obstacle.message, face=Face.MEDIUM))
         if obstacle.pairings:
-            column.addWidget(self._text(msg("These pairings work:")))
+            layout.addWidget(self._text(msg("These pairings work:")))
         else:
-            column.addWidget(self._text(obstacle.remedy))
-            column.addWidget(self._source(obstacle.source_text))
+            layout.addWidget(self._text(obstacle.remedy))
+            layout.addWidget(self._source(obstacle.source_text))
         for pairing in obstacle.pairings:
-            column.addWidget(self._text(pairing.text, face=Face.MEDIUM))
-            column.addWidget(self._source(source_text(pairing.references, Standing.PUBLISHED)))
+            source = self._source(source_text(pairing.references, Standing.PUBLISHED))
+            extend(layout, self._text(pairing.text, face=Face.MEDIUM), source)
         if obstacle.fixes:
-            row = QHBoxLayout()
-            row.setContentsMargins(0, 4, 0, 0)
-            row.setSpacing(8)
-            column.addLayout(row)
+            fixes = row(margins=(0, 4, 0, 0), spacing=8)
+            layout.addLayout(fixes)
             for fix in obstacle.fixes:
-                button = self._add_button(row, fix.label(draft.project), obstacle.message)
+                button = self._add_button(fixes, fix.label(draft.project), obstacle.message)
                 button.clicked.connect(partial(self._ask_fix, fix=fix))
-            row.addStretch(1)
+            fixes.addStretch(1)
 
     def _add_fixed(self, edit: Edit, *, can_undo: bool) -> None:
         icon = QLabel()
@@ -108,13 +103,11 @@ class ObstacleList(QScrollArea):
         card = QFrame()
         card.setObjectName("notice")
         card.setProperty("tone", tone)
-        row = QHBoxLayout(card)
-        row.setContentsMargins(PADDING, 8, PADDING, 8)
-        row.setSpacing(8)
-        row.addWidget(icon, 0, Qt.AlignmentFlag.AlignTop)
+        line = row(aligned(icon, TOP), margins=(PADDING, 8), spacing=8)
+        card.setLayout(line)
         self._cards.addWidget(card)
         card.show()  # at once, so that the height includes it
-        return row
+        return line
 
     def _add_button(self, row: QHBoxLayout, text: Message, description: Message) -> QPushButton:
         button = QPushButton(shown(self._context.text(text)))

@@ -3,11 +3,12 @@
 from collections.abc import Iterable, Sequence
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
-from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLabel, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLabel, QPushButton, QWidget
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, FactTable
-from designer.app.widgets.parts import push_button
+from designer.app.widgets.layouts import column
+from designer.app.widgets.parts import label_for, secondary_button
 from designer.base.texts import Message
 from designer.drawing.graphics.ink import Role
 from designer.enabler.draft import Draft
@@ -44,9 +45,8 @@ class Page(QWidget):
         self._draft = draft
         self.intro = intro
         self.first_control: QWidget = self
-        self.column = QVBoxLayout(self)
-        self.column.setContentsMargins(0, 0, 0, 0)
-        self.column.setSpacing(8)
+        self.column = column(spacing=8)
+        self.setLayout(self.column)
 
     def show_draft(self, draft: Draft) -> None:
         self._draft = draft
@@ -72,15 +72,10 @@ class Page(QWidget):
 
     def _button(self, text: Message, icon: str = "") -> QPushButton:
         """Create a button that leaves Enter to Next."""
-        button = push_button(self._context, text, icon=icon)
-        button.setAutoDefault(False)
-        return button
+        return secondary_button(self._context, text, icon=icon)
 
     def _label_for(self, field: QWidget, text: Message) -> QLabel:
-        label = QLabel(self._context.text(text))
-        label.setBuddy(field)
-        field.setAccessibleName(label.text())
-        return label
+        return label_for(field, QLabel(self._context.text(text)))
 
 
 def names(design: Design, element_ids: Iterable[str]) -> str:

@@ -1,11 +1,12 @@
 """The last page: what finishing changes, and each group's dependency tree before and after."""
 
-from PySide6.QtWidgets import QHBoxLayout, QScrollArea, QSizePolicy, QVBoxLayout
+from PySide6.QtWidgets import QSizePolicy
 
 from designer.app.dialogs.enabler_wizard.page import Page
 from designer.app.panels.dependencies.tree_view import DependencyTreeView
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Row
+from designer.app.widgets.layouts import Part, column, extend, grows, row, scroll_area
 from designer.app.widgets.parts import plain_label, section_head, separator
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.dependencies.tree import dependency_tree
@@ -24,33 +25,21 @@ class ReviewPage(Page):
         super().__init__(context, draft, intro)
         self.groups = self._table(msg("Groups"), (msg("Group"), msg("State")), (1, 1))
         self.groups.setFixedWidth(_LIST_WIDTH)
-        across = QHBoxLayout()
-        across.setSpacing(8)
-        self.column.addLayout(across, 1)
-        across.addWidget(self.groups)
-        self.before = self._add_tree(across, msg_in("wizard", "Before"))
-        self.after = self._add_tree(across, msg_in("wizard", "After"))
-        self.column.addWidget(separator(context))
-        self.column.addWidget(section_head(context, msg("What it changes")))
+        self.before, self.after = DependencyTreeView(context), DependencyTreeView(context)
+        before = self._tree_parts(self.before, msg_in("wizard", "Before"))
+        after = self._tree_parts(self.after, msg_in("wizard", "After"))
+        self.column.addLayout(row(self.groups, *before, *after, spacing=8), 1)
         self.summary = plain_label(context, "", wrap=True)
         self.summary.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
-        self.column.addWidget(self.summary)
+        extend(self.column, separator(context), section_head(context, msg("What it changes")), self.summary)
         self.groups.selectionModel().currentRowChanged.connect(self._show_trees)
         self.first_control = self.groups
 
-    def _add_tree(self, across: QHBoxLayout, title: Message) -> DependencyTreeView:
-        view = DependencyTreeView(self._context)
-        area = QScrollArea()
-        area.setWidgetResizable(True)
-        area.setWidget(view)
+    def _tree_parts(self, view: DependencyTreeView, title: Message) -> tuple[Part, ...]:
+        area = scroll_area(view, sideways=True)
         area.setAccessibleName(self._context.text(title))
-        column = QVBoxLayout()
-        column.setContentsMargins(0, 6, 0, 0)
-        column.addWidget(section_head(self._context, title))
-        column.addWidget(area, 1)
-        across.addWidget(separator(self._context, vertical=True))
-        across.addLayout(column, 1)
-        return view
+        tree = column(section_head(self._context, title), grows(area), margins=(0, 6, 0, 0))
+        return separator(self._context, vertical=True), grows(tree)
 
     def _refresh(self) -> None:
         draft = self._draft

@@ -4,10 +4,11 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QHBoxLayout, QTreeWidget, QTreeWidgetItem
+from PySide6.QtWidgets import QTreeWidget, QTreeWidgetItem
 
 from designer.app.dialogs.enabler_wizard.page import ColumnShares, Page, names
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, extend, grows, row
 from designer.app.widgets.parts import plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
@@ -31,15 +32,9 @@ class ServicesPage(Page):
         head = self.services.header()
         head.setStyleSheet("QHeaderView::section { padding-left: 6px; }")
         ColumnShares(self.services, head, (5, 5, 3, 5, 6))
-        self.column.addWidget(self.services, 1)
         self.select_all, self.select_none = self._button(msg("Select all")), self._button(msg("Select none"))
         self.count = plain_label(context, "", role=Role.DIM)
-        row = QHBoxLayout()
-        row.addWidget(self.select_all)
-        row.addWidget(self.select_none)
-        row.addStretch(1)
-        row.addWidget(self.count)
-        self.column.addLayout(row)
+        extend(self.column, grows(self.services), row(self.select_all, self.select_none, STRETCH, self.count))
         self.services.itemChanged.connect(self._toggle)
         self.select_all.clicked.connect(self._select_all)
         self.select_none.clicked.connect(self._select_none)

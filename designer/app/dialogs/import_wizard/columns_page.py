@@ -6,16 +6,18 @@ from functools import partial
 from itertools import product, starmap
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QComboBox, QHBoxLayout, QHeaderView, QTableWidget, QTableWidgetItem, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QComboBox, QHeaderView, QTableWidget, QTableWidgetItem, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.dialogs.import_wizard.jobs import Source
 from designer.app.dialogs.import_wizard.question_list import QuestionList
 from designer.app.dialogs.import_wizard.selection_page import totals_text
 from designer.app.services.context import AppContext
+from designer.app.widgets import layouts
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.layouts import grows
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
@@ -74,20 +76,12 @@ class ColumnsPage(QWidget):
         self._lay_out()
 
     def _lay_out(self) -> None:
-        column, below = QVBoxLayout(self), QHBoxLayout()
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(PADDING)
-        column.addWidget(self.grid, 3)
-        column.addLayout(below, 2)
-        column.addWidget(self.questions)
-        column.addWidget(self.totals)
-        below.setSpacing(2 * PADDING)
-        for title, table, share in ((msg("Sheets"), self.sheets, 1), (msg("Not used"), self.unused, 3)):
-            part = QVBoxLayout()
-            part.setSpacing(4)
-            part.addWidget(section_head(self._context, title))
-            part.addWidget(table)
-            below.addLayout(part, share)
+        sheets = layouts.column(section_head(self._context, msg("Sheets")), self.sheets, spacing=4)
+        unused = layouts.column(section_head(self._context, msg("Not used")), self.unused, spacing=4)
+        below = layouts.row(grows(sheets), grows(unused, 3), spacing=2 * PADDING)
+        self.setLayout(
+            layouts.column(grows(self.grid, 3), grows(below, 2), self.questions, self.totals, spacing=PADDING)
+        )
 
     def choices(self) -> ColumnChoices:
         return self._choices

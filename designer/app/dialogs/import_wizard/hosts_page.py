@@ -4,18 +4,8 @@ from dataclasses import replace
 from functools import partial
 from glob import escape
 
-from PySide6.QtCore import QItemSelectionModel, Qt, Signal
-from PySide6.QtWidgets import (
-    QAbstractItemView,
-    QHBoxLayout,
-    QListWidget,
-    QPushButton,
-    QSizePolicy,
-    QSplitter,
-    QTabWidget,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtCore import QItemSelectionModel, Signal
+from PySide6.QtWidgets import QAbstractItemView, QListWidget, QPushButton, QSizePolicy, QSplitter, QTabWidget, QWidget
 
 from designer.app.dialogs.import_wizard.host_rows import (
     HOST_HEADINGS,
@@ -32,7 +22,8 @@ from designer.app.dialogs.import_wizard.jobs import Proposal
 from designer.app.dialogs.import_wizard.shape_list import ShapeList
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactTable
-from designer.app.widgets.parts import PADDING, plain_label, push_button
+from designer.app.widgets.layouts import STRETCH, column, container, grows, row, splitter
+from designer.app.widgets.parts import PADDING, plain_label, secondary_button
 from designer.app.widgets.preview import ScenePreview
 from designer.base.texts import msg, msg_n, sentences
 from designer.drawing.graphics.ink import Role
@@ -58,9 +49,7 @@ class HostsPage(QWidget):
         self._draft: Draft | None = None
         self._hosts: tuple[Line, ...] = ()
         self._places: dict[str, Place] = {}
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(self._build())
+        self.setLayout(column(self._build()))
 
     def applied_to(self, wishes: ImportOptions) -> ImportOptions:
         """Return the options with this page's assignments."""
@@ -73,8 +62,6 @@ class HostsPage(QWidget):
         return self.shapes.applied_to(assigned)
 
     def _build(self) -> QSplitter:
-        across = QSplitter(Qt.Orientation.Horizontal)
-        across.setChildrenCollapsible(False)
         self.tabs = QTabWidget()
         self.hosts = FactTable(self._context, "importedHosts")
         self.hosts.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
@@ -89,44 +76,23 @@ class HostsPage(QWidget):
         self._hosts_page = self._build_hosts()
         self.shapes = ShapeList(self._context)
         self.shapes.changed.connect(self.changed)
-        lists = QSplitter(Qt.Orientation.Vertical)
-        lists.setChildrenCollapsible(False)
-        lists.addWidget(self.tabs)
-        lists.addWidget(self.shapes)
-        across.addWidget(lists)
-        side = QWidget()
-        column = QVBoxLayout(side)
-        column.setContentsMargins(PADDING, 0, 0, 0)
         self.picture = ScenePreview(self._context)
-        column.addWidget(self.picture, 1)
         self.summary = plain_label(self._context, "", role=Role.DIM, wrap=True)
-        column.addWidget(self.summary)
-        across.addWidget(side)
+        side = container(column(grows(self.picture), self.summary, margins=(PADDING, 0, 0, 0)))
+        across = splitter(splitter(self.tabs, self.shapes, vertical=True), side)
         across.setSizes([600, 400])
         return across
 
     def _build_hosts(self) -> QWidget:
-        page = QWidget()
-        column = QVBoxLayout(page)
-        column.setContentsMargins(0, 0, 0, 8)
-        column.addWidget(self.hosts, 1)
-        row = QHBoxLayout()
-        row.setSpacing(8)
         self.movers: dict[Place, QPushButton] = {}
         for place in Place:
             text = msg("Treat as VM") if place is Place.VM else msg("Skip")
-            button = self.movers[place] = push_button(self._context, text)
-            button.setAutoDefault(False)
-            button.clicked.connect(partial(self.move_chosen, place))
-            row.addWidget(button)
+            self.movers[place] = secondary_button(self._context, text, partial(self.move_chosen, place))
         self._guide = plain_label(self._context, msg("Select hosts to reassign them"), points=9.0, role=Role.FAINT)
-        row.addWidget(self._guide)
-        row.addStretch(1)
+        buttons = row(*self.movers.values(), self._guide, STRETCH, spacing=8)
         self.question = plain_label(self._context, "", role=Role.PENDING, wrap=True)
         self.question.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
-        column.addWidget(self.question)
-        column.addLayout(row)
-        return page
+        return container(column(grows(self.hosts), self.question, buttons, margins=(0, 0, 0, 8)))
 
     def show_no_proposal(self) -> None:
         """Hide the last proposal, which no longer matches the ticked shapes."""

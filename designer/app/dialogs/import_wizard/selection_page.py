@@ -6,13 +6,14 @@ from dataclasses import replace
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QWidget
 
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.parts import PADDING, plain_label, push_button
+from designer.app.widgets.layouts import grid, grows, row
+from designer.app.widgets.parts import PADDING, filter_field, plain_label, push_button
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.drawing.graphics.ink import Face, Role
@@ -63,32 +64,24 @@ class SelectionPage(QWidget):
         self.switched_off = QCheckBox(context.text(msg("Include powered-off VMs")))
         self.switched_off.toggled.connect(self._refresh)
         self.totals = plain_label(context, "", face=Face.SEMIBOLD)
-        grid = QGridLayout(self)
-        grid.setContentsMargins(0, 0, 0, 0)
-        grid.setHorizontalSpacing(2 * PADDING)
-        grid.setVerticalSpacing(8)
-        grid.addWidget(self.clusters, 0, 0, 2, 1)
-        grid.addLayout(self._build_filter(), 0, 1)
-        grid.addWidget(self.vms, 1, 1)
-        grid.addWidget(self.switched_off, 2, 0)
-        grid.addWidget(self.totals, 2, 1)
+        cells = grid(spacing=(2 * PADDING, 8))
+        self.setLayout(cells)
+        cells.addWidget(self.clusters, 0, 0, 2, 1)
+        cells.addLayout(self._build_filter(), 0, 1)
+        cells.addWidget(self.vms, 1, 1)
+        cells.addWidget(self.switched_off, 2, 0)
+        cells.addWidget(self.totals, 2, 1)
 
     def _build_filter(self) -> QHBoxLayout:
-        self.filter = QLineEdit()
-        self.filter.setPlaceholderText(self._context.text(msg("Filter by name, host or operating system…")))
-        self.filter.setAccessibleName(self.filter.placeholderText())
-        self.filter.setClearButtonEnabled(True)
+        hint = msg("Filter by name, host or operating system…")
+        self.filter = filter_field(self._context, hint, hint)
         self.filter.textChanged.connect(self._list_vms)
         self.take_listed = push_button(self._context, msg("Take the listed VMs"))
         self.leave_listed = push_button(self._context, msg("Leave them out"))
-        row = QHBoxLayout()
-        row.setSpacing(8)
-        row.addWidget(self.filter, 1)
         for button in (self.take_listed, self.leave_listed):
             button.setAutoDefault(False)
             button.clicked.connect(partial(self._tick_listed, is_taken=button is self.take_listed))
-            row.addWidget(button)
-        return row
+        return row(grows(self.filter), self.take_listed, self.leave_listed, spacing=8)
 
     def show_estate(self, estate: Inventory) -> None:
         self._estate, self._cluster_of = estate, cluster_of(estate)

@@ -4,12 +4,13 @@ from dataclasses import replace
 from functools import partial
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QWidget
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.parts import PADDING, plain_label, push_button
+from designer.app.widgets.layouts import STRETCH, column, grows, row
+from designer.app.widgets.parts import PADDING, plain_label, secondary_button
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.inventory.draft import DoubtfulShape, ImportOptions
@@ -34,22 +35,12 @@ class ShapeList(QWidget):
         self.rows.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
         self.rows.ticked.connect(self._tick)
         self.rows.itemSelectionChanged.connect(self._update_buttons)
-        self.takers: dict[Subject, QPushButton] = {
-            Subject.HOST: push_button(context, msg("Take as host")),
-            Subject.VM: push_button(context, msg("Take as VM")),
+        self.takers = {
+            subject: secondary_button(context, text, partial(self._take_selected, subject))
+            for subject, text in ((Subject.HOST, msg("Take as host")), (Subject.VM, msg("Take as VM")))
         }
-        row = QHBoxLayout()
-        row.setSpacing(8)
-        for subject, button in self.takers.items():
-            button.setAutoDefault(False)
-            button.clicked.connect(partial(self._take_selected, subject))
-            row.addWidget(button)
-        row.addStretch(1)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, PADDING, 0, 0)
-        column.addWidget(plain_label(context, title, face=Face.SEMIBOLD))
-        column.addWidget(self.rows, 1)
-        column.addLayout(row)
+        head, buttons = plain_label(context, title, face=Face.SEMIBOLD), row(*self.takers.values(), STRETCH, spacing=8)
+        self.setLayout(column(head, grows(self.rows), buttons, margins=(0, PADDING, 0, 0)))
 
     def show_shapes(self, shapes: tuple[DoubtfulShape, ...]) -> None:
         self._shapes = {shape.key: shape for shape in shapes}

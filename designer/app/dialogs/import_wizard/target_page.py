@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QListWidget, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLineEdit, QListWidget, QSizePolicy, QWidget
 
 from designer.app.dialogs.import_wizard.selection_page import size_text
 from designer.app.dialogs.variants.form import Form, choose
@@ -12,6 +12,7 @@ from designer.app.dialogs.variants.node_counts import COUNTS_HINT, parse_counts
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.layouts import TOP, aligned, column, grows, row
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Decimal, Message, msg, msg_n
@@ -73,17 +74,10 @@ class TargetPage(QWidget):
         self.assumed.setVerticalScrollMode(QListWidget.ScrollMode.ScrollPerPixel)
         self.assumed.setResizeMode(QListWidget.ResizeMode.Adjust)
         self.assumed.setSelectionMode(QListWidget.SelectionMode.NoSelection)
-        across, right = QHBoxLayout(self), QVBoxLayout()
-        across.setContentsMargins(0, 0, 0, 0)
-        across.setSpacing(2 * PADDING)
-        across.addWidget(self._form, 0, Qt.AlignmentFlag.AlignTop)
-        across.addLayout(right, 1)
-        right.setSpacing(8)
-        right.addWidget(section_head(context, msg("Load after a failure, with growth")))
-        right.addWidget(self.variants)
-        right.addWidget(self.disks)
-        right.addWidget(section_head(context, msg("Assumptions")))
-        right.addWidget(self.assumed, 1)
+        load = section_head(context, msg("Load after a failure, with growth"))
+        assumptions = section_head(context, msg("Assumptions"))
+        right = column(load, self.variants, self.disks, assumptions, grows(self.assumed), spacing=8)
+        self.setLayout(row(aligned(self._form, TOP), grows(right), spacing=2 * PADDING))
 
     def _build_form(self) -> None:
         form, usual, text = Form(self._context, label_width=130, field_width=230), Target(), self._context.text

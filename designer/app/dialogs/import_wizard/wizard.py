@@ -4,7 +4,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtWidgets import QButtonGroup, QCheckBox, QHBoxLayout, QProgressBar, QRadioButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QButtonGroup, QCheckBox, QRadioButton, QSizePolicy, QWidget
 
 from designer.app.dialogs.import_wizard.columns_page import ColumnsPage
 from designer.app.dialogs.import_wizard.hosts_page import HostsPage
@@ -15,7 +15,8 @@ from designer.app.dialogs.variants.name_fields import NameFields
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import assign_mnemonics
-from designer.app.widgets.parts import PADDING, EmptyState, plain_label
+from designer.app.widgets.layouts import STRETCH, container, extend, grows, row
+from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, plain_label
 from designer.app.widgets.wizard import Wizard
 from designer.assets.translations import others_than
 from designer.base.errors import DesignerError
@@ -100,14 +101,11 @@ class ImportWizard(Wizard):
             changed.connect(self._update)
         self.warnings = plain_label(context, "", role=Role.PENDING, wrap=True)
         self.warnings.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
-        self.column.addWidget(self.warnings)
         self.refusal = plain_label(context, "", role=Role.FAILED, wrap=True)
         self.refusal.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
-        self.column.addWidget(self.refusal)
-        self.progress = QProgressBar()
-        self.progress.setRange(0, 0)
-        self.progress.setFixedSize(96, 8)
-        self.progress.setTextVisible(False)
+        extend(self.column, self.warnings, self.refusal)
+        self.progress = busy_bar()
+        self.progress.setFixedHeight(8)
         self.foot.insertWidget(0, self.progress)
 
     def _build_choices(self) -> None:
@@ -127,11 +125,7 @@ class ImportWizard(Wizard):
         self._destinations = _row(self.as_variant, self.as_project)
         self.column.insertWidget(1, self._modes)
         self.names = NameFields(self._context)
-        self.column.addWidget(self.names)
-        below = QHBoxLayout()
-        below.addWidget(self._options, 1)
-        below.addWidget(self._destinations)
-        self.column.addLayout(below)
+        extend(self.column, self.names, row(grows(self._options), self._destinations))
         self.sized.toggled.connect(self._update)
         self.without_names.toggled.connect(self._update)
 
@@ -297,11 +291,4 @@ class ImportWizard(Wizard):
 
 
 def _row(*parts: QWidget) -> QWidget:
-    holder = QWidget()
-    row = QHBoxLayout(holder)
-    row.setContentsMargins(0, 0, 0, 0)
-    row.setSpacing(2 * PADDING)
-    for part in parts:
-        row.addWidget(part)
-    row.addStretch(1)
-    return holder
+    return container(row(*parts, STRETCH, spacing=2 * PADDING))

@@ -7,13 +7,14 @@ from urllib.parse import quote, unquote
 
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QDesktopServices, QKeySequence, QShortcut
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QLineEdit, QToolButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QToolButton, QWidget
 
 from designer.app.dialogs.manual.page_view import PageView
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import push_button
+from designer.app.widgets.layouts import column, grows, row
+from designer.app.widgets.parts import secondary_button, styled_label
 from designer.assets.manual import INDEX, WEB_SCHEMES, page_html, sections_with
 from designer.base.texts import Message, msg, msg_in
 
@@ -26,32 +27,21 @@ class ManualViewer(Dialog):
     """A modeless window. It reads only the shipped files; a click on a web link opens the user's browser."""
 
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "manual", context.text(msg_in("help", "Manual")), size=(920, 760))
         self._context = context
         self._history: list[str] = []
         self._at = -1
         self._scrolled: dict[int, int] = {}
         """Scroll positions by place in the history."""
-        self.setObjectName("manual")
-        self.setWindowTitle(context.text(msg_in("help", "Manual")))
         self.setWindowFlag(Qt.WindowType.WindowMaximizeButtonHint)
-        self.resize(920, 760)
         self.page = PageView(context)
         self.page.setAccessibleName(self.windowTitle())
         self.page.anchorClicked.connect(self._follow)
         self.page.highlighted.connect(self._show_target)
-        self.status = ElidedLabel()
-        self.status.setProperty("role", "dim")
-        self.language = QLabel(context.text(msg("The manual is in English.")))
-        self.language.setProperty("role", "dim")
-        foot = QHBoxLayout()
-        foot.addWidget(self.status, 1)
-        foot.addWidget(self.language)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(12, 10, 12, 8)
-        column.addLayout(self._build_bar())
-        column.addWidget(self.page)
-        column.addLayout(foot)
+        self.status = ElidedLabel(role="dim")
+        self.language = styled_label(context.text(msg("The manual is in English.")), role="dim")
+        foot = row(grows(self.status), self.language)
+        self.setLayout(column(self._build_bar(), self.page, foot, margins=(12, 10, 12, 8)))
         self.language.setVisible(context.translator.language != "en")
 
     @property
@@ -86,14 +76,9 @@ class ManualViewer(Dialog):
         QShortcut(QKeySequence(_Key.Find), self).activated.connect(self._focus_field)
         above = self._button("chevron-up", msg("Previous match"), "Shift+F3", partial(self._find, back=True))
         below = self._button("chevron-down", msg("Next match"), "F3", self._find)
-        self.search_all = push_button(self._context, msg("Search all pages"))
-        self.search_all.setAutoDefault(False)
+        self.search_all = secondary_button(self._context, msg("Search all pages"), self._search_all)
         self.search_all.setEnabled(False)
-        self.search_all.clicked.connect(self._search_all)
-        bar = QHBoxLayout()
-        for widget in (self.back, self.forward, self.index, self.field, above, below, self.search_all):
-            bar.addWidget(widget)
-        return bar
+        return row(self.back, self.forward, self.index, self.field, above, below, self.search_all)
 
     def _button(self, icon: str, name: Message, key: _Key | str, slot: Callable[[], None]) -> QToolButton:
         button = QToolButton()

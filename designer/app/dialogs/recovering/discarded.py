@@ -3,12 +3,13 @@
 from pathlib import Path
 
 from PySide6.QtCore import QDateTime, Signal
-from PySide6.QtWidgets import QLabel, QMessageBox, QPushButton, QWidget
+from PySide6.QtWidgets import QMessageBox, QWidget
 
 from designer.app.dialogs.recovering.work_list import WorkList
 from designer.app.document.autosave import name_of
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog, assign_mnemonics
+from designer.app.widgets.parts import push_button, styled_label
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.persistence.discarded import DAYS_KEPT, MOST_KEPT_MIB, Discarded, find_discarded
 from designer.persistence.journal import discard
@@ -22,27 +23,19 @@ class DiscardedDialog(Dialog):
 
     def __init__(self, context: AppContext, folder: Path, parent: QWidget | None = None) -> None:
         """``folder`` holds the recovery journals."""
-        super().__init__(parent)
+        super().__init__(parent, "discarded-work", context.text(msg("Discarded work")))
         self._context = context
         self._folder = folder
-        self.setObjectName("discarded-work")
-        self.setWindowTitle(context.text(msg("Discarded work")))
         self.setMinimumWidth(560)
-        self.message_label = QLabel()
-        self.message_label.setWordWrap(True)
+        self.message_label = styled_label(wrap=True)
         self.list = WorkList(context)
         self.list.setAccessibleName(self.windowTitle())
-        self.delete = QPushButton(context.text(msg("Delete permanently…")))
-        self.compare = QPushButton(context.text(msg("Compare…")))
-        close = QPushButton(context.text(msg_in("action", "Close")))
-        self.restore = QPushButton(context.text(msg("Restore")))
-        self.restore.setProperty("kind", "primary")
+        self.delete = push_button(context, msg("Delete permanently…"), self._ask_delete)
+        self.compare = push_button(context, msg("Compare…"), self.list.compare)
+        close = push_button(context, msg_in("action", "Close"), self.reject)
+        self.restore = push_button(context, msg("Restore"), self._restore_selected, accent=True)
         self.restore.setDefault(True)
         self.lay_out(self.message_label, self.list, acting=[self.delete, self.compare], ending=[close, self.restore])
-        self.delete.clicked.connect(self._ask_delete)
-        self.compare.clicked.connect(self.list.compare)
-        close.clicked.connect(self.reject)
-        self.restore.clicked.connect(self._restore_selected)
         self.list.itemDoubleClicked.connect(self._restore_selected)
         self.list.itemSelectionChanged.connect(self._update_buttons)
         self._fill()

@@ -1,11 +1,12 @@
 """Crash recovery dialog shown at start-up: restore unsaved work, discard it, or decide later."""
 
 from PySide6.QtCore import QDateTime, Signal
-from PySide6.QtWidgets import QLabel, QPushButton, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.dialogs.recovering.work_list import WorkList
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.parts import push_button, styled_label
 from designer.base.texts import msg
 from designer.persistence.journal import Recoverable
 
@@ -21,26 +22,20 @@ class RecoveryDialog(Dialog):
     """A tuple of the items that were neither restored nor discarded when the dialog closed."""
 
     def __init__(self, context: AppContext, found: tuple[Recoverable, ...], parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "recovery", context.text(msg("Recovered work")))
         self._found = list(found)
-        self.setObjectName("recovery")
-        self.setWindowTitle(context.text(msg("Recovered work")))
         self.setMinimumWidth(520)
-        heading = QLabel(context.text(msg("The program closed before this work was saved. You can restore it.")))
-        heading.setWordWrap(True)
+        heading = styled_label(
+            context.text(msg("The program closed before this work was saved. You can restore it.")), wrap=True
+        )
         self.list = WorkList(context)
         self.list.setAccessibleName(self.windowTitle())
-        self.restore = QPushButton(context.text(msg("Restore")))
-        self.restore.setProperty("kind", "primary")
+        self.restore = push_button(context, msg("Restore"), self._restore_selected, accent=True)
         self.restore.setDefault(True)
-        self.discard = QPushButton(context.text(msg("Discard")))
-        later = QPushButton(context.text(msg("Decide later")))
-        self.compare = QPushButton(context.text(msg("Compare…")))
-        self.compare.clicked.connect(self.list.compare)
+        self.discard = push_button(context, msg("Discard"), self._discard_selected)
+        later = push_button(context, msg("Decide later"), self.reject)
+        self.compare = push_button(context, msg("Compare…"), self.list.compare)
         self.lay_out(heading, self.list, acting=[self.discard, self.compare], ending=[later, self.restore])
-        self.restore.clicked.connect(self._restore_selected)
-        self.discard.clicked.connect(self._discard_selected)
-        later.clicked.connect(self.reject)
         self.list.itemDoubleClicked.connect(self._restore_selected)
         self.list.itemSelectionChanged.connect(self._update_buttons)
         self.finished.connect(self._postpone_rest)

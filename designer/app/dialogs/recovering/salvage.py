@@ -3,19 +3,12 @@
 from pathlib import Path
 
 from PySide6.QtCore import QDateTime, Qt, Signal
-from PySide6.QtWidgets import (
-    QHBoxLayout,
-    QLabel,
-    QListWidget,
-    QListWidgetItem,
-    QPushButton,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QHBoxLayout, QLabel, QListWidget, QListWidgetItem, QWidget
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import section_head
+from designer.app.widgets.layouts import STRETCH, column, extend, grows, row
+from designer.app.widgets.parts import push_button, section_head, styled_label
 from designer.base.texts import Message, msg, msg_n
 from designer.persistence.salvage import Salvaged
 
@@ -37,32 +30,25 @@ class SalvageDialog(Dialog):
         backups: tuple[Path, ...],
         parent: QWidget | None = None,
     ) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "salvage", context.text(msg("Damaged file")), size=(620, 460))
         self._context = context
-        self.setObjectName("salvage")
-        self.setWindowTitle(context.text(msg("Damaged file")))
-        self.resize(620, 460)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
-        column.addWidget(self._summary_label(path, saved))
+        layout = column(self._summary_label(path, saved), margins=16, spacing=10)
+        self.setLayout(layout)
         self.dropped = QListWidget()
         self.dropped.setWordWrap(True)
         self.dropped.setAccessibleName(context.text(msg("Not recovered")))
         if saved is not None:
-            column.addWidget(section_head(context, msg("Not recovered")))
             self.dropped.addItems([context.text(message) for message in saved.dropped])
-            column.addWidget(self.dropped, 2)
+            extend(layout, section_head(context, msg("Not recovered")), grows(self.dropped, 2))
         self.backups = QListWidget()
         self.backups.setAccessibleName(context.text(msg("Backups")))
         if backups:
-            column.addWidget(section_head(context, msg("Backups")))
             for backup in backups:
                 self.backups.addItem(self._backup_item(backup))
             self.backups.setCurrentRow(0)
             self.backups.itemDoubleClicked.connect(self._open_backup)
-            column.addWidget(self.backups, 1)
-        column.addLayout(self._buttons(has_backups=bool(backups), has_project=saved is not None))
+            extend(layout, section_head(context, msg("Backups")), grows(self.backups))
+        layout.addLayout(self._buttons(has_backups=bool(backups), has_project=saved is not None))
 
     def _summary_label(self, path: Path, saved: Salvaged | None) -> QLabel:
         text: Message
@@ -76,9 +62,7 @@ class SalvageDialog(Dialog):
                 name=path.name,
                 variants=variants,
             )
-        label = QLabel(self._context.text(text))
-        label.setWordWrap(True)
-        return label
+        return styled_label(self._context.text(text), wrap=True)
 
     def _backup_item(self, backup: Path) -> QListWidgetItem:
         when = QDateTime.fromSecsSinceEpoch(int(backup.stat().st_mtime)).toString("yyyy-MM-dd HH:mm:ss")
@@ -87,22 +71,13 @@ class SalvageDialog(Dialog):
         return item
 
     def _buttons(self, *, has_backups: bool, has_project: bool) -> QHBoxLayout:
-        self.accept_rest = QPushButton(self._context.text(msg("Open recovered data")))
-        self.accept_rest.setProperty("kind", "primary")
+        self.accept_rest = push_button(self._context, msg("Open recovered data"), self.accept, accent=True)
         self.accept_rest.setEnabled(has_project)
         self.accept_rest.setDefault(has_project)
-        self.accept_rest.clicked.connect(self.accept)
-        self.take_backup = QPushButton(self._context.text(msg("Open backup")))
+        self.take_backup = push_button(self._context, msg("Open backup"), self._open_backup)
         self.take_backup.setVisible(has_backups)
-        self.take_backup.clicked.connect(self._open_backup)
-        cancel = QPushButton(self._context.text(msg("Cancel")))
-        cancel.clicked.connect(self.reject)
-        row = QHBoxLayout()
-        row.addWidget(self.take_backup)
-        row.addStretch(1)
-        row.addWidget(cancel)
-        row.addWidget(self.accept_rest)
-        return row
+        cancel = push_button(self._context, msg("Cancel"), self.reject)
+        return row(self.take_backup, STRETCH, cancel, self.accept_rest)
 
     def _open_backup(self) -> None:
         item = self.backups.currentItem()

@@ -2,21 +2,14 @@
 
 from pathlib import Path
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import (
-    QCheckBox,
-    QFrame,
-    QHBoxLayout,
-    QLabel,
-    QPushButton,
-    QScrollArea,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.layouts import STRETCH, column, container, row, scroll_area
+from designer.app.widgets.parts import push_button, styled_label
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 
@@ -41,9 +34,7 @@ class UnsavedDialog(Dialog):
     def __init__(
         self, context: AppContext, projects: tuple[UnsavedProject, ...], parent: QWidget | None = None
     ) -> None:
-        super().__init__(parent)
-        self.setObjectName("unsaved-projects")
-        self.setWindowTitle(context.text(msg("Unsaved changes")))
+        super().__init__(parent, "unsaved-projects", context.text(msg("Unsaved changes")))
         self.setMinimumWidth(_WIDTH)
         self._context = context
         summary = msg_n(
@@ -51,17 +42,9 @@ class UnsavedDialog(Dialog):
             "{n} projects have unsaved changes.",
             len(projects),
         )
-        head = QLabel(context.text(summary))
-        head.setProperty("role", "title")
-        hint = QLabel(context.text(msg("The selected projects are saved before the program closes.")))
-        hint.setProperty("role", "dim")
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(12)
-        column.addWidget(head)
-        column.addWidget(hint)
-        column.addWidget(self._build_list(projects))
-        column.addLayout(self._build_buttons())
+        head = styled_label(context.text(summary), role="title")
+        hint = styled_label(context.text(msg("The selected projects are saved before the program closes.")), role="dim")
+        self.setLayout(column(head, hint, self._build_list(projects), self._build_buttons(), margins=16, spacing=12))
         self._update_button()
 
     def chosen(self) -> tuple[int, ...]:
@@ -69,18 +52,10 @@ class UnsavedDialog(Dialog):
         return tuple(place for place, box in enumerate(self.boxes) if box.isChecked())
 
     def _build_list(self, projects: tuple[UnsavedProject, ...]) -> QWidget:
-        inside = QWidget()
-        inside.setObjectName("scrolled")
-        rows = QVBoxLayout(inside)
-        rows.setContentsMargins(0, 0, 0, 0)
-        rows.setSpacing(10)
+        rows = column(spacing=10)
         self.boxes = [self._add_row(rows, project) for project in projects]
         rows.addStretch(1)
-        scroll = QScrollArea()
-        scroll.setFrameShape(QFrame.Shape.NoFrame)
-        scroll.setWidgetResizable(True)
-        scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        scroll.setWidget(inside)
+        scroll = scroll_area(container(rows, "scrolled"), framed=False)
         scroll.setMinimumHeight(min(len(projects), _MAX_VISIBLE_ROWS) * _ROW)
         return scroll
 
@@ -92,29 +67,19 @@ class UnsavedDialog(Dialog):
         details = place
         if project.last_step is not None:
             details = self._context.text(msg("{place} · last edit: {step}", place=place, step=project.last_step))
-        about = ElidedLabel(details)
-        about.setProperty("role", "dim")
+        about = ElidedLabel(details, role="dim")
         about.setContentsMargins(21, 0, 0, 0)
         box.setAccessibleDescription(details)
-        row = QVBoxLayout()
-        row.setSpacing(2)
-        row.addWidget(box)
-        row.addWidget(about)
-        rows.addLayout(row)
+        rows.addLayout(column(box, about, spacing=2))
         return box
 
     def _build_buttons(self) -> QHBoxLayout:
-        row = QHBoxLayout()
-        cancel = QPushButton(self._context.text(msg("Cancel")))
-        cancel.clicked.connect(self.reject)
+        cancel = push_button(self._context, msg("Cancel"), self.reject)
         self.close_button = QPushButton()
         self.close_button.setProperty("kind", "primary")
         self.close_button.setDefault(True)
         self.close_button.clicked.connect(self._decide)
-        row.addStretch(1)
-        row.addWidget(cancel)
-        row.addWidget(self.close_button)
-        return row
+        return row(STRETCH, cancel, self.close_button)
 
     def _update_button(self) -> None:
         """Label the button with what will be saved and discarded."""

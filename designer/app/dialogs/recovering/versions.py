@@ -3,11 +3,12 @@
 from pathlib import Path
 
 from PySide6.QtCore import QDateTime, Signal
-from PySide6.QtWidgets import QLabel, QListWidget, QListWidgetItem, QPushButton, QWidget
+from PySide6.QtWidgets import QListWidget, QListWidgetItem, QWidget
 
 from designer.app.dialogs.recovering.change_list import ChangeListDialog, differences
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.parts import push_button, styled_label
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.model.project import Project
@@ -22,34 +23,27 @@ class VersionsDialog(Dialog):
 
     def __init__(self, context: AppContext, project: Project, path: Path | None, parent: QWidget | None = None) -> None:
         """``project`` is what the earlier versions are compared with; ``path`` is its file, if any."""
-        super().__init__(parent)
+        super().__init__(parent, "versions", context.text(msg("Earlier versions")))
         self._context = context
         self._project = project
         kept = () if path is None else backup_paths(path)
         self._files = tuple(backup for backup in kept if backup.is_file())
-        self.setObjectName("versions")
-        self.setWindowTitle(context.text(msg("Earlier versions")))
         self.setMinimumWidth(520)
-        self.message_label = QLabel(context.text(self._heading()))
-        self.message_label.setWordWrap(True)
+        self.message_label = styled_label(context.text(self._heading()), wrap=True)
         self.list = QListWidget()
         self.list.setAccessibleName(self.windowTitle())
         for file in self._files:
             self.list.addItem(self._item(file))
         self.list.setCurrentRow(0)
         self.list.setVisible(bool(self._files))
-        self.compare = QPushButton(context.text(msg("Compare…")))
-        self.open_it = QPushButton(context.text(msg("Open as a copy")))
-        self.open_it.setProperty("kind", "primary")
+        self.compare = push_button(context, msg("Compare…"), self._compare)
+        self.open_it = push_button(context, msg("Open as a copy"), self._open, accent=True)
         self.open_it.setDefault(True)
-        close = QPushButton(context.text(msg_in("action", "Close")))
+        close = push_button(context, msg_in("action", "Close"), self.reject)
         self.lay_out(self.message_label, self.list, acting=[self.compare], ending=[close, self.open_it])
         for button in (self.compare, self.open_it):
             button.setVisible(bool(self._files))
-        self.compare.clicked.connect(self._compare)
-        self.open_it.clicked.connect(self._open)
         self.list.itemDoubleClicked.connect(self._open)
-        close.clicked.connect(self.reject)
 
     def _heading(self) -> Message:
         if not self._files:

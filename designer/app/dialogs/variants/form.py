@@ -3,22 +3,12 @@
 from collections.abc import Iterable
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
-from PySide6.QtWidgets import (
-    QCheckBox,
-    QComboBox,
-    QDialogButtonBox,
-    QDoubleSpinBox,
-    QFormLayout,
-    QHBoxLayout,
-    QLabel,
-    QSpinBox,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QCheckBox, QComboBox, QDoubleSpinBox, QLabel, QSpinBox, QWidget
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import PADDING, pad_spin_box, plain_label, section_head
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, form, grows, row
+from designer.app.widgets.parts import PADDING, label_for, pad_spin_box, plain_label, section_head
 from designer.app.widgets.preview import ScenePreview
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox, UnitSpinBox
 from designer.base.errors import DesignerError
@@ -39,10 +29,8 @@ class Form(QWidget):
         super().__init__()
         self._context = context
         self._widths = label_width, field_width
-        self._rows = QFormLayout(self)
-        self._rows.setContentsMargins(0, 0, 0, 0)
-        self._rows.setVerticalSpacing(6)
-        self._rows.setHorizontalSpacing(PADDING)
+        self._rows = form(spacing=(PADDING, 6))
+        self.setLayout(self._rows)
         self._rows.setLabelAlignment(Qt.AlignmentFlag.AlignLeft)
 
     def heading(self, title: Message) -> None:
@@ -51,10 +39,8 @@ class Form(QWidget):
         self._rows.addRow(head)
 
     def add(self, label: Message | str, field: QWidget) -> None:
-        name = QLabel(self._context.text(label))
+        name = label_for(field, QLabel(self._context.text(label)))
         name.setMinimumWidth(self._widths[0])
-        name.setBuddy(field)
-        field.setAccessibleName(name.text())
         field.setFixedWidth(self._widths[1])
         self._rows.addRow(name, field)
 
@@ -128,36 +114,23 @@ class PreviewDialog(Dialog):
     """Fields on the left and the resulting design on the right. A refusal is shown and disables the main button."""
 
     def __init__(self, context: AppContext, title: Message, action: Message, parent: QWidget | None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, title=context.text(title))
         self._context = context
-        self.setWindowTitle(context.text(title))
         self.picture = ScenePreview(context)
         self.summary = plain_label(context, "", role=Role.DIM, wrap=True)
         self.refusal = plain_label(context, "", role=Role.FAILED, wrap=True)
-        self.buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Ok | QDialogButtonBox.StandardButton.Cancel)
-        self.confirm = self.buttons.button(QDialogButtonBox.StandardButton.Ok)
-        self.confirm.setText(context.text(action))
+        self.buttons = ButtonBox(self, context, action)
+        self.confirm = self.buttons.main
         self.confirm.setDefault(True)
-        self.buttons.accepted.connect(self.accept)
-        self.buttons.rejected.connect(self.reject)
-        self.left, self.right, self.foot = QVBoxLayout(), QVBoxLayout(), QHBoxLayout()
-        self.right.setSpacing(8)
-        self.right.addWidget(self.picture, 1)
+        self.left = column()
         for label in (self.summary, self.refusal):
             label.setMinimumHeight(40)
             label.setAlignment(Qt.AlignmentFlag.AlignTop | Qt.AlignmentFlag.AlignLeft)
-            self.right.addWidget(label)
+        self.right = column(grows(self.picture), self.summary, self.refusal, spacing=8)
         self.refusal.hide()
-        self.foot.addWidget(self.buttons, 1)
-        across = QHBoxLayout()
-        across.setSpacing(2 * PADDING)
-        across.addLayout(self.left)
-        across.addLayout(self.right, 1)
-        outer = QVBoxLayout(self)
-        outer.setContentsMargins(PADDING + 4, PADDING + 4, PADDING + 4, PADDING + 4)
-        outer.setSpacing(PADDING)
-        outer.addLayout(across, 1)
-        outer.addLayout(self.foot)
+        self.foot = row(grows(self.buttons))
+        across = row(self.left, grows(self.right), spacing=2 * PADDING)
+        self.setLayout(column(grows(across), self.foot, margins=16, spacing=PADDING))
 
     def show_result(self, design: Design, lines: Iterable[Iterable[Message | str]]) -> None:
         """Draw the design above these lines of facts."""

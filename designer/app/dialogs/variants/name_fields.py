@@ -1,10 +1,11 @@
 """The customer's and the sites' names, as the new cluster wizard and the import ask for them."""
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QLineEdit, QWidget
+from PySide6.QtWidgets import QLabel, QLineEdit, QWidget
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING
+from designer.app.widgets.layouts import extend, grows, row
+from designer.app.widgets.parts import PADDING, label_for
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.site import SiteRole
@@ -20,9 +21,8 @@ class NameFields(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        self._row = QHBoxLayout(self)
-        self._row.setContentsMargins(0, 0, 0, 0)
-        self._row.setSpacing(PADDING)
+        self._row = row(spacing=PADDING)
+        self.setLayout(self._row)
         self.customer = self._add(msg("Customer"), _LONGEST_CUSTOMER)
         self.primary = self._add(msg("Primary site"), _LONGEST_SITE)
         self.secondary = self._add(msg("Secondary site"), _LONGEST_SITE)
@@ -39,10 +39,7 @@ class NameFields(QWidget):
         return design.evolve(sites=tuple(site.evolve(name=names.get(site.role) or site.name) for site in design.sites))
 
     def _add(self, label: Message, longest: int) -> QLineEdit:
-        name, field = QLabel(self._context.text(label)), QLineEdit(maxLength=longest)
-        name.setBuddy(field)
-        field.setAccessibleName(name.text())
+        field = QLineEdit(maxLength=longest)
         field.setPlaceholderText(self._context.text(msg("optional")))
-        self._row.addWidget(name)
-        self._row.addWidget(field, 1)
+        extend(self._row, label_for(field, QLabel(self._context.text(label))), grows(field))
         return field

@@ -8,7 +8,8 @@ from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.node_counts import add_counts_field, parse_counts, variant_facts
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import push_button
+from designer.app.widgets.layouts import STRETCH, extend
+from designer.app.widgets.parts import secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in, msg_n
 from designer.editing.commands.reshape import AddVariant
@@ -48,11 +49,8 @@ class NewVariantDialog(PreviewDialog):
         self.resizes = form.flag(msg("Size the nodes' memory for the VMs"))
         self.resizes.setChecked(True)
         form.note(msg("The Windows version and the VMs are kept; the VMs are rebalanced."), is_wide=True)
-        self.left.addWidget(form)
-        self.left.addStretch(1)
-        self.wizard = push_button(context, msg("From scratch…"), icon="wand")
-        self.wizard.setAutoDefault(False)
-        self.wizard.clicked.connect(self._ask_wizard)
+        extend(self.left, form, STRETCH)
+        self.wizard = secondary_button(context, msg("From scratch…"), self._ask_wizard, icon="wand")
         self.foot.insertWidget(0, self.wizard)
         form.changed.connect(self._update)
         self.resize(1080, 560)

@@ -7,6 +7,7 @@ from designer.app.dialogs.variants.form import Form, PreviewDialog
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, extend, gap
 from designer.app.widgets.parts import plain_label, section_head
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
@@ -41,11 +42,7 @@ class StorageDialog(PreviewDialog):
         self.storage = StorageFields(form)
         self.storage.show_choice(self._era, storage_choice_of(design))
         self.changes = plain_label(context, "", wrap=True)
-        self.left.addWidget(form)
-        self.left.addSpacing(12)
-        self.left.addWidget(section_head(context, msg("What will change")))
-        self.left.addWidget(self.changes)
-        self.left.addStretch(1)
+        extend(self.left, form, gap(12), section_head(context, msg("What will change")), self.changes, STRETCH)
         form.changed.connect(self._update)
         self.resize(1080, 600)
         self._update()

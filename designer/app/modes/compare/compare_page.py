@@ -4,13 +4,12 @@ from collections.abc import Collection
 from functools import partial
 
 from PySide6.QtCore import Qt, QTimer, Signal
-from PySide6.QtWidgets import QApplication, QHBoxLayout, QProgressBar, QStackedWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QApplication, QHBoxLayout, QStackedWidget, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import Change, DocumentController, Mode
 from designer.app.modes.compare.compare_job import compare_with_progress
 from designer.app.modes.compare.joint_player import JointPlayer, JointScenarioDialog
-from designer.app.modes.compare.parts.compare_parts import splitter
 from designer.app.modes.compare.parts.panel_tabs import PanelTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
@@ -29,7 +28,8 @@ from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import FactTable
-from designer.app.widgets.parts import PADDING, EmptyState, page_style, plain_area, push_button, separator
+from designer.app.widgets.layouts import column, grows, row, splitter, stack
+from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, page_style, plain_area, push_button, separator
 from designer.base.texts import msg, msg_in
 from designer.comparison.compare import Comparison
 from designer.comparison.overview import Overview
@@ -87,9 +87,7 @@ class ComparePage(QWidget):
         self._chosen: tuple[str, ...] = ()
         self._is_stale = True
         self._focus_later: FactTable | None = None
-        self._debounce = QTimer(self)
-        self._debounce.setSingleShot(True)
-        self._debounce.setInterval(_DEBOUNCE_MS)
+        self._debounce = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
         self._debounce.timeout.connect(self.refresh)
         self._build()
         self._controller.document_changed.connect(self._on_document_changed)
@@ -160,37 +158,28 @@ class ComparePage(QWidget):
     # Building
 
     def _build(self) -> None:
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
         self._stack = QStackedWidget()
-        column.addWidget(self._stack)
+        self.setLayout(column(self._stack))
         self._build_empty()
         self._build_pictures()
         self._build_tabs()
-        self._results = QStackedWidget()
-        self._results.setMinimumHeight(_LOWEST_RESULTS)  # or the tallest panel would squeeze the diagrams
         self.waiting = EmptyState(self._context, "hourglass", *_WAITING)
-        self._results.addWidget(self.waiting)
-        self._results.addWidget(self.tabs)
-        self._down = splitter(Qt.Orientation.Vertical)
-        self._down.addWidget(self._diagrams)
-        self._down.addWidget(self._results)
-        left = QVBoxLayout()
-        left.setContentsMargins(PADDING, _GAP // 2, PADDING, _GAP // 2)
-        left.setSpacing(_GAP)
-        left.addLayout(self._build_bar())
-        left.addWidget(self.tabs.detail_bar)
-        left.addWidget(self._down, 1)
+        self._results = stack(self.waiting, self.tabs)
+        self._results.setMinimumHeight(_LOWEST_RESULTS)  # or the tallest panel would squeeze the diagrams
+        self._down = splitter(self._diagrams, self._results, vertical=True)
+        self._down.setHandleWidth(9)
+        self._down.setStyleSheet("QSplitter::handle { background: transparent; }")  # the gap between the cards
+        left = column(
+            self._build_bar(), self.tabs.detail_bar, grows(self._down), margins=(PADDING, _GAP // 2), spacing=_GAP
+        )
         self.card = RecommendationCard(self._controller, self._context)
         self.card.play_requested.connect(self.play_requested)
         self.card.prices_asked.connect(self.prices_asked)
         self.overview.table.heads.add_clicked.connect(self.card.add_suggestion)
         self.card.variant_added.connect(self._make_room_for)
         self.card.setFixedWidth(_CARD_WIDTH)
-        self._body, across = plain_area(vertical=False)
-        across.addLayout(left, 1)
-        across.addWidget(separator(self._context, vertical=True))
-        across.addWidget(self.card)
+        across = row(grows(left), separator(self._context, vertical=True), self.card, spacing=0)
+        self._body = plain_area(across)
         self._share_height()
         self._stack.addWidget(self._body)
         self._stack.addWidget(self._empty)
@@ -198,8 +187,7 @@ class ComparePage(QWidget):
     def _build_empty(self) -> None:
         text = msg("Create one with the wizard, or use Undo to restore a removed variant.")
         self._empty = EmptyState(self._context, "git-compare", msg("This project has no variants"), text)
-        new = push_button(self._context, msg("New variant…"), accent=True)
-        new.clicked.connect(self.new_asked)
+        new = push_button(self._context, msg("New variant…"), self.new_asked, accent=True)
         self._empty.buttons.addWidget(new)
 
     def _build_pictures(self) -> None:
@@ -208,10 +196,7 @@ class ComparePage(QWidget):
         self.pictures.picture_chosen.connect(self._open_variant)
         self.player = JointPlayer(self._context, self.pictures)
         self.player.playing_changed.connect(self._resize_for_playback)
-        self._diagrams, column = plain_area()
-        column.setSpacing(_GAP)
-        column.addWidget(self.pictures, 1)
-        column.addWidget(self.player)
+        self._diagrams = plain_area(column(grows(self.pictures), self.player, spacing=_GAP))
 
     def _build_bar(self) -> QHBoxLayout:
         context = self._context
@@ -219,22 +204,17 @@ class ComparePage(QWidget):
         self._state.setFont(interface_font(9.0))
         self._state.setStyleSheet(f"color: #{context.ink[Role.DIM]};")
         self._state.setAlignment(Qt.AlignmentFlag.AlignRight)
-        self._progress = QProgressBar()
-        self._progress.setRange(0, 0)
-        self._progress.setFixedWidth(96)
-        self._progress.setTextVisible(False)
-        self.again = push_button(context, msg("Compare again"))
-        self.again.clicked.connect(self.refresh)
-        new, copy = push_button(context, msg("New variant…")), push_button(context, msg("Duplicate variant"))
-        new.clicked.connect(self.new_asked)
-        copy.clicked.connect(self.copy_asked)
+        self._progress = busy_bar()
+        self.again = push_button(context, msg("Compare again"), self.refresh)
+        new = push_button(context, msg("New variant…"), self.new_asked)
+        copy = push_button(context, msg("Duplicate variant"), self.copy_asked)
         self._ways_to_another = (new, copy)
-        self._together = push_button(context, msg("Play in all variants…"), icon="player-play")
+        tip = msg("Plays the same migration or failure in every diagram, in sync")
+        self._together = push_button(
+            context, msg("Play in all variants…"), self._ask_scenario, icon="player-play", tip=tip
+        )
         self._together.setObjectName("playTogether")
-        self._together.setToolTip(context.text(msg("Plays the same migration or failure in every diagram, in sync")))
-        self._together.clicked.connect(self._ask_scenario)
-        self._fit = push_button(context, msg("Fit diagrams"), icon="zoom-scan")
-        self._fit.clicked.connect(self.pictures.fit)
+        self._fit = push_button(context, msg("Fit diagrams"), self.pictures.fit, icon="zoom-scan")
         self.variants = VariantMenu(context)
         self.variants.variant_toggled.connect(self._toggle_variant)
         for title, asked in (
@@ -242,14 +222,9 @@ class ComparePage(QWidget):
             (msg("Explore configurations…"), self.sweep_requested),
         ):
             self.variants.menu().addAction(context.text(title)).triggered.connect(asked)
-        bar = QHBoxLayout()
-        bar.setSpacing(6)
-        bar.addWidget(self.tabs.bar)
-        bar.addWidget(self._state, 1)
-        for widget in (self._progress, self.again, new, copy, self._fit, self._together, self.variants):
-            bar.addWidget(widget)
         self.again.hide()
-        return bar
+        buttons = (self.again, new, copy, self._fit, self._together, self.variants)
+        return row(self.tabs.bar, grows(self._state), self._progress, *buttons, spacing=6)
 
     def _build_tabs(self) -> None:
         controller, context = self._controller, self._context

@@ -7,7 +7,6 @@ from PySide6.QtGui import QFontMetrics
 from PySide6.QtWidgets import (
     QComboBox,
     QDateEdit,
-    QDialogButtonBox,
     QFormLayout,
     QHeaderView,
     QLineEdit,
@@ -15,17 +14,16 @@ from PySide6.QtWidgets import (
     QStyleOptionViewItem,
     QTableWidget,
     QTableWidgetItem,
-    QVBoxLayout,
     QWidget,
 )
 
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
-from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import pad_spin_box, plain_label
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, form, grows
+from designer.app.widgets.parts import hint_label, named, pad_spin_box
 from designer.base.texts import Message, msg
 from designer.comparison.decision import decision_text
-from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import AddRegisterEntry
 from designer.model.project_data.priorities import Weight
 from designer.model.project_data.register import Option, RegisterKind, Translation
@@ -58,13 +56,10 @@ class DecisionDialog(Dialog):
         translations: tuple[Translation, ...] = (),
         parent: QWidget | None = None,
     ) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "decision", context.text(msg("Record a decision")), size=(900, 660))
         self._context = context
         self._translations = translations
         self._proposed = ""
-        self.setObjectName("decision")
-        self.setWindowTitle(context.text(msg("Record a decision")))
-        self.resize(900, 660)
         self.chosen = QComboBox()
         self.chosen.setObjectName("decidedFor")
         for option in options:
@@ -121,8 +116,6 @@ class DecisionDialog(Dialog):
         return "" if item is None else item.text().strip()[:4000]
 
     def _build(self, context: AppContext) -> None:
-        form = QFormLayout()
-        form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         rows: tuple[tuple[Message, QWidget], ...] = (
             (msg("Selected option"), self.chosen),
             (msg("Decision"), self.text),
@@ -130,30 +123,18 @@ class DecisionDialog(Dialog):
             (msg("Decided by"), self.owner),
             (msg("Date"), self.date),
         )
-        for label, field in rows:
-            field.setAccessibleName(context.text(label))
-            form.addRow(context.text(label), field)
-        buttons = QDialogButtonBox.StandardButton
-        self.buttons = QDialogButtonBox(buttons.Save | buttons.Cancel)
-        self.buttons.button(buttons.Save).setText(context.text(msg("Record")))
-        self.buttons.button(buttons.Cancel).setText(context.text(msg("Cancel")))
-        self.buttons.accepted.connect(self.accept)
-        self.buttons.rejected.connect(self.reject)
+        fields = form(*((context.text(label), field) for label, field in rows))
+        fields.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
+        self.buttons = ButtonBox(self, context, msg("Record"), button=ButtonBox.StandardButton.Save)
         hint = msg("The pros and cons come from the comparison; double-click to edit them.")
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
-        column.addLayout(form)
-        column.addWidget(self.table, 1)
-        column.addWidget(plain_label(context, hint, points=9.0, role=Role.DIM, wrap=True))
-        column.addWidget(self.buttons)
+        self.setLayout(
+            column(fields, grows(self.table), hint_label(context, hint), self.buttons, margins=16, spacing=10)
+        )
 
     def _build_table(self, options: Sequence[Option]) -> QTableWidget:
-        table = QTableWidget(len(options), 3)
-        table.setObjectName("decisionOptions")
+        table = named(QTableWidget(len(options), 3), "decisionOptions", self._context.text(msg("Options considered")))
         texts = (msg("Option"), msg("Pros"), msg("Cons"))
         table.setHorizontalHeaderLabels([self._context.text(text) for text in texts])
-        table.setAccessibleName(self._context.text(msg("Options considered")))
         table.setWordWrap(True)
         table.verticalHeader().hide()
         for row, option in enumerate(options):

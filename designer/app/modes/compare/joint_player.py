@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.modes.compare.variant_pictures import RunCaption, VariantPictures
 from designer.app.modes.simulate.playback import Cursor, Playback, Track
@@ -18,6 +18,7 @@ from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.layouts import FROM_STYLE, column, extend, gap, grows, row
 from designer.app.widgets.parts import PADDING, Panel, plain_label, push_button
 from designer.base.texts import msg
 from designer.base.units import duration_text
@@ -61,23 +62,14 @@ class JointPlayer(Panel):
         self.playback.set_reduced_motion(context.preferences.reduced_motion)
         self.transport = TransportBar(context, self.playback)
         self.title = ElidedLabel()
-        self.close_runs = push_button(context, msg("Back to the designs"), icon="x")
-        self.close_runs.clicked.connect(self.stop)
+        self.close_runs = push_button(context, msg("Back to the designs"), self.stop, icon="x")
         self._elapsed = plain_label(context, "", points=9.75, role=Role.DIM)
-        row = QHBoxLayout()
-        row.setContentsMargins(0, 0, PADDING, 0)
-        row.addWidget(self.transport)
-        row.addWidget(self.title, 1)
-        row.addWidget(self._elapsed)
-        row.addSpacing(PADDING)
-        row.addWidget(PaceBar(context, self.playback))
-        row.addWidget(self.close_runs)
         self.ruler = PhaseRuler(context, self.playback)
         self.ruler.setAccessibleName(context.text(msg("Timeline of all variants")))
         self.ruler.sought.connect(self.playback.seek)
-        self.column.addLayout(row)
-        self.column.addSpacing(4)
-        self.column.addWidget(self.ruler)
+        controls = (self._elapsed, gap(PADDING), PaceBar(context, self.playback), self.close_runs)
+        bar = row(self.transport, grows(self.title), *controls, margins=(0, 0, PADDING, 0))
+        extend(self.column, bar, gap(4), self.ruler)
         self.playback.cursor_changed.connect(self._show_cursor)
         pictures.rescaled.connect(self._show_again)
         context.preferences.changed.connect(self._on_preference_changed)
@@ -200,19 +192,13 @@ class JointScenarioDialog(Dialog):
     """The scenario list of the Simulate page, applied to the variant with the most elements."""
 
     def __init__(self, context: AppContext, project: Project, designs: Sequence[Design], parent: QWidget) -> None:
-        super().__init__(parent)
-        self.setObjectName("jointScenario")
-        self.setWindowTitle(context.text(msg("Play in all variants")))
-        self.resize(340, 640)
+        super().__init__(parent, "jointScenario", context.text(msg("Play in all variants")), size=(340, 640))
         self.scenario: Scenario | None = None
         self.scenarios = ScenarioList(context)
         self.scenarios.set_design(max(designs, key=lambda design: len(design.by_id)), project.scenarios)
         self.scenarios.chosen.connect(self._choose)
-        self.play = push_button(context, msg("Play"), icon="player-play", accent=True)
-        self.play.clicked.connect(self._play_current)
-        column = QVBoxLayout(self)
-        column.addWidget(self.scenarios)
-        column.addWidget(self.play)
+        self.play = push_button(context, msg("Play"), self._play_current, icon="player-play", accent=True)
+        self.setLayout(column(self.scenarios, self.play, margins=FROM_STYLE))
 
     def _choose(self, scenario: Scenario) -> None:
         """Accept at once, unless the row has parameters that the user may want to change first."""

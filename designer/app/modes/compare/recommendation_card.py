@@ -4,13 +4,14 @@ from collections.abc import Callable, Iterable
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QPushButton, QScrollArea, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
+from designer.app.widgets.layouts import LEFT, aligned, column, extend, gap, grows, row, scroll_area
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, Scrolled, clear, plain_label, push_button, section_head
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg, sentences
@@ -53,35 +54,18 @@ class RecommendationCard(QWidget):
         self._head = section_head(context, msg("Recommendation"))
         self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
         self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
-        self._inside = Scrolled()
-        self._texts = QVBoxLayout(self._inside)
-        self._texts.setContentsMargins(0, 0, UNIT, 0)
-        self._texts.setSpacing(6)
-        scroll = QScrollArea()
+        self._texts = column(margins=(0, 0, UNIT, 0), spacing=6)
+        self._inside = Scrolled(self._texts)
+        scroll = scroll_area(self._inside)
         scroll.setAccessibleName(context.text(msg("Recommendation")))
-        scroll.setWidgetResizable(True)
-        scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        scroll.setWidget(self._inside)
-        self.adopt = push_button(context, msg("Recommendation"), accent=True)
-        self.adopt.setToolTip(context.text(msg("Makes this variant the subject of the documents")))
-        self.adopt.clicked.connect(self._adopt)
+        tip = msg("Makes this variant the subject of the documents")
+        self.adopt = push_button(context, msg("Recommendation"), self._adopt, accent=True, tip=tip)
         self._adopted = plain_label(context, msg("The project recommends this variant."), points=9.25, role=Role.DIM)
-        self.record = push_button(context, msg("Record decision…"))
-        self.record.setToolTip(
-            context.text(msg("Adds the decision to the document, with its options, reasons and weights"))
-        )
-        self.record.clicked.connect(self._ask_decision)
-        self.prices = push_button(context, msg("Enter prices…"))
-        self.prices.clicked.connect(self.prices_asked)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, PADDING, PADDING)
-        column.setSpacing(6)
-        for widget in (self._head, self.name, scroll, self._adopted, self.adopt):
-            column.addWidget(widget, int(widget is scroll))
-        row = QHBoxLayout()
-        row.addWidget(self.record)
-        row.addWidget(self.prices)
-        column.addLayout(row)
+        tip = msg("Adds the decision to the document, with its options, reasons and weights")
+        self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
+        self.prices = push_button(context, msg("Enter prices…"), self.prices_asked)
+        parts = (self._head, self.name, grows(scroll), self._adopted, self.adopt, row(self.record, self.prices))
+        self.setLayout(column(*parts, margins=(16, 16, PADDING, PADDING), spacing=6))
 
     def show_comparison(self, comparison: Comparison) -> None:
         self._comparison = comparison
@@ -182,11 +166,7 @@ class RecommendationCard(QWidget):
         button.setObjectName("addVariant")
         button.setToolTip(context.text(msg("Adds “{label}” to the project", label=label)))
         button.clicked.connect(lambda _checked: add())
-        column = QVBoxLayout(box)
-        column.setContentsMargins(PADDING, 2 * UNIT, PADDING, 2 * UNIT)
-        column.addWidget(head)
-        column.addWidget(self._paragraph(sentence))
-        column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+        box.setLayout(column(head, self._paragraph(sentence), aligned(button, LEFT), margins=(PADDING, 2 * UNIT)))
         self._texts.addSpacing(2 * UNIT)
         self._add_widget(box)
 
@@ -202,18 +182,16 @@ class RecommendationCard(QWidget):
         link, risks = self._link(text, "risks"), QWidget()
         link.setCheckable(True)
         link.toggled.connect(risks.setVisible)
-        column = QVBoxLayout(risks)
-        column.setContentsMargins(0, 0, 0, 0)
+        layout = column()
+        risks.setLayout(layout)
         for risk in found.risks:
-            column.addWidget(self._paragraph(risk.sentence))
+            layout.addWidget(self._paragraph(risk.sentence))
             if risk.effect is not None:
                 play = self._link(msg("Play this failure"), "playRisk")
                 play.setAccessibleDescription(self._context.text(risk.cause))
                 play.clicked.connect(partial(self._play, found.design, risk.effect.event))
-                column.addWidget(play, 0, Qt.AlignmentFlag.AlignLeft)
-        self._texts.addSpacing(UNIT)
-        self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
-        self._texts.addWidget(risks)
+                layout.addWidget(play, 0, Qt.AlignmentFlag.AlignLeft)
+        extend(self._texts, gap(UNIT), aligned(link, LEFT), risks)
         risks.hide()
 
     def _add_head(self, text: Message) -> None:

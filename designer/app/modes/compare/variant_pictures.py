@@ -4,13 +4,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import field
 
 from PySide6.QtCore import QEvent, QObject, QPointF, Qt, QTimer, Signal
-from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import PADDING, Panel, clear, plain_label
+from designer.app.widgets.layouts import column, extend, grows, row
+from designer.app.widgets.parts import PADDING, Panel, clear, hint_label
 from designer.app.widgets.preview import scene_of
 from designer.base.record import record
 from designer.base.texts import msg
@@ -73,12 +74,9 @@ class VariantPictures(QWidget):
         self._fitted = True
         self._active_view: CanvasView | None = None
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
-        self._row = QHBoxLayout(self)
-        self._row.setContentsMargins(0, 0, 0, 0)
-        self._row.setSpacing(PADDING - 2)
-        self._fit_later = QTimer(self)
-        self._fit_later.setSingleShot(True)
-        self._fit_later.setInterval(0)
+        self._row = row(spacing=PADDING - 2)
+        self.setLayout(self._row)
+        self._fit_later = QTimer(self, singleShot=True, interval=0)
         self._fit_later.timeout.connect(self.fit)
 
     @property
@@ -203,16 +201,14 @@ class _VariantPicture(Panel):
         self._name = ElidedLabel()
         self._name.setFont(interface_font(10.5, Face.SEMIBOLD))
         self._name.setContentsMargins(PADDING, 6, PADDING, 5)
-        self.column.addWidget(self._name)
         self.view = CanvasView(context.ink)
         self.view.show_grid(shown=False)
         self._far_scale = self.view.canvas.far_scale
         self.view.setMinimumHeight(_LOW)
         hint = msg("Ctrl+wheel zooms all diagrams; double-click to open the variant")
         self.view.setToolTip(context.text(hint))
-        self.column.addWidget(self.view, 1)
         self.foot = _CaptionArea(context)
-        self.column.addWidget(self.foot)
+        extend(self.column, self._name, grows(self.view), self.foot)
 
     def show_design(self, design: Design) -> None:
         self._name.setText(design.label)
@@ -258,16 +254,12 @@ class _CaptionArea(QWidget):
         super().__init__()
         self._context = context
         self.caption: RunCaption | None = None
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING, 5, PADDING, 6)
-        column.setSpacing(1)
         self._ending = ElidedLabel()
         self._ending.setFont(interface_font(9.5, Face.SEMIBOLD))
-        self._step = plain_label(context, "", points=9.0, role=Role.DIM, wrap=True)
+        self._step = hint_label(context)
         self._step.setAlignment(Qt.AlignmentFlag.AlignTop)
         self._step.setFixedHeight(2 * self._step.fontMetrics().lineSpacing() + 1)
-        column.addWidget(self._ending)
-        column.addWidget(self._step)
+        self.setLayout(column(self._ending, self._step, margins=(PADDING, 5, PADDING, 6), spacing=1))
         self.hide()
 
     def set_caption(self, caption: RunCaption) -> None:

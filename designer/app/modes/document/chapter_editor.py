@@ -1,7 +1,7 @@
 """The Markdown editor of one chapter. Text is committed when typing pauses."""
 
 from PySide6.QtCore import QSignalBlocker, Qt, QTimer
-from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
@@ -10,7 +10,8 @@ from designer.app.modes.document.file_choice import ask_file
 from designer.app.modes.document.markdown_area import MarkdownArea
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
-from designer.app.widgets.parts import PADDING, plain_label, push_button
+from designer.app.widgets.layouts import column, grows, row
+from designer.app.widgets.parts import PADDING, hint_label, plain_label, push_button
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face, Role
@@ -43,22 +44,15 @@ class ChapterEditor(QWidget):
         self.area.setFont(interface_font(9.5, Face.MONO))
         TextLimit(self.area, context, ChapterText, "markdown")
         syntax = msg("# Heading   **bold**   *italic*   `code`   - list   1. list   [link](https://…)   | table |")
-        self.insert_image = push_button(context, msg("Insert image…"))
-        self.insert_image.clicked.connect(self._ask_image)
-        self.refusal = plain_label(context, "", points=9.0, role=Role.FAILED, wrap=True)
+        self.insert_image = push_button(context, msg("Insert image…"), self._ask_image)
+        self.refusal = hint_label(context, role=Role.FAILED)
         self.refusal.hide()
         # Queued, because a drop ends with a text change, which hides the refusal.
         self.area.refused.connect(self._show_refusal, Qt.ConnectionType.QueuedConnection)
-        head = QHBoxLayout()
-        head.addWidget(self._title, 1)
-        head.addWidget(self.insert_image)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        column.setSpacing(6)
-        column.addLayout(head)
-        column.addWidget(self.area, 1)
-        column.addWidget(self.refusal)
-        column.addWidget(plain_label(context, syntax, points=9.0, role=Role.DIM, wrap=True))
+        head = row(grows(self._title), self.insert_image)
+        self.setLayout(
+            column(head, grows(self.area), self.refusal, hint_label(context, syntax), margins=PADDING, spacing=6)
+        )
         self.area.textChanged.connect(self._on_typed)
         self.area.left.connect(self.commit)
         controller.open_field.wanted.connect(self.commit)

@@ -4,22 +4,14 @@ from collections.abc import Callable
 
 from PySide6.QtCore import QEvent, QObject, QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence
-from PySide6.QtWidgets import (
-    QAbstractItemView,
-    QHBoxLayout,
-    QListWidget,
-    QListWidgetItem,
-    QToolButton,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QAbstractItemView, QListWidget, QListWidgetItem, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
-from designer.app.widgets.parts import PADDING, ROW, plain_label
+from designer.app.widgets.layouts import STRETCH, column, grows, row
+from designer.app.widgets.parts import PADDING, ROW, hint_label, icon_button, named
 from designer.base.texts import Message, msg
-from designer.drawing.graphics.ink import Role
 from designer.editing.commands.authoring import ArrangeChapters
 from designer.model.project_data.authoring import MAX_TITLE, OWN_PREFIX
 from designer.model.project_data.register import DocumentDetails
@@ -53,33 +45,21 @@ class ChapterList(QWidget):
         self._profile = Profile.HLD
         self._shown: object = None
         self._keys: dict[str, QToolButton] = {}
-        self.list = QListWidget()
+        self.list = named(QListWidget(), "documentChapters", context.text(msg("Document chapters")))
         self.list.setItemDelegate(CommittingDelegate(self.list))
         self.list.installEventFilter(self)
-        self.list.setObjectName("documentChapters")
-        self.list.setAccessibleName(context.text(msg("Document chapters")))
         self.list.setDragDropMode(QAbstractItemView.DragDropMode.InternalMove)
         self.list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.list.setFrameShape(QListWidget.Shape.NoFrame)
-        self._bar = QHBoxLayout()
-        self._bar.setContentsMargins(PADDING // 2, 4, PADDING // 2, 4)
-        self._bar.setSpacing(2)
         self.add = self._tool("plus", msg("Add chapter"), "Ins", self._add)
         self.rename = self._tool("pencil", msg("Rename chapter"), "F2", self._rename)
         self.remove = self._tool("trash", msg("Remove chapter"), "Del", self._remove)
-        self._bar.addStretch(1)
         self.up = self._tool("arrow-up", msg("Move chapter up"), "Ctrl+Up", lambda: self._move(-1))
         self.down = self._tool("arrow-down", msg("Move chapter down"), "Ctrl+Down", lambda: self._move(1))
-        hint = plain_label(
-            context, msg("Chapters without content are omitted automatically."), points=9.0, role=Role.DIM, wrap=True
-        )
+        hint = hint_label(context, msg("Chapters without content are omitted automatically."))
         hint.setContentsMargins(PADDING, 6, PADDING, PADDING)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addLayout(self._bar)
-        column.addWidget(self.list, 1)
-        column.addWidget(hint)
+        bar = row(self.add, self.rename, self.remove, STRETCH, self.up, self.down, margins=(PADDING // 2, 4), spacing=2)
+        self.setLayout(column(bar, grows(self.list), hint, spacing=0))
         self.list.itemChanged.connect(self._on_item_changed)
         self.list.model().rowsMoved.connect(self._store_rows)
         self.list.currentItemChanged.connect(self._on_picked)
@@ -142,13 +122,9 @@ class ChapterList(QWidget):
         return True
 
     def _tool(self, icon: str, text: Message, keys: str, slot: Callable[[], None]) -> QToolButton:
-        button = QToolButton()
-        button.setIcon(self._context.icon(icon))
-        button.setAccessibleName(self._context.text(text))
+        button = icon_button(self._context, icon, text, slot)
         button.setToolTip(f"{button.accessibleName()} ({keys})")
-        button.clicked.connect(slot)
         self._keys[keys] = button
-        self._bar.addWidget(button)
         return button
 
     def _follow_current(self) -> None:

@@ -6,19 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSignalBlocker, Qt, QTimer
-from PySide6.QtWidgets import (
-    QHBoxLayout,
-    QHeaderView,
-    QProgressBar,
-    QSplitter,
-    QStackedWidget,
-    QTabWidget,
-    QToolButton,
-    QTreeWidget,
-    QTreeWidgetItem,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QHBoxLayout, QHeaderView, QTabWidget, QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.document.chapter_list import ChapterList
@@ -37,9 +25,13 @@ from designer.app.modes.document.page_preview import Bookmark, PagePreview
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity, export_notice, notice_of
+from designer.app.widgets.layouts import STRETCH, column, gap, grows, row, splitter, stack
 from designer.app.widgets.parts import (
     PADDING,
     EmptyState,
+    busy_bar,
+    icon_button,
+    named,
     page_style,
     plain_area,
     plain_label,
@@ -82,9 +74,7 @@ class DocumentPage(QWidget):
         self._awaited = ""
         """The chapter to scroll to once the preview has it."""
         self._after_decision: Callable[[], None] | None = None
-        self._debounce = QTimer(self)
-        self._debounce.setSingleShot(True)
-        self._debounce.setInterval(_DEBOUNCE_MS)
+        self._debounce = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
         self._debounce.timeout.connect(self.refresh)
         self._progress_timer = QTimer(self)
         self._progress_timer.setInterval(_POLL_MS)
@@ -169,13 +159,7 @@ class DocumentPage(QWidget):
     # Building
 
     def _build(self) -> None:
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        across = QSplitter(Qt.Orientation.Horizontal)
-        across.setChildrenCollapsible(False)
-        across.setHandleWidth(1)
-        across.addWidget(self._build_outline())
-        across.addWidget(self._build_centre())
+        outline, centre = self._build_outline(), self._build_centre()
         self.settings = DocumentSettings(self._controller, self._context, self.chapters)
         self.settings.order_changed.connect(self.refresh)
         self.settings.status_decided.connect(self._on_status_decided)
@@ -183,18 +167,15 @@ class DocumentPage(QWidget):
         self.settings.export_word.clicked.connect(self._export_word)
         self.settings.export_excel.clicked.connect(self._export_excel)
         self.chapters.picked.connect(self._go_to_chapter)
-        across.addWidget(self.settings)
+        across = splitter(outline, centre, self.settings)
+        across.setHandleWidth(1)
         across.setStretchFactor(1, 1)
         across.setSizes([284, 668, 380])
-        column.addWidget(across)
+        self.setLayout(column(across))
 
     def _build_outline(self) -> QWidget:
-        side, column = plain_area()
-        side.setMinimumWidth(160)
         self.chapters = ChapterList(self._controller, self._context)
-        self.outline = QTreeWidget()
-        self.outline.setObjectName("documentOutline")
-        self.outline.setAccessibleName(self._context.text(msg("Document contents")))
+        self.outline = named(QTreeWidget(), "documentOutline", self._context.text(msg("Document contents")))
         self.outline.setHeaderHidden(True)
         self.outline.setColumnCount(2)
         self.outline.header().setStretchLastSection(False)
@@ -208,45 +189,14 @@ class DocumentPage(QWidget):
         tabs.tabBar().setAccessibleName(self.outline.accessibleName())
         tabs.addTab(self.chapters, self._context.text(msg("Chapters")))
         tabs.addTab(self.outline, self._context.text(msg("Contents")))
-        column.addWidget(tabs, 1)
+        side = plain_area(column(grows(tabs), spacing=0))
+        side.setMinimumWidth(160)
         return side
 
     def _build_centre(self) -> QWidget:
-        holder, column = plain_area()
-        bar = QHBoxLayout()
-        bar.setContentsMargins(PADDING, 5, PADDING, 5)
-        bar.setSpacing(2)
         self.preview = PagePreview(self._context)
         self.preview.setAccessibleName(self._context.text(msg("Document pages")))
-        for icon, text, slot in (
-            ("chevron-up", msg("Previous page"), self.preview.previous_page),
-            ("chevron-down", msg("Next page"), self.preview.next_page),
-        ):
-            bar.addWidget(self._tool(icon, text, slot))
-        self._page_label = plain_label(self._context, "", points=9.5, role=Role.DIM)
-        self._page_label.setMinimumWidth(96)
-        bar.addSpacing(6)
-        bar.addWidget(self._page_label)
-        bar.addStretch(1)
-        self._state = plain_label(self._context, "", points=9.0, role=Role.DIM)
-        bar.addWidget(self._state)
-        self._progress = QProgressBar()
-        self._progress.setRange(0, 0)
-        self._progress.setFixedWidth(96)
-        self._progress.setTextVisible(False)
-        self._progress.hide()
-        bar.addSpacing(6)
-        bar.addWidget(self._progress)
-        bar.addStretch(1)
-        for icon, text, slot in (
-            ("zoom-out", msg("Zoom out"), self.preview.zoom_out),
-            ("zoom-in", msg("Zoom in"), self.preview.zoom_in),
-            ("arrows-left-right", msg("Fit width"), self.preview.fit_width),
-        ):
-            bar.addWidget(self._tool(icon, text, slot))
-        column.addLayout(bar)
-        column.addWidget(separator(self._context))
-        self._centre = QStackedWidget()
+        bar = self._build_bar()
         self._waiting = EmptyState(
             self._context, "hourglass", msg("Generating the document…"), msg("The first time takes a while.")
         )
@@ -257,23 +207,30 @@ class DocumentPage(QWidget):
             msg("The project has no variant. Create one in Design mode."),
         )
         self._refused = EmptyState(self._context, "info-circle", msg("The document cannot be generated"))
-        self.again = push_button(self._context, msg("Generate again"))
-        self.again.clicked.connect(self.refresh)
+        self.again = push_button(self._context, msg("Generate again"), self.refresh)
         self._refused.buttons.addWidget(self.again)
-        for page in (self.preview, self._waiting, self._nothing, self._refused):
-            self._centre.addWidget(page)
+        self._centre = stack(self.preview, self._waiting, self._nothing, self._refused)
         self._centre.setCurrentWidget(self._waiting)
-        column.addWidget(self._centre, 1)
         self.preview.page_changed.connect(self._show_page_number)
-        return holder
+        return plain_area(column(bar, separator(self._context), grows(self._centre), spacing=0))
 
-    def _tool(self, icon: str, text: Message, slot: Callable[[], None]) -> QToolButton:
-        button = QToolButton()
-        button.setIcon(self._context.icon(icon))
-        button.setToolTip(self._context.text(text))
-        button.setAccessibleName(button.toolTip())
-        button.clicked.connect(slot)
-        return button
+    def _build_bar(self) -> QHBoxLayout:
+        self._page_label = plain_label(self._context, "", points=9.5, role=Role.DIM)
+        self._page_label.setMinimumWidth(96)
+        self._state = plain_label(self._context, "", points=9.0, role=Role.DIM)
+        self._progress = busy_bar()
+        self._progress.hide()
+        paging = (
+            icon_button(self._context, "chevron-up", msg("Previous page"), self.preview.previous_page),
+            icon_button(self._context, "chevron-down", msg("Next page"), self.preview.next_page),
+        )
+        zoom = (
+            icon_button(self._context, "zoom-out", msg("Zoom out"), self.preview.zoom_out),
+            icon_button(self._context, "zoom-in", msg("Zoom in"), self.preview.zoom_in),
+            icon_button(self._context, "arrows-left-right", msg("Fit width"), self.preview.fit_width),
+        )
+        status = (self._state, gap(6), self._progress)
+        return row(*paging, gap(6), self._page_label, STRETCH, *status, STRETCH, *zoom, margins=(PADDING, 5), spacing=2)
 
     def _on_status_decided(self, is_final: bool) -> None:
         action, self._after_decision = self._after_decision, None

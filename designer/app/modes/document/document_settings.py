@@ -5,17 +5,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QDate, Qt, Signal
-from PySide6.QtWidgets import (
-    QComboBox,
-    QFormLayout,
-    QHBoxLayout,
-    QLabel,
-    QLineEdit,
-    QScrollArea,
-    QTabWidget,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QComboBox, QFormLayout, QLabel, QLineEdit, QTabWidget, QVBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document.chapter_editor import ChapterEditor
@@ -30,7 +20,8 @@ from designer.app.modes.document.translations_dialog import TranslationsDialog
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import notice_of, open_file
-from designer.app.widgets.parts import PADDING, plain_label, push_button, section_head, separator
+from designer.app.widgets.layouts import FROM_STYLE, column, container, extend, form, grows, row, scroll_area
+from designer.app.widgets.parts import PADDING, hint_label, label_for, push_button, section_head, separator
 from designer.base.errors import DesignerError
 from designer.base.texts import LANGUAGES, Language, Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -70,14 +61,8 @@ class DocumentSettings(QWidget):
         self.is_deciding_status = False
         """Whether Final is chosen and awaits the check or the user's answer."""
         self.chapters = chapters
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        inside = QWidget()
-        inside.setObjectName("scrolled")
-        inner = QVBoxLayout(inside)
-        inner.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        inner.setSpacing(6)
+        inner = column(margins=PADDING, spacing=6)
+        inside = container(inner, "scrolled")  # first, as rows are shown and hidden while it is filled
         self._build_order(inner)
         self.designs.activated.connect(self._show_order)
         inner.addSpacing(6)
@@ -89,13 +74,8 @@ class DocumentSettings(QWidget):
         inner.addWidget(self.statements)
         self._build_texts(inner)
         inner.addStretch(1)
-        scroll = QScrollArea()
-        scroll.setWidgetResizable(True)
-        scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        scroll.setWidget(inside)
-        column.addWidget(self._build_tabs(scroll), 1)
-        column.addWidget(separator(context))
-        column.addLayout(self._build_foot())
+        scroll = scroll_area(inside)
+        self.setLayout(column(grows(self._build_tabs(scroll)), separator(context), self._build_foot(), spacing=0))
         controller.document_changed.connect(self._load_details)
         controller.document_opened.connect(self._on_document_opened)
         self._load_details()
@@ -176,9 +156,8 @@ class DocumentSettings(QWidget):
         self.word_template.show_name(Path(self._context.preferences.word_template).name)
         self.word_template.chosen.connect(self._choose_word_template)
         self._add(form, msg("Word styles"), self.word_template)
-        self.template = push_button(self._context, msg("Template…"), icon="palette")
-        self.template.setToolTip(self._context.text(msg("Logo, colours, company, footer and paper size")))
-        self.template.clicked.connect(self.open_template)
+        tip = msg("Logo, colours, company, footer and paper size")
+        self.template = push_button(self._context, msg("Template…"), self.open_template, icon="palette", tip=tip)
         column.addWidget(self.template)
         self._order_form = form
         self.profile.currentIndexChanged.connect(self._show_order)
@@ -188,7 +167,7 @@ class DocumentSettings(QWidget):
         column.addWidget(section_head(self._context, msg("Cover and document control")))
         form = self._form(column)
         self.fields = {name: self._field(form, name) for name in _FIELDS}
-        self.number = plain_label(self._context, "", points=9.0, role=Role.DIM, wrap=True)
+        self.number = hint_label(self._context)
         column.addWidget(self.number)
         self.profile.currentIndexChanged.connect(self._show_number)
         self.fields["date"].setPlaceholderText(self._context.text(msg("today (YYYY-MM-DD)")))
@@ -197,53 +176,41 @@ class DocumentSettings(QWidget):
             self.status.addItem(self._context.text(STATUS[status]), status.value)
         self.status.activated.connect(self._set_status)
         self._controller.open_field.wanted.connect(self._commit_pending)
-        self._refusal = plain_label(self._context, "", points=9.0, role=Role.FAILED, wrap=True)
+        self._refusal = hint_label(self._context, role=Role.FAILED)
         self._refusal.hide()
         column.addWidget(self._refusal)
 
     def _build_texts(self, column: QVBoxLayout) -> None:
-        self.registers = push_button(self._context, msg("Requirements and risks…"), icon="checklist")
+        self.registers = push_button(
+            self._context, msg("Requirements and risks…"), self.open_registers, icon="checklist"
+        )
         tip = msg("Requirements, constraints, assumptions, risks and decisions of the document")
         self.registers.setToolTip(self._context.text(tip))
-        self.registers.clicked.connect(self.open_registers)
-        column.addWidget(self.registers)
-        self.translations = push_button(self._context, msg("Translations…"), icon="language")
+        self.translations = push_button(self._context, msg("Translations…"), self.open_translations, icon="language")
         tip = msg("Translate your own texts into the document's language")
         self.translations.setToolTip(self._context.text(tip))
-        self.translations.clicked.connect(self.open_translations)
-        column.addWidget(self.translations)
+        extend(column, self.registers, self.translations)
 
     def _build_foot(self) -> QVBoxLayout:
-        foot = QVBoxLayout()
-        foot.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        foot.setSpacing(6)
         self.export = push_button(self._context, msg("Export PDF…"), icon="file-type-pdf", accent=True)
         self.export.setObjectName("exportDocument")
         self.export_word = push_button(self._context, msg("Export Word…"), icon="file-text")
         self.export_excel = push_button(self._context, msg("Export Excel…"), icon="table")
-        others = QHBoxLayout()
-        others.addWidget(self.export_word)
-        others.addWidget(self.export_excel)
-        foot.addWidget(self.export)
-        foot.addLayout(others)
-        self._written = plain_label(self._context, "", points=9.0, role=Role.DIM, wrap=True)
+        others = row(self.export_word, self.export_excel)
+        self._written = hint_label(self._context)
         self._written.hide()
         self._exported = Path()
         self.open_exported = push_button(self._context, msg_in("file", "Open"), icon="external-link")
         self.open_exported.clicked.connect(lambda: open_file(self._exported))
         self.open_exported.hide()
-        foot.addWidget(self._written)
-        foot.addWidget(self.open_exported)
-        return foot
+        return column(self.export, others, self._written, self.open_exported, margins=PADDING, spacing=6)
 
     def _form(self, column: QVBoxLayout) -> QFormLayout:
-        form = QFormLayout()
-        form.setContentsMargins(0, 0, 0, 0)
-        form.setVerticalSpacing(6)
-        form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
-        form.setLabelAlignment(Qt.AlignmentFlag.AlignLeft)
-        column.addLayout(form)
-        return form
+        fields = form(spacing=(FROM_STYLE, 6))
+        fields.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
+        fields.setLabelAlignment(Qt.AlignmentFlag.AlignLeft)
+        column.addLayout(fields)
+        return fields
 
     def _choice(self, form: QFormLayout, label: Message | str) -> QComboBox:
         box = QComboBox()
@@ -261,10 +228,8 @@ class DocumentSettings(QWidget):
         return field
 
     def _add(self, form: QFormLayout, label: Message | str, field: QWidget) -> None:
-        name = QLabel(self._context.text(label))
-        name.setBuddy(field)
+        name = label_for(field, QLabel(self._context.text(label)))
         self._names.append(name)
-        field.setAccessibleName(name.text())
         form.addRow(name, field)
 
     def _show_order(self) -> None:

@@ -3,9 +3,11 @@
 from pathlib import Path
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QFileDialog, QHBoxLayout, QPushButton, QSizePolicy, QToolButton, QWidget
+from PySide6.QtWidgets import QFileDialog, QPushButton, QSizePolicy, QWidget
 
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import grows, row
+from designer.app.widgets.parts import icon_button
 from designer.base.texts import Message, msg
 
 
@@ -43,17 +45,9 @@ class FileChoice(QWidget):
         self.choose.setToolTip(context.text(title))
         self.choose.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.choose.clicked.connect(self._ask)
-        self.clear = QToolButton()
-        self.clear.setIcon(context.icon("x"))
-        self.clear.setToolTip(context.text(msg("Remove")))
-        self.clear.setAccessibleName(self.clear.toolTip())
-        self.clear.clicked.connect(self._clear)
+        self.clear = icon_button(context, "x", msg("Remove"), self._clear)
         self.setFocusProxy(self.choose)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(2)
-        row.addWidget(self.choose, 1)
-        row.addWidget(self.clear)
+        self.setLayout(row(grows(self.choose), self.clear, spacing=2))
         self.show_name("")
 
     def show_name(self, name: str) -> None:

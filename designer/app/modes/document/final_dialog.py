@@ -15,10 +15,7 @@ class FinalDialog(Dialog):
     """Is accepted if the document is to be Final anyway."""
 
     def __init__(self, context: AppContext, points: OpenPoints, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.setObjectName("final")
-        self.setWindowTitle(context.text(msg("Mark as Final")))
-        self.resize(640, 400)
+        super().__init__(parent, "final", context.text(msg("Mark as Final")), size=(640, 400))
         self.list = QListWidget()
         self.list.setAccessibleName(context.text(msg("Open errors and placeholders")))
         self.list.setWordWrap(True)
@@ -30,11 +27,9 @@ class FinalDialog(Dialog):
         ):
             for text in texts:
                 QListWidgetItem(icon, context.text(text), self.list)
-        self.anyway = push_button(context, msg("Mark as Final anyway"))
-        self.back = push_button(context, msg("Keep editing"), accent=True)
+        self.anyway = push_button(context, msg("Mark as Final anyway"), self.accept)
+        self.back = push_button(context, msg("Keep editing"), self.reject, accent=True)
         lead = plain_label(context, msg("The document still has these open errors and placeholders."), wrap=True)
         lead.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.lay_out(lead, self.list, acting=(), ending=(self.anyway, self.back))
         self.back.setDefault(True)
-        self.anyway.clicked.connect(self.accept)
-        self.back.clicked.connect(self.reject)

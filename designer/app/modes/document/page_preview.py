@@ -88,9 +88,7 @@ class PagePreview(QAbstractScrollArea):
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.verticalScrollBar().setSingleStep(48)
         self.verticalScrollBar().valueChanged.connect(self._update_current_page)
-        self._draw_later = QTimer(self)
-        self._draw_later.setSingleShot(True)
-        self._draw_later.setInterval(0)
+        self._draw_later = QTimer(self, singleShot=True, interval=0)
         self._draw_later.timeout.connect(self._draw_missing)
 
     @property

@@ -20,11 +20,8 @@ class ReasonDialog(Dialog):
     def __init__(
         self, controller: DocumentController, context: AppContext, *, chosen: str, favoured: str, parent: QWidget
     ) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "reason", context.text(field_label("recommendation_reason")), size=(520, 260))
         self._controller = controller
-        self.setObjectName("reason")
-        self.setWindowTitle(context.text(field_label("recommendation_reason")))
-        self.resize(520, 260)
         question = msg(
             "The figures favour {favoured}. Why do you recommend {chosen}? The document prints your reason.",
             favoured=favoured,
@@ -33,13 +30,12 @@ class ReasonDialog(Dialog):
         self.area = TextArea()
         self.area.setAccessibleName(self.windowTitle())
         TextLimit(self.area, context, Project, "recommendation_reason")
-        self.ok, later = push_button(context, msg("OK"), accent=True), push_button(context, msg("Later"))
+        self.ok = push_button(context, msg("OK"), self._apply, accent=True)
+        later = push_button(context, msg("Later"), self.reject)
         lead = plain_label(context, question, wrap=True)
         lead.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.lay_out(lead, self.area, acting=(), ending=(self.ok, later))
         self.ok.setDefault(True)
-        self.ok.clicked.connect(self._apply)
-        later.clicked.connect(self.reject)
         controller.document_opened.connect(self.reject)
 
     def _apply(self) -> None:

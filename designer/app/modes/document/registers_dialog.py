@@ -4,24 +4,22 @@ from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRect, QSize, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
-    QDialogButtonBox,
-    QHBoxLayout,
     QHeaderView,
-    QPushButton,
     QStyleOptionViewItem,
     QTabBar,
     QTableWidget,
     QTableWidgetItem,
-    QVBoxLayout,
     QWidget,
 )
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
+from designer.app.widgets import layouts
 from designer.app.widgets.cell_typing import CommittingDelegate
-from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import plain_label
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import STRETCH, grows
+from designer.app.widgets.parts import hint_label, secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -53,13 +51,10 @@ class RegistersDialog(Dialog):
     """Each change applies immediately as an undo step; there is no OK or Cancel."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "registers", context.text(msg("Requirements and risks")), size=(860, 460))
         self._controller = controller
         self._context = context
         self._is_filling = False
-        self.setObjectName("registers")
-        self.setWindowTitle(context.text(msg("Requirements and risks")))
-        self.resize(860, 460)
         self.kinds = QTabBar()
         self.kinds.setAccessibleName(self.windowTitle())
         self.kinds.setExpanding(False)
@@ -67,29 +62,14 @@ class RegistersDialog(Dialog):
             self.kinds.addTab("")
         self.table = _Table(self)
         self._set_up_table()
-        self.add = QPushButton(context.text(msg("Add row")))
-        self.remove = QPushButton(context.text(msg("Remove row")))
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        buttons.button(QDialogButtonBox.StandardButton.Close).setText(context.text(msg_in("action", "Close")))
-        buttons.rejected.connect(self.reject)
-        foot = QHBoxLayout()
-        for button in (self.add, self.remove):
-            button.setAutoDefault(False)
-            foot.addWidget(button)
-        foot.addStretch(1)
-        foot.addWidget(buttons)
+        self.add = secondary_button(context, msg("Add row"), self.add_line)
+        self.remove = secondary_button(context, msg("Remove row"), self.remove_line)
+        foot = layouts.row(self.add, self.remove, STRETCH, ButtonBox(self, context))
         hint = msg("Entries appear in the document as shown here. Every change can be undone.")
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 12, 16, 12)
-        column.setSpacing(8)
-        column.addWidget(self.kinds)
-        column.addWidget(self.table, 1)
-        column.addWidget(plain_label(context, hint, points=9.0, role=Role.FAINT, wrap=True))
-        column.addLayout(foot)
+        note = hint_label(context, hint, role=Role.FAINT)
+        self.setLayout(layouts.column(self.kinds, grows(self.table), note, foot, margins=(16, 12), spacing=8))
         self.kinds.currentChanged.connect(self.refresh)
         self.table.itemChanged.connect(self._on_item_changed)
-        self.add.clicked.connect(self.add_line)
-        self.remove.clicked.connect(self.remove_line)
         controller.document_changed.connect(self.refresh)
         self.refresh()
 

@@ -15,16 +15,7 @@ from PySide6.QtGui import (
     QTextOption,
     QTextTable,
 )
-from PySide6.QtWidgets import (
-    QComboBox,
-    QFileDialog,
-    QHBoxLayout,
-    QPlainTextEdit,
-    QStackedWidget,
-    QTextBrowser,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QComboBox, QFileDialog, QHBoxLayout, QPlainTextEdit, QTextBrowser, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
@@ -35,7 +26,8 @@ from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import EmptyState, plain_label, push_button
+from designer.app.widgets.layouts import column, extend, gap, grows, row, stack
+from designer.app.widgets.parts import EmptyState, label_for, plain_label, push_button, secondary_button
 from designer.base.texts import LANGUAGES, Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
@@ -56,14 +48,13 @@ class RunbookDialog(Dialog):
     def __init__(
         self, controller: DocumentController, context: AppContext, design: Design, parent: QWidget | None = None
     ) -> None:
-        super().__init__(parent)
+        super().__init__(
+            parent, "runbookDialog", context.text(msg("Runbook for {variant}", variant=design.label)), size=(900, 680)
+        )
         self._controller = controller
         self._context = context
         self._design = design
         self._data = b""
-        self.setObjectName("runbookDialog")
-        self.setWindowTitle(context.text(msg("Runbook for {variant}", variant=design.label)))
-        self.resize(900, 680)
         self.kind, self.dialect, self.language = QComboBox(), QComboBox(), QComboBox()
         self._fill_choices()
         self._build()
@@ -116,10 +107,6 @@ class RunbookDialog(Dialog):
         self.language.setCurrentIndex(self.language.findData(self._context.preferences.language))
 
     def _build(self) -> None:
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(12)
-        column.addLayout(self._build_head())
         self.checklist = QTextBrowser()
         self.checklist.setOpenLinks(False)
         self.script = QPlainTextEdit()
@@ -134,46 +121,30 @@ class RunbookDialog(Dialog):
         )
         self._refused = plain_label(self._context, "", role=Role.FAILED, wrap=True)
         self._refused.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        self._stack = QStackedWidget()
-        for page in (self.checklist, self.script, self._waiting, self._refused):
-            self._stack.addWidget(page)
+        self._stack = stack(self.checklist, self.script, self._waiting, self._refused)
         for page in (self.checklist, self.script):
             page.setAccessibleName(self.windowTitle())
-        column.addWidget(self._stack, 1)
-        column.addLayout(self._build_foot())
+        self.setLayout(column(self._build_head(), grows(self._stack), self._build_foot(), margins=16, spacing=12))
 
     def _build_head(self) -> QHBoxLayout:
-        head = QHBoxLayout()
-        head.setSpacing(8)
+        head = row(spacing=8)
         named: tuple[tuple[Message, QComboBox], ...] = (
             (msg("Format"), self.kind),
             (msg("Commands for"), self.dialect),
             (msg("Language"), self.language),
         )
         for name, box in named:
-            label = plain_label(self._context, name, role=Role.DIM)
-            label.setBuddy(box)
-            box.setAccessibleName(label.text())
-            head.addWidget(label)
-            head.addWidget(box)
-            head.addSpacing(8)
+            extend(head, label_for(box, plain_label(self._context, name, role=Role.DIM)), box, gap(8))
         head.addStretch(1)
         return head
 
     def _build_foot(self) -> QHBoxLayout:
-        foot = QHBoxLayout()
-        foot.setSpacing(8)
         about = msg("The script prompts before each step. Storage array commands are only displayed, not run.")
-        foot.addWidget(plain_label(self._context, about, points=9.5, role=Role.DIM, wrap=True), 1)
-        self.keep = push_button(self._context, msg("Save as…"), accent=True)
-        self.keep.clicked.connect(self.ask_path)
+        self.keep = push_button(self._context, msg("Save as…"), self.ask_path, accent=True)
         self.keep.setDefault(True)
-        close = push_button(self._context, msg_in("action", "Close"))
-        close.clicked.connect(self.reject)
-        close.setAutoDefault(False)
-        for button in (self.keep, close):
-            foot.addWidget(button)
-        return foot
+        close = secondary_button(self._context, msg_in("action", "Close"), self.reject)
+        note = plain_label(self._context, about, points=9.5, role=Role.DIM, wrap=True)
+        return row(grows(note), self.keep, close, spacing=8)
 
     # Preview
 

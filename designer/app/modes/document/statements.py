@@ -1,11 +1,12 @@
 """The architect's statements for the summary: the need, the decision requested and the recommendation's reason."""
 
-from PySide6.QtWidgets import QLabel, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document.text_area import TextArea
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
+from designer.app.widgets.layouts import column, extend
 from designer.app.widgets.parts import plain_label
 from designer.editing.commands.authoring import ExplainRecommendation
 from designer.editing.commands.properties import SetDocumentDetail
@@ -25,9 +26,8 @@ class Statements(QWidget):
         self._controller = controller
         self.areas: dict[str, TextArea] = {}
         self._labels: dict[str, QLabel] = {}
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(6)
+        layout = column(spacing=6)
+        self.setLayout(layout)
         for name, height in (("summary", 88), ("decision_asked", 52), (_REASON, 52)):
             self._labels[name] = plain_label(context, field_label(name))
             self.areas[name] = area = TextArea()
@@ -37,8 +37,7 @@ class Statements(QWidget):
             area.setStyleSheet(f"QPlainTextEdit {{ min-height: {height}px; max-height: {height}px; }}")
             area.left.connect(self._commit)
             area.textChanged.connect(self._record_draft)
-            column.addWidget(self._labels[name])
-            column.addWidget(area)
+            extend(layout, self._labels[name], area)
         controller.open_field.wanted.connect(self._commit)
         controller.document_changed.connect(self._load)
         controller.document_opened.connect(self._load)

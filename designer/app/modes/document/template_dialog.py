@@ -5,13 +5,14 @@ from pathlib import Path
 
 from PySide6.QtCore import QRegularExpression, Qt
 from PySide6.QtGui import QColor, QIcon, QPixmap, QRegularExpressionValidator
-from PySide6.QtWidgets import QCheckBox, QColorDialog, QComboBox, QFormLayout, QLabel, QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QColorDialog, QComboBox, QLabel, QLineEdit, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.document.file_choice import FileChoice, ask_file
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import plain_label, push_button
+from designer.app.widgets.layouts import container, form
+from designer.app.widgets.parts import hint_label, push_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import PRINT, Role
@@ -61,20 +62,18 @@ class TemplateDialog(Dialog):
     """OK stores the template in the project as one undo step."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "template", context.text(msg("Document template")))
         self._controller = controller
         self._context = context
         self._logo = ""
-        self.setObjectName("template")
-        self.setWindowTitle(context.text(msg("Document template")))
         self.setMinimumWidth(520)
-        self._refusal = plain_label(context, "", points=9.0, role=Role.FAILED, wrap=True)
+        self._refusal = hint_label(context, role=Role.FAILED)
         hint = msg("A pale colour is darkened where it is used for text, so that the text stays legible.")
         self.load, self.save = push_button(context, msg("Load…")), push_button(context, msg("Save…"))
         self.ok, cancel = push_button(context, msg("OK"), accent=True), push_button(context, msg("Cancel"))
         self.lay_out(
             self._build_form(),
-            plain_label(context, hint, points=9.0, role=Role.DIM, wrap=True),
+            hint_label(context, hint),
             self._refusal,
             acting=(self.load, self.save),
             ending=(self.ok, cancel),
@@ -98,16 +97,12 @@ class TemplateDialog(Dialog):
         self.paper = QComboBox()
         self.paper.addItem("A4", Paper.A4.value)
         self.paper.addItem("Letter", Paper.LETTER.value)
-        holder = QWidget()
-        form = QFormLayout(holder)
-        form.setContentsMargins(0, 0, 0, 0)
-        for name in ("company", "footer", "heading_colour", "accent_colour", "paper", "logo"):
-            field, label = getattr(self, name), context.text(field_label(name))
-            field.setAccessibleName(label)
-            form.addRow(label, field)
-        form.addRow("", self._picture)
+        names = ("company", "footer", "heading_colour", "accent_colour", "paper", "logo")
+        fields = form(*((context.text(field_label(name)), getattr(self, name)) for name in names))
+        holder = container(fields)  # before the check box is inserted, which comes last in the tab order
+        fields.addRow("", self._picture)
         self.names_program = QCheckBox(context.text(field_label("names_program")))
-        form.insertRow(2, "", self.names_program)
+        fields.insertRow(2, "", self.names_program)
         return holder
 
     def _template(self) -> Template | None:

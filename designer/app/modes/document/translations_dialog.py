@@ -1,22 +1,15 @@
 """The dialog for translating the user's own texts into the document's language."""
 
 from PySide6.QtCore import QSignalBlocker, Qt
-from PySide6.QtWidgets import (
-    QAbstractItemView,
-    QDialogButtonBox,
-    QHeaderView,
-    QTableWidget,
-    QTableWidgetItem,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QTableWidget, QTableWidgetItem, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
-from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import plain_label
-from designer.base.texts import Language, msg, msg_in
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, grows
+from designer.app.widgets.parts import hint_label
+from designer.base.texts import Language, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.properties import TranslateText
 from designer.report.user_texts import own_texts
@@ -33,12 +26,11 @@ class TranslationsDialog(Dialog):
         name: str,
         parent: QWidget | None = None,
     ) -> None:
-        super().__init__(parent)
+        super().__init__(
+            parent, "translations", context.text(msg("Translations: {language}", language=name)), size=(900, 560)
+        )
         self._controller = controller
         self._language = language
-        self.setObjectName("translations")
-        self.setWindowTitle(context.text(msg("Translations: {language}", language=name)))
-        self.resize(900, 560)
         self.table = QTableWidget(0, 2)
         self.table.setAccessibleName(self.windowTitle())
         self.table.setHorizontalHeaderLabels([context.text(msg("Original text")), name])
@@ -55,21 +47,14 @@ class TranslationsDialog(Dialog):
             | QAbstractItemView.EditTrigger.EditKeyPressed
             | QAbstractItemView.EditTrigger.AnyKeyPressed
         )
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        close = buttons.button(QDialogButtonBox.StandardButton.Close)
-        close.setText(context.text(msg_in("action", "Close")))
-        # Enter belongs to the table.
-        close.setAutoDefault(False)
-        buttons.rejected.connect(self.reject)
+        buttons = ButtonBox(self, context)
+        buttons.main.setAutoDefault(False)  # Enter belongs to the table
         hint = msg(
             "Enter the translations for this language. Where a translation is empty, the original text is printed."
         )
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 12, 16, 12)
-        column.setSpacing(8)
-        column.addWidget(self.table, 1)
-        column.addWidget(plain_label(context, hint, points=9.0, role=Role.FAINT, wrap=True))
-        column.addWidget(buttons)
+        self.setLayout(
+            column(grows(self.table), hint_label(context, hint, role=Role.FAINT), buttons, margins=(16, 12), spacing=8)
+        )
         self.table.itemChanged.connect(self._on_item_changed)
         controller.document_changed.connect(self.refresh)
         controller.document_opened.connect(self.close)

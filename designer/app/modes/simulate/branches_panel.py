@@ -1,7 +1,7 @@
 """The Branches tab: a tree of the runs computed so far, each under the run it was forked from."""
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QTreeWidget, QTreeWidgetItem, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
@@ -9,7 +9,8 @@ from designer.app.modes.simulate.scenarios.forking import Branch, Branches, inst
 from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
 from designer.app.modes.simulate.views.run_facts import outcome_role, outcome_text
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, plain_label, push_button
+from designer.app.widgets.layouts import column, grows, row
+from designer.app.widgets.parts import PADDING, named, plain_label, push_button
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
@@ -26,27 +27,19 @@ class BranchesPanel(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        column.setSpacing(8)
         text = msg(
             "Inject a fault at any point in a run: right-click an element in the diagram or press Ctrl+Shift+B. Each "
             "branch is kept here for comparison and replay."
         )
         self.inject = push_button(context, msg("Inject fault…"), icon="git-fork")
-        head = QHBoxLayout()
-        head.addWidget(plain_label(context, text, points=9.5, role=Role.DIM, wrap=True), 1)
-        head.addWidget(self.inject)
-        column.addLayout(head)
+        head = row(grows(plain_label(context, text, points=9.5, role=Role.DIM, wrap=True)), self.inject)
         self._items: list[QTreeWidgetItem] = []
-        self.tree = QTreeWidget()
-        self.tree.setObjectName("branches")
-        self.tree.setAccessibleName(context.text(msg("Branches")))
+        self.tree = named(QTreeWidget(), "branches", context.text(msg("Branches")))
         self.tree.setHeaderHidden(True)
         self.tree.setIndentation(14)
         self.tree.setFont(interface_font(9.5))
         self.tree.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        column.addWidget(self.tree, 1)
+        self.setLayout(column(head, grows(self.tree), margins=PADDING, spacing=8))
         self.tree.itemActivated.connect(self._choose)
         self.tree.itemClicked.connect(self._choose)
 

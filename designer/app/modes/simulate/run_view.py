@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QAction, QKeyEvent
-from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QScrollArea, QSplitter, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QWidget
 
 from designer.app.modes.simulate.branches_panel import BranchesPanel
 from designer.app.modes.simulate.film_playback import FilmPlayback
@@ -18,6 +18,7 @@ from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.modes.simulate.views.step_card import StepCard
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import column, gap, grows, row, scroll_area, splitter
 from designer.app.widgets.parts import PADDING, plain_area, push_button, section_head, separator, tool_button
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -49,18 +50,11 @@ class RunView(QWidget):
         self.film_screen = FilmScreen(context, playback)
         self._controls = self._build_controls()
         self.details = self._build_details()
-        self._stage = QSplitter()
-        self._stage.setChildrenCollapsible(False)
+        self._stage = splitter(self.film_screen, self.details)
         self._stage.setHandleWidth(1)
-        self._stage.addWidget(self.film_screen)
-        self._stage.addWidget(self.details)
         self._stage.setStretchFactor(0, 1)
         self.details.hide()
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addWidget(self._stage, 1)
-        column.addWidget(self._controls)
+        self.setLayout(column(grows(self._stage), self._controls, spacing=0))
         self.details_button.toggled.connect(self._show_details)
         playback.cursor_changed.connect(self._show_cursor)
         self.ruler.sought.connect(playback.seek)
@@ -120,44 +114,25 @@ class RunView(QWidget):
         self.details_button.setObjectName("runDetails")
         self.details_button.setCheckable(True)
         self.details_button.setProperty("kind", "chip")
-        controls, row = plain_area(vertical=False)
-        row.addWidget(self.transport)
-        row.addWidget(self.ruler, 1)
-        row.addWidget(self.details_button)
-        row.addSpacing(PADDING)
-        return controls
+        return plain_area(row(self.transport, grows(self.ruler), self.details_button, gap(PADDING), spacing=0))
 
     def _build_details(self) -> QWidget:
         self.numbers = NumberStrip(self._context)
         close = QAction(self._context.icon("x", Role.DIM), self._context.text(msg("Close")), self)
         close.triggered.connect(self.details_button.toggle)
         self.close_details = tool_button(close)
-        head = QHBoxLayout()
-        head.setContentsMargins(PADDING, 2, 4, 0)
-        head.addWidget(section_head(self._context, msg_in("run", "Details")), 1)
-        head.addWidget(self.close_details)
+        title = section_head(self._context, msg_in("run", "Details"))
+        head = row(grows(title), self.close_details, margins=(PADDING, 2, 4, 0))
         self.tabs = RunTabs(self._context, self._playback)
         self.branch_list = BranchesPanel(self._context)
         self.tabs.addTab(self.branch_list, self._context.text(msg("Branches")))
         self.card = StepCard(self._context)
-        explanation = QScrollArea()
-        explanation.setWidgetResizable(True)
-        explanation.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        explanation = scroll_area(self.card)
         explanation.setFixedHeight(_CARD_HEIGHT)
-        explanation.setWidget(self.card)
         self.ending = EndingLine(self._context)
-        details, column = plain_area()
-        column.addLayout(head)
-        column.addWidget(self.numbers)
-        column.addWidget(PaceBar(self._context, self._playback))
-        column.addWidget(self.tabs, 1)
-        column.addWidget(separator(self._context))
-        column.addWidget(explanation)
-        foot = QHBoxLayout()
-        foot.setContentsMargins(PADDING, 4, PADDING, 4)
-        foot.addWidget(self.ending)
-        column.addLayout(foot)
-        return details
+        foot = row(self.ending, margins=(PADDING, 4))
+        pace, line = PaceBar(self._context, self._playback), separator(self._context)
+        return plain_area(column(head, self.numbers, pace, grows(self.tabs), line, explanation, foot, spacing=0))
 
     def _show_details(self, is_shown: bool) -> None:
         self.details.setVisible(is_shown)

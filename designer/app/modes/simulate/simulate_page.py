@@ -3,11 +3,7 @@
 from functools import partial
 
 from PySide6.QtCore import QPoint, Qt
-from PySide6.QtWidgets import (
-    QHBoxLayout,
-    QStackedWidget,
-    QWidget,
-)
+from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.simulate.animation_export import AnimationExport
@@ -22,6 +18,7 @@ from designer.app.modes.simulate.simulation_job import run_with_fingerprint
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text
 from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import column, grows, row, stack
 from designer.app.widgets.parts import EmptyState, page_style, plain_area, push_button
 from designer.base.errors import DesignerError
 from designer.base.record import record
@@ -198,25 +195,16 @@ class SimulatePage(QWidget):
     def _build(self) -> None:
         self.scenarios = ScenarioList(self._context)
         self.saved_scenarios = SavedScenarios(self._controller, self._context, self.scenarios)
-        self._side, column = plain_area()
+        self._side = plain_area(column(grows(self.scenarios), self.saved_scenarios, spacing=0))
         self._side.setFixedWidth(_LIST_WIDTH)
-        column.addWidget(self.scenarios, 1)
-        column.addWidget(self.saved_scenarios)
-        self._stack = QStackedWidget()
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(1)
-        row.addWidget(self._side)
-        row.addWidget(self._stack, 1)
         self._waiting = EmptyState(self._context, "hourglass", msg("Simulating…"))
-        stop = push_button(self._context, msg_in("action", "Cancel"))
-        stop.clicked.connect(self.cancel)
+        stop = push_button(self._context, msg_in("action", "Cancel"), self.cancel)
         self._waiting.buttons.addWidget(stop)
         self.message = EmptyState(self._context, "info-circle", msg("Choose a scenario"))
         self.view = RunView(self._context, self.playback)
         self.canvas = self.view.film_screen.canvas
-        for page in (self.message, self._waiting, self.view):
-            self._stack.addWidget(page)
+        self._stack = stack(self.message, self._waiting, self.view)
+        self.setLayout(row(self._side, grows(self._stack), spacing=1))
 
     def _connect(self) -> None:
         self.scenarios.chosen.connect(self.run_scenario)

@@ -5,12 +5,13 @@ from math import log2
 
 from PySide6.QtCore import QSignalBlocker, Qt
 from PySide6.QtGui import QAction, QKeySequence
-from PySide6.QtWidgets import QComboBox, QHBoxLayout, QSlider, QWidget
+from PySide6.QtWidgets import QComboBox, QSlider, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.simulate.playback import FASTEST, SLOWEST, Clock, Cursor, Playback
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, plain_label, tool_button
+from designer.app.widgets.layouts import gap, row
+from designer.app.widgets.parts import PADDING, named, plain_label, tool_button
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 
@@ -25,9 +26,8 @@ class TransportBar(QWidget):
     def __init__(self, context: AppContext, playback: Playback) -> None:
         super().__init__()
         self._context = context
-        self._row = QHBoxLayout(self)
-        self._row.setContentsMargins(PADDING, 4, 4, 4)
-        self._row.setSpacing(2)
+        self._row = row(margins=(PADDING, 4, 4, 4), spacing=2)
+        self.setLayout(self._row)
         self._add(msg("Step back"), "chevron-left", playback.step_back, "Shift+F8")
         self._play = self._add(msg("Play"), "player-play", playback.toggle, "F5", accent=True)
         self._add(msg("Step"), "chevron-right", playback.step_forward, "F8")
@@ -55,22 +55,14 @@ class PaceBar(QWidget):
         super().__init__()
         self._context = context
         self._playback = playback
-        row = QHBoxLayout(self)
-        row.setContentsMargins(PADDING, 4, PADDING, 4)
-        row.setSpacing(2)
         self._factor = plain_label(context, "", points=9.5, role=Role.DIM)
         self._factor.setMinimumWidth(self._factor.fontMetrics().horizontalAdvance("16,0×"))
         self._factor.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-        row.addWidget(self._factor)
-        row.addSpacing(4)
         self.slider = self._speed_slider()
-        row.addWidget(self.slider)
-        row.addSpacing(8)
         self.clock = self._clock_box()
-        row.addWidget(self.clock)
-        row.addSpacing(10)
         self._step_counter = plain_label(context, "", points=9.75, role=Role.DIM)
-        row.addWidget(self._step_counter)
+        parts = (self._factor, gap(4), self.slider, gap(8), self.clock, gap(10), self._step_counter)
+        self.setLayout(row(*parts, margins=(PADDING, 4), spacing=2))
         playback.speed_changed.connect(self._show_speed)
         playback.pace_changed.connect(self._show_clock)
         playback.cursor_changed.connect(self._show_step_counter)
@@ -80,18 +72,15 @@ class PaceBar(QWidget):
         self.clock.setCurrentIndex(self.clock.findData(self._playback.pace.clock))
 
     def _speed_slider(self) -> QSlider:
-        slider = QSlider(Qt.Orientation.Horizontal)
-        slider.setObjectName("speedSlider")
+        slider = named(QSlider(Qt.Orientation.Horizontal), "speedSlider", self._context.text(msg("Playback speed")))
         slider.setRange(round(log2(SLOWEST) * _PER_OCTAVE), round(log2(FASTEST) * _PER_OCTAVE))
         slider.setFixedWidth(96)
         slider.setToolTip(self._context.text(msg("Playback speed (Ctrl+Up, Ctrl+Down)")))
-        slider.setAccessibleName(self._context.text(msg("Playback speed")))
         slider.valueChanged.connect(self._on_slider_moved)
         return slider
 
     def _clock_box(self) -> QComboBox:
-        box = QComboBox()
-        box.setObjectName("clockBox")
+        box = named(QComboBox(), "clockBox", self._context.text(msg("Playback clock")))
         box.setFont(interface_font(9.5))
         box.addItem(self._context.text(msg_in("player", "By event")), Clock.EVENT)
         box.addItem(self._context.text(msg_in("player", "To scale")), Clock.CONSTANT)
@@ -99,7 +88,6 @@ class PaceBar(QWidget):
             0, self._context.text(msg("Shows every step and shortens long waits.")), Qt.ItemDataRole.ToolTipRole
         )
         box.setItemData(1, self._context.text(msg("Plays time to scale.")), Qt.ItemDataRole.ToolTipRole)
-        box.setAccessibleName(self._context.text(msg("Playback clock")))
         box.setToolTip(self._context.text(msg("How time is scaled during playback")))
         box.activated.connect(self._on_clock_chosen)
         return box

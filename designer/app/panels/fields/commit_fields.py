@@ -23,9 +23,7 @@ class CommitLine(QLineEdit):
         super().__init__()
         self._before = ""
         self._is_dirty = False
-        self._timer = QTimer(self)
-        self._timer.setSingleShot(True)
-        self._timer.setInterval(_PAUSE_MS)
+        self._timer = QTimer(self, singleShot=True, interval=_PAUSE_MS)
         self._timer.timeout.connect(self._emit_tried)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.setMinimumWidth(60)
@@ -116,9 +114,7 @@ class CommitArea(QPlainTextEdit):
     def __init__(self) -> None:
         super().__init__()
         self._is_updating = False
-        self._timer = QTimer(self)
-        self._timer.setSingleShot(True)
-        self._timer.setInterval(_PAUSE_MS)
+        self._timer = QTimer(self, singleShot=True, interval=_PAUSE_MS)
         self._timer.timeout.connect(self._commit)
         self.setTabChangesFocus(True)
         self.textChanged.connect(self._mark_dirty)

@@ -4,12 +4,14 @@ from collections.abc import Callable, Iterable
 
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QComboBox, QHBoxLayout, QLineEdit, QMenu, QPushButton, QWidget
+from PySide6.QtWidgets import QComboBox, QMenu, QPushButton, QWidget
 
 from designer.analysis.finding import Finding, Severity
 from designer.app.panels.findings.problem_groups import GROUPING_NAMES, Grouping
 from designer.app.search.command_palette import folded
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, row
+from designer.app.widgets.parts import filter_field, push_button
 from designer.base.texts import Message, msg
 
 _NAMES = {Severity.ERROR: msg("Errors"), Severity.WARNING: msg("Warnings"), Severity.INFO: msg("Information")}
@@ -31,33 +33,23 @@ class ProblemBar(QWidget):
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._context = context
-        row = QHBoxLayout(self)
-        row.setContentsMargins(8, 3, 8, 3)
-        row.setSpacing(6)
-        self.filter = QLineEdit()
-        self.filter.setPlaceholderText(context.text(msg("Filter…")))
-        self.filter.setAccessibleName(context.text(msg("Filter the problems")))
-        self.filter.setClearButtonEnabled(True)
+        self.filter = filter_field(context, msg("Filter the problems"))
         self.filter.setMinimumWidth(90)
         self.filter.setMaximumWidth(220)
         self.filter.textChanged.connect(self.changed)
-        row.addWidget(self.filter)
         self._kinds = QMenu(self)
         self.severities = {severity: self._switch(_NAMES[severity]) for severity in Severity}
         self.accepted = self._switch(msg("Accepted findings"))
         kinds = QPushButton(context.text(msg("Show")))
         kinds.setMenu(self._kinds)
-        row.addWidget(kinds)
-        row.addWidget(self._build_grouping())
-        row.addStretch(1)
         self.wizard = self._button(msg("Wizard…"), msg("Open the Cluster Enabler wizard"), self.wizard_asked.emit)
         self.fix = self._button(msg("Fix…"), msg("Preview the quick fix"), self.fix_asked.emit)
         self.accept = self._button(
             msg("Accept…"), msg("Accept the finding with a justification, or revoke its waiver"), self.accept_asked.emit
         )
         self.explain = self._button(msg("Explain"), msg("Show the remedy and sources (F1)"), self.explain_asked.emit)
-        for action in (self.wizard, self.fix, self.accept, self.explain):
-            row.addWidget(action)
+        buttons = (self.wizard, self.fix, self.accept, self.explain)
+        self.setLayout(row(self.filter, kinds, self._build_grouping(), STRETCH, *buttons, margins=(8, 3), spacing=6))
         self.wizard.hide()
 
     @property
@@ -109,8 +101,6 @@ class ProblemBar(QWidget):
         return action
 
     def _button(self, text: Message, tip: Message, slot: Callable[[], None]) -> QPushButton:
-        button = QPushButton(self._context.text(text))
-        button.setToolTip(self._context.text(tip))
-        button.clicked.connect(slot)
+        button = push_button(self._context, text, slot, tip=tip)
         button.setEnabled(False)
         return button

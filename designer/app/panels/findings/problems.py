@@ -15,7 +15,6 @@ from PySide6.QtWidgets import (
     QStackedLayout,
     QTableWidget,
     QTableWidgetItem,
-    QVBoxLayout,
     QWidget,
 )
 
@@ -29,8 +28,9 @@ from designer.app.panels.findings.problem_groups import Grouping, ProblemRow, ro
 from designer.app.panels.findings.variant_findings import VariantFindings
 from designer.app.panels.properties.field_help import FieldCard, FieldHelp
 from designer.app.services.context import AppContext
+from designer.app.widgets import layouts
 from designer.app.widgets.lazy_refresh import LazyRefresh
-from designer.app.widgets.parts import EmptyState
+from designer.app.widgets.parts import EmptyState, named
 from designer.app.widgets.severities import SEVERITY_ROLE, severity_name, severity_pixmap
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
@@ -76,16 +76,12 @@ class ProblemsPanel(QWidget):
         self._variants.arrived.connect(self._refresh)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         self.bar = ProblemBar(context)
-        self.table = QTableWidget(0, 5)
-        self.table.setObjectName("problems-table")
-        self.table.setAccessibleName(context.text(msg("Problems")))
+        self.table = named(QTableWidget(0, 5), "problems-table", context.text(msg("Problems")))
         self._set_up_table()
         self._empty = EmptyState(context, "circle-check", msg("No problems found"))
         self._nothing = EmptyState(context, "sitemap", msg("No variant is shown"))
-        layout = QVBoxLayout(self)
-        layout.setContentsMargins(0, 0, 0, 0)
-        layout.setSpacing(0)
-        layout.addWidget(self.bar)
+        layout = layouts.column(self.bar, spacing=0)
+        self.setLayout(layout)
         self._stack = QStackedLayout()
         layout.addLayout(self._stack)  # first: a stack without a parent shows its pages as windows
         for page in (self.table, self._empty, self._nothing):

@@ -3,12 +3,13 @@
 from collections.abc import Iterator
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QFormLayout, QPushButton, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.panels.guide.distance_field import DistanceField
 from designer.app.panels.guide.replica_summary import ReplicaRows
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import FROM_STYLE, column, form
 from designer.app.widgets.parts import UNIT, plain_label, section_head
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import duration_text, memory_text, microseconds, milliseconds_text, percent_text
@@ -42,11 +43,10 @@ class DesignSummary(QWidget):
         self.distance = DistanceField(context.text(_TITLES["distance"]))
         self._distance_km = 0
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)  # scroll rather than lose lines
-        self._cells = {name: QVBoxLayout() for name in _TITLES}
-        self._form = form = QFormLayout(self)
-        form.setContentsMargins(0, 0, 0, 0)
-        form.setVerticalSpacing(UNIT)
-        form.addRow(section_head(context, msg("Design")))
+        self._cells = {name: column() for name in _TITLES}
+        self._form = form(spacing=(FROM_STYLE, UNIT))
+        self.setLayout(self._form)
+        self._form.addRow(section_head(context, msg("Design")))
         for name, button in self.buttons.items():
             button.setProperty("kind", "link")
             button.setCursor(Qt.CursorShape.PointingHandCursor)
@@ -59,9 +59,9 @@ class DesignSummary(QWidget):
             cell.addWidget(button)
             if name == "distance":
                 cell.addWidget(self.distance)
-            form.addRow(title, cell)
+            self._form.addRow(title, cell)
             if name == "replicated":
-                self.replica = ReplicaRows(controller, context, form)
+                self.replica = ReplicaRows(controller, context, self._form)
         self.buttons["distance"].clicked.connect(self._open_distance)
         self.distance.closed.connect(self._close_distance)
 

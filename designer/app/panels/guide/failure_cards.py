@@ -5,12 +5,13 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import ICON, RADIUS, UNIT, section_head
 from designer.app.widgets.theme import mixed
 from designer.base.texts import Message, msg
@@ -53,13 +54,9 @@ class FailureCards(QWidget):
         self._running: Design | None = None
         self._latest: Design | None = None
         self.cards = tuple(FailureCard(context, worded_for(title)) for title in _TITLES)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(UNIT)
-        column.addWidget(section_head(context, msg("If this fails")))
         for card in self.cards:
             card.clicked.connect(self._play)
-            column.addWidget(card)
+        self.setLayout(column(section_head(context, msg("If this fails")), *self.cards, spacing=UNIT))
 
     def evaluate(self, design: Design) -> None:
         """Run one job at a time, so that quick edits of a large design queue none ahead of the rule check."""
@@ -99,18 +96,12 @@ class FailureCard(QPushButton):
         self._play.setPixmap(context.icons.pixmap("player-play", Role.DIM, 14))
         self.title, self.outcome, self.note = ElidedLabel(context.text(title)), ElidedLabel(), ElidedLabel()
         self.note.setProperty("role", "dim")
-        lines = QVBoxLayout()
-        lines.setSpacing(0)
+        lines = column(spacing=0)
         lines.setAlignment(Qt.AlignmentFlag.AlignVCenter)
         for label, points in ((self.title, 9.75), (self.outcome, 9.0), (self.note, 8.5)):
             label.setFont(interface_font(points, Face.SEMIBOLD if label is self.title else Face.REGULAR))
             lines.addWidget(label)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(2 * UNIT, 0, UNIT, 0)
-        row.setSpacing(RADIUS)
-        row.addWidget(self._sign)
-        row.addLayout(lines, 1)
-        row.addWidget(self._play)
+        self.setLayout(row(self._sign, grows(lines), self._play, margins=(2 * UNIT, 0, UNIT, 0), spacing=RADIUS))
         self._play.hide()
         self._show_tone("")
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QScrollArea, QStackedWidget, QVBoxLayout
+from PySide6.QtWidgets import QStackedWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.applying_fixes import apply_fix
@@ -15,6 +15,7 @@ from designer.app.panels.guide.verdict_lines import VerdictLines
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.panels.properties.targets_dialog import TargetsDialog
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import LEFT, STRETCH, aligned, column, extend, scroll_area
 from designer.app.widgets.lazy_refresh import LazyRefresh
 from designer.app.widgets.parts import PADDING, UNIT, Scrolled, push_button
 from designer.base.texts import msg
@@ -50,22 +51,14 @@ class GuidePanel(QStackedWidget):
         """The fixes taken keep their rows, so that no other button moves under the pointer."""
         self.failures, self.steps = FailureCards(context), StepList(context)
         self.summary = DesignSummary(controller, context)
-        self.settings = push_button(context, msg("All cluster settings…"))
-        self.add_network = push_button(context, msg("Add switches and VLANs"))
-        body = Scrolled()
-        column = QVBoxLayout(body)
-        column.setContentsMargins(PADDING, PADDING, PADDING, PADDING)
-        column.setSpacing(4 * UNIT)
-        for part in (self.failures, self.steps, self.summary):
-            column.addWidget(part)
+        self.settings = push_button(context, msg("All cluster settings…"), self._show_cluster_settings)
+        self.add_network = push_button(context, msg("Add switches and VLANs"), self._add_network)
+        layout = column(self.failures, self.steps, self.summary, margins=PADDING, spacing=4 * UNIT)
         for link in (self.add_network, self.settings):
             link.setProperty("kind", "link")
-            column.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
-        column.addStretch(1)
-        self.page = QScrollArea()
-        self.page.setWidgetResizable(True)
+        extend(layout, aligned(self.add_network, LEFT), aligned(self.settings, LEFT), STRETCH)
+        self.page = scroll_area(Scrolled(layout), sideways=True)
         self.page.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self.page.setWidget(body)
         self.addWidget(self.page)
         self.addWidget(inspector)
         self.verdicts = self._add_verdicts()
@@ -74,9 +67,7 @@ class GuidePanel(QStackedWidget):
         self.failures.play_asked.connect(self.play_asked)
         self.failures.answered.connect(self._follow_site_verdict)
         self.steps.taken.connect(self._take)
-        self.settings.clicked.connect(self._show_cluster_settings)
         self._connect_summary()
-        self.add_network.clicked.connect(self._add_network)
         controller.document_changed.connect(self._follow_change)
         controller.selection_changed.connect(self._follow_selection)
         controller.design_shown.connect(self._start_over)

@@ -3,11 +3,12 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from designer.app.canvas.count_field import CountField
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.layouts import column, gap, grows, row
 from designer.app.widgets.parts import UNIT, section_head
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -28,11 +29,8 @@ class StepList(QWidget):
         super().__init__()
         self._context = context
         self.rows: list[_StepRow] = []
-        self._column = QVBoxLayout(self)
-        self._column.setContentsMargins(0, 0, 0, 0)
-        self._column.setSpacing(0)
-        self._column.addWidget(section_head(context, msg("Next steps")))
-        self._column.addSpacing(UNIT)
+        self._column = column(section_head(context, msg("Next steps")), gap(UNIT), spacing=0)
+        self.setLayout(self._column)
 
     def show_steps(self, steps: Sequence[NextStep]) -> None:
         had_focus = self.isAncestorOf(self.window().focusWidget())
@@ -66,13 +64,9 @@ class _StepRow(QWidget):
         self.count = CountField(context.text(msg("How many VMs?")), MOST_VMS)
         self.count.setValue(USUAL_VMS)
         self.count.entered.connect(self.button.click)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(2 * UNIT, 0, 0, 0)
-        row.setSpacing(UNIT)
-        row.addWidget(self._sign)
-        row.addWidget(self.title, 1)
-        row.addWidget(self.count)
-        row.addWidget(self.button)
+        self.setLayout(
+            row(self._sign, grows(self.title), self.count, self.button, margins=(2 * UNIT, 0, 0, 0), spacing=UNIT)
+        )
 
     def show_step(self, step: NextStep, *, is_next: bool) -> None:
         text, icons = self._context.text, self._context.icons

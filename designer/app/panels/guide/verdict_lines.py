@@ -4,12 +4,13 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
+from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.panels.guide.failure_cards import SIGNS
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.layouts import grid
 from designer.app.widgets.parts import ICON, PADDING, RADIUS, UNIT, push_button, section_head
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face
@@ -30,24 +31,21 @@ class VerdictLines(QWidget):
         super().__init__()
         self._context = context
         self.lines = tuple((QLabel(), QLabel(), ElidedLabel()) for _ in _TITLES)
-        grid = QGridLayout(self)
-        grid.setContentsMargins(PADDING, PADDING, UNIT, 0)
-        grid.setHorizontalSpacing(RADIUS)
-        grid.setVerticalSpacing(2)
-        grid.setColumnStretch(2, 1)
+        cells = grid(margins=(PADDING, PADDING, UNIT, 0), spacing=(RADIUS, 2), shares=(0, 0, 1))
+        self.setLayout(cells)
         self.next_steps = push_button(context, msg("Next steps"))
         """Leads back to the guide while a design is being drawn."""
         self.next_steps.setProperty("kind", "link")
         self.next_steps.setStyleSheet("QPushButton { padding: 0 4px; min-height: 0; }")
         self.next_steps.setFixedHeight(ICON)
-        grid.setRowMinimumHeight(0, ICON)
-        grid.addWidget(section_head(context, msg("If this fails")), 0, 0, 1, 3)
-        grid.addWidget(self.next_steps, 0, 2, Qt.AlignmentFlag.AlignRight)
+        cells.setRowMinimumHeight(0, ICON)
+        cells.addWidget(section_head(context, msg("If this fails")), 0, 0, 1, 3)
+        cells.addWidget(self.next_steps, 0, 2, Qt.AlignmentFlag.AlignRight)
         for row, labels in enumerate(self.lines, start=1):
             for column, label in enumerate(labels):
                 label.setFont(interface_font(9.0, Face.SEMIBOLD if column == 1 else Face.REGULAR))
                 label.setFixedHeight(ICON)
-                grid.addWidget(label, row, column)
+                cells.addWidget(label, row, column)
 
     def show_answers(self, design: Design, answers: "Sequence[Answer]") -> None:
         text = self._context.text

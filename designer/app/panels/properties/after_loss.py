@@ -4,13 +4,14 @@ from functools import partial
 
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent
-from PySide6.QtWidgets import QLabel, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.analysis.figures.site_loss import carried_after_loss, lost_site
 from designer.app.document.document_controller import CheckResult, DocumentController
 from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import section_head
+from designer.app.widgets.layouts import column
+from designer.app.widgets.parts import section_head, styled_label
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import memory_text, percent_text
@@ -44,15 +45,9 @@ class AfterLoss(QWidget):
         self._node_id = node_id
         self._head = section_head(context, msg("After the other site fails"))
         self._bar = _Bar(context)
-        self._text = QLabel()
-        self._text.setProperty("role", "dim")
-        self._text.setWordWrap(True)
+        self._text = styled_label(role="dim", wrap=True)
         self._text.setStyleSheet("font-size: 9pt;")
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 8, 0, 0)
-        column.setSpacing(5)
-        for widget in (self._head, self._bar, self._text):
-            column.addWidget(widget)
+        self.setLayout(column(self._head, self._bar, self._text, margins=(0, 8, 0, 0), spacing=5))
         controller.findings_changed.connect(self._on_findings_changed)
         self.refresh()
 

@@ -4,7 +4,7 @@ from enum import Enum
 
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QLabel, QWidget
 
 from designer.analysis.sources import titled
 from designer.app.panels.fields.field_spec import EditorKind, FieldSpec
@@ -12,6 +12,8 @@ from designer.app.panels.fields.field_table import default_at, holder_of
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
 from designer.app.services.presets import GRADES, Preset
+from designer.app.widgets.layouts import column, grid
+from designer.app.widgets.parts import styled_label
 from designer.app.widgets.theme import PADDING, TABS
 from designer.base.frozen import Frozen
 from designer.base.record import record
@@ -82,20 +84,14 @@ class FieldCard(QFrame):
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.setAccessibleName(field_help.spoken)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(14, 12, 14, 12)
-        column.setSpacing(6)
-        column.addWidget(_label(field_help.title, "title"))
-        column.addWidget(_label(field_help.meaning))
-        grid = QGridLayout()
-        grid.setHorizontalSpacing(10)
-        grid.setVerticalSpacing(3)
-        grid.setColumnStretch(1, 1)
+        cells = grid(spacing=(10, 3), shares=(0, 1))
         for line, (name, fact) in enumerate(field_help.facts):
-            grid.addWidget(_label(name, "field"), line, 0, Qt.AlignmentFlag.AlignTop)
-            grid.addWidget(_label(fact), line, 1)
-        column.addLayout(grid)
-        self.setFixedSize(width, column.totalHeightForWidth(width))
+            cells.addWidget(_label(name, "field"), line, 0, Qt.AlignmentFlag.AlignTop)
+            cells.addWidget(_label(fact), line, 1)
+        title = _label(field_help.title, "title")
+        layout = column(title, _label(field_help.meaning), cells, margins=(14, 12), spacing=6)
+        self.setLayout(layout)
+        self.setFixedSize(width, layout.totalHeightForWidth(width))
 
     def show_beside(self, field: QWidget) -> None:
         """Open to the left of the field, clear of other fields and within the screen."""
@@ -124,12 +120,9 @@ class FieldCard(QFrame):
 
 
 def _label(text: str, role: str = "") -> QLabel:
-    label = QLabel(text)
-    label.setWordWrap(True)
+    label = styled_label(text, role=role, wrap=True)
     label.setAlignment(Qt.AlignmentFlag.AlignTop)
     label.setTextFormat(Qt.TextFormat.PlainText)
-    if role:
-        label.setProperty("role", role)
     return label
 
 

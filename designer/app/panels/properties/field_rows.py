@@ -12,17 +12,7 @@ from textwrap import fill
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QMouseEvent
-from PySide6.QtWidgets import (
-    QCheckBox,
-    QHBoxLayout,
-    QLabel,
-    QMenu,
-    QPushButton,
-    QSizePolicy,
-    QToolButton,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QCheckBox, QLabel, QMenu, QPushButton, QSizePolicy, QToolButton, QVBoxLayout, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.panels.fields.commit_fields import CommitArea, CommitLine
@@ -31,6 +21,7 @@ from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
 from designer.app.widgets.choice_box import ChoiceBox
+from designer.app.widgets.layouts import column, grows, row
 from designer.base.texts import Message, msg, msg_in
 from designer.help.choice_labels import name_of_choice, short_name_of_choice
 from designer.model.design import Design, Element
@@ -82,15 +73,8 @@ class FieldRow(QWidget):
         self.refusal.setProperty("role", "error")
         self.refusal.setWordWrap(True)
         self.refusal.hide()
-        line = QHBoxLayout()
-        line.addWidget(self.editor, 1)
-        line.addWidget(self.reset)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 6)
-        column.setSpacing(2)
-        column.addWidget(self.label)
-        column.addLayout(line)
-        column.addWidget(self.refusal)
+        line = row(grows(self.editor), self.reset)
+        self.setLayout(column(self.label, line, self.refusal, margins=(0, 0, 0, 6), spacing=2))
         self.label.setHidden(spec.look is EditorKind.YES_NO)
 
     @property
@@ -414,12 +398,11 @@ def add_rows(column: QVBoxLayout, rows: Sequence[FieldRow]) -> None:
     """Stack the rows; two narrow neighbours share a line."""
     waiting = list(rows)
     while waiting:
-        line = QHBoxLayout()
-        line.setSpacing(8)
+        line = row(spacing=8)
         column.addLayout(line)
         count = 2 if all(row.is_narrow for row in waiting[:2]) else 1
-        for row in waiting[:count]:
-            line.addWidget(row, 1, Qt.AlignmentFlag.AlignTop)
+        for field_row in waiting[:count]:
+            line.addWidget(field_row, 1, Qt.AlignmentFlag.AlignTop)
         del waiting[:count]
 
 

@@ -6,6 +6,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QToolButton, QVBoxLayout, QWidget
 
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import column
 from designer.base.texts import Message
 
 
@@ -36,21 +37,16 @@ class Fold(QWidget):
         self.head.toggled.connect(self._expand)
         self._body = QWidget(self)
         self._body.hide()
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 4, 0, 0)
-        column.setSpacing(2)
-        column.addWidget(self.head)
-        column.addWidget(self._body)
+        self.setLayout(column(self.head, self._body, margins=(0, 4, 0, 0), spacing=2))
 
     def build(self) -> None:
         """Fill the body once, and insert it into the tab order after the heading."""
         fill, self._fill = self._fill, None
         if fill is None:
             return
-        column = QVBoxLayout(self._body)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        fill(column)
+        layout = column(spacing=0)
+        self._body.setLayout(layout)
+        fill(layout)
         before: QWidget = self.head
         for widget in self._body.findChildren(QWidget):
             if widget.focusPolicy() is not Qt.FocusPolicy.NoFocus and widget.window() is before.window():

@@ -40,6 +40,8 @@ from designer.app.panels.properties.preset_bar import PresetBar
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.services.presets import Preset, is_same
+from designer.app.widgets.layouts import LEFT, aligned, column, container, extend
+from designer.app.widgets.parts import push_button, styled_label
 from designer.app.widgets.theme import PADDING
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
@@ -101,7 +103,7 @@ class InspectorForm(QScrollArea):
         self._built: list[FieldRow] = []
         """The rows built so far; a section builds its rows when first expanded."""
         self._after_loss: AfterLoss | None = None
-        self._links = QVBoxLayout()
+        self._links = column()
         self._heading = QLabel(self)
         """Lies above the viewport, so that it does not scroll."""
         self._names: QLabel | None = None
@@ -234,38 +236,35 @@ class InspectorForm(QScrollArea):
     # Building
 
     def _build(self, design: Design, elements: tuple[Element, ...]) -> None:
-        body = QWidget()
-        body.setObjectName("inspector-body")
+        layout = column(margins=(PADDING, 0, PADDING, PADDING), spacing=4)
+        body = container(layout, "inspector-body")
         body.setAttribute(Qt.WidgetAttribute.WA_StaticContents)  # growing by a line repaints no field
-        column = QVBoxLayout(body)
-        column.setContentsMargins(PADDING, 0, PADDING, PADDING)
-        column.setSpacing(4)
         self.setWidget(body)  # before filling it: reparenting restyles every widget
         self._heading.setTextFormat(Qt.TextFormat.RichText)
         self._heading.setWordWrap(True)
         self._heading.setContentsMargins(PADDING, PADDING, PADDING, 4)
         if len(elements) > 1:
             self._names = _names_label()
-            column.addWidget(self._names)
-        column.addLayout(self._links)
+            layout.addWidget(self._names)
+        layout.addLayout(self._links)
         if len({type(element) for element in elements}) > 1:
             kinds = KindChoice(self._context, elements)
             kinds.chosen.connect(self._controller.select)
-            column.addWidget(kinds)
+            layout.addWidget(kinds)
         usual, others = split_usual(type(elements[0]) if elements else ClusterSettings, sections_for(design, elements))
-        self._add_fields(usual, column)
+        self._add_fields(usual, layout)
         if not elements:
             self.layout_choice = LayoutChoice(self._controller, self._context)
-            column.addWidget(self.layout_choice)
-        self._add_preset_bar(elements, column)
+            layout.addWidget(self.layout_choice)
+        self._add_preset_bar(elements, layout)
         if len(elements) == 1 and isinstance(elements[0], Node):
             from designer.app.panels.properties.after_loss import AfterLoss  # noqa: PLC0415 - not needed at startup
 
             self._after_loss = AfterLoss(self._controller, self._context, "", body)
-            column.addWidget(self._after_loss)
+            layout.addWidget(self._after_loss)
         if others:
-            self._add_fold(msg("More settings"), partial(self._add_sections, others), column)
-        column.addStretch(1)
+            self._add_fold(msg("More settings"), partial(self._add_sections, others), layout)
+        layout.addStretch(1)
 
     def _title(self, design: Design, elements: tuple[Element, ...]) -> str:
         text = self._context.text
@@ -381,16 +380,17 @@ class InspectorForm(QScrollArea):
             self._show_rows(rows, design, selected(self._controller))
 
     def _add_port_buttons(self, column: QVBoxLayout) -> None:
-        add, remove = (QPushButton(self._context.text(text)) for text in (msg("Add port"), msg("Remove port")))
+        add, remove = (
+            push_button(self._context, msg("Add port"), self.port_asked),
+            push_button(self._context, msg("Remove port")),
+        )
         add.setObjectName("addPort")
-        add.clicked.connect(self.port_asked)
         remove.setObjectName("removePort")
         menu = QMenu(remove)
         menu.aboutToShow.connect(self._list_ports)
         menu.triggered.connect(self._remove_port)
         remove.setMenu(menu)
-        for button in (add, remove):
-            column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+        extend(column, aligned(add, LEFT), aligned(remove, LEFT))
 
     def _list_ports(self) -> None:
         menu, node = self.sender(), selected(self._controller)[0]
@@ -544,11 +544,9 @@ def sections_for(design: Design, elements: tuple[Element, ...]) -> tuple[Section
 
 
 def _names_label() -> QLabel:
-    label = QLabel()
+    label = styled_label(role="field", wrap=True)
     label.setObjectName("names-of-selected")
-    label.setProperty("role", "field")
     label.setTextFormat(Qt.TextFormat.PlainText)
-    label.setWordWrap(True)
     return label
 
 

@@ -2,14 +2,14 @@
 
 from functools import partial
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from designer.app.formatting.descriptions import count_of, icon_of
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import plain_label
+from designer.app.widgets.layouts import LEFT, aligned, column
+from designer.app.widgets.parts import hint_label
 from designer.base.texts import msg
-from designer.drawing.graphics.ink import Role
 from designer.model.design import Element
 
 
@@ -21,18 +21,6 @@ class KindChoice(QWidget):
 
     def __init__(self, context: AppContext, elements: tuple[Element, ...]) -> None:
         super().__init__()
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 4, 0, 8)
-        column.setSpacing(2)
-        column.addWidget(
-            plain_label(
-                context,
-                msg("To edit several elements together, choose one type:"),
-                points=9.0,
-                role=Role.DIM,
-                wrap=True,
-            )
-        )
         kinds: dict[type[Element], list[Element]] = {}
         for element in elements:
             kinds.setdefault(type(element), []).append(element)
@@ -43,7 +31,10 @@ class KindChoice(QWidget):
             button.setToolTip(context.text(msg("Select only these to edit them together")))
             button.clicked.connect(partial(self._choose, tuple(member.id for member in members)))
             self.buttons.append(button)
-            column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+        hint = hint_label(context, msg("To edit several elements together, choose one type:"))
+        self.setLayout(
+            column(hint, *(aligned(button, LEFT) for button in self.buttons), margins=(0, 4, 0, 8), spacing=2)
+        )
 
     def _choose(self, element_ids: tuple[str, ...]) -> None:
         self.chosen.emit(element_ids)

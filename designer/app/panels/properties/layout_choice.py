@@ -2,14 +2,14 @@
 
 from collections.abc import Iterable
 
-from PySide6.QtWidgets import QLabel, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.parts import plain_label
+from designer.app.widgets.layouts import column
+from designer.app.widgets.parts import hint_label
 from designer.base.texts import Message
-from designer.drawing.graphics.ink import Role
 from designer.editing.commands.network import SetNetworkLayout, SetSan
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
@@ -34,12 +34,10 @@ class LayoutChoice(QWidget):
         self._san_label, self.san = self._field("san", map(name_of_choice, _SANS))
         self._san_label.setContentsMargins(0, 6, 0, 0)
         self.san.activated.connect(self._choose_san)
-        self.meaning = plain_label(context, "", points=9.0, role=Role.DIM, wrap=True)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 6)
-        column.setSpacing(2)
-        for part in (label, self.box, self.meaning, self._san_label, self.san):
-            column.addWidget(part)
+        self.meaning = hint_label(context)
+        self.setLayout(
+            column(label, self.box, self.meaning, self._san_label, self.san, margins=(0, 0, 0, 6), spacing=2)
+        )
 
     def show_design(self, design: Design) -> None:
         self.box.setCurrentIndex(_LAYOUTS.index(design.network_layout))

@@ -3,13 +3,15 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QMenu, QToolButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QMenu, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.services.presets import kind_of
 from designer.app.widgets.choice_box import ChoiceBox
+from designer.app.widgets.layouts import column, grows, row
+from designer.app.widgets.parts import icon_button, label_for, styled_label
 from designer.base.texts import msg
 from designer.editing.commands.properties import SetProperty
 from designer.editing.undo.macro import MacroCommand
@@ -40,30 +42,14 @@ class PresetBar(QWidget):
         self._elements = tuple(elements)
         self._listed: object = None
         """The state for which the combo box was last filled; most edits do not change it."""
-        name = QLabel(context.text(msg("Preset")))
-        name.setProperty("role", "field")
         self.choice = ChoiceBox()
-        self.choice.setAccessibleName(name.text())
-        name.setBuddy(self.choice)
-        self.more = QToolButton()
-        self.more.setIcon(context.icon("dots"))
-        self.more.setToolTip(context.text(msg("Save or delete a custom preset")))
-        self.more.setAccessibleName(self.more.toolTip())
+        name = label_for(self.choice, styled_label(context.text(msg("Preset")), role="field"))
+        self.more = icon_button(context, "dots", msg("Save or delete a custom preset"))
         self.more.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
         self.more.setMenu(self._menu())
-        self._description = QLabel()
-        self._description.setProperty("role", "faint")
-        self._description.setWordWrap(True)
-        row = QHBoxLayout()
-        row.setSpacing(8)
-        row.addWidget(self.choice, 1)
-        row.addWidget(self.more)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 2)
-        column.setSpacing(2)
-        column.addWidget(name)
-        column.addLayout(row)
-        column.addWidget(self._description)
+        self._description = styled_label(role="faint", wrap=True)
+        choice = row(grows(self.choice), self.more, spacing=8)
+        self.setLayout(column(name, choice, self._description, margins=(0, 0, 0, 2), spacing=2))
         self.choice.activated.connect(self._apply_preset)
         self.show_elements(elements)
 

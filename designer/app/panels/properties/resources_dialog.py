@@ -4,17 +4,7 @@ from collections.abc import Callable
 
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QAction, QKeySequence
-from PySide6.QtWidgets import (
-    QComboBox,
-    QHBoxLayout,
-    QLabel,
-    QLineEdit,
-    QMenu,
-    QPushButton,
-    QScrollArea,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QComboBox, QLabel, QLineEdit, QMenu, QPushButton, QWidget
 
 from designer.app.document.dialog_history import DialogHistory
 from designer.app.document.document_controller import DocumentController
@@ -23,6 +13,8 @@ from designer.app.panels.dependencies.tree_edits import Choice, TreeEdits, fill_
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.layouts import aligned, column, container, extend, gap, grows, row, scroll_area
+from designer.app.widgets.parts import secondary_button, styled_label
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.dependencies.figure import Part
@@ -51,16 +43,9 @@ class ResourcesDialog(Dialog):
         self.setObjectName("resources")
         self.resize(980, 680)
         self.canvas = DependencyCanvas(context)
-        self._scroll = QScrollArea()
-        self._scroll.setWidgetResizable(True)
+        self._scroll = scroll_area(self.canvas, sideways=True)
         self._scroll.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self._scroll.setWidget(self.canvas)
-        body = QWidget()
-        row = QHBoxLayout(body)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(16)
-        row.addWidget(self._scroll, 1)
-        row.addWidget(self._side())
+        body = container(row(grows(self._scroll), self._side(), spacing=16))
         self.wrong = _label("", "error")
         how = msg(
             "Drag from a resource to its provider to add a dependency (AND). Drop a resource on a line or on an OR "
@@ -68,9 +53,7 @@ class ResourcesDialog(Dialog):
         )
         self.undo = self._button(msg("Undo"), QKeySequence.StandardKey.Undo, self._history.undo, self)
         self.redo = self._button(msg("Redo"), QKeySequence.StandardKey.Redo, self._history.redo, self)
-        close = QPushButton(context.text(msg("Close")))
-        close.setAutoDefault(False)
-        close.clicked.connect(self.reject)
+        close = secondary_button(context, msg("Close"), self.reject)
         self.lay_out(body, self.wrong, _label(context.text(how), "dim"), acting=(self.undo, self.redo), ending=(close,))
         self._connect()
         self.refresh()
@@ -92,11 +75,9 @@ class ResourcesDialog(Dialog):
     # Widgets
 
     def _side(self) -> QWidget:
-        side = QWidget()
+        layout = column(spacing=6)
+        side = container(layout)
         side.setFixedWidth(_SIDE_WIDTH)
-        column = QVBoxLayout(side)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(6)
         self.name = QLineEdit()
         self.name.setMaxLength(120)
         self.kind = QComboBox()
@@ -106,9 +87,8 @@ class ResourcesDialog(Dialog):
             head = _label(self._context.text(title), "dim")
             if field is not self.expression:
                 field.setAccessibleName(head.text())
-            column.addWidget(head)
-            column.addWidget(field)
-        column.addStretch(1)
+            extend(layout, head, field)
+        layout.addStretch(1)
         self.require = self._menu_button(_AND, "A")
         self.alternative = self._menu_button(_OR, "O")
         self.unlink = self._menu_button(_UNLINK, "R")
@@ -116,8 +96,7 @@ class ResourcesDialog(Dialog):
         self.rename = self._button(msg("Rename"), "F2", self._start_renaming, self.canvas)
         self.remove = self._button(msg("Remove resource"), "Del", self._remove_resource, None)
         for button in (self.require, self.alternative, self.unlink, self.add, self.rename, self.remove):
-            column.addSpacing(10 if button is self.add else 0)
-            column.addWidget(button)
+            extend(layout, gap(10 if button is self.add else 0), button)
         return side
 
     def _button(
@@ -128,9 +107,7 @@ class ResourcesDialog(Dialog):
         button = QPushButton(name)
         if scope is not self:
             button.setStyleSheet("QPushButton { text-align: left; }")
-            inside = QHBoxLayout(button)
-            inside.setContentsMargins(0, 0, 10, 0)
-            inside.addWidget(_label(keys, "dim"), 0, Qt.AlignmentFlag.AlignRight)
+            button.setLayout(row(aligned(_label(keys, "dim"), Qt.AlignmentFlag.AlignRight), margins=(0, 0, 10, 0)))
         button.setAccessibleName(name)
         button.setToolTip(f"{name} ({keys})")
         button.setAutoDefault(False)
@@ -296,10 +273,8 @@ class ResourcesDialog(Dialog):
 
 
 def _label(text: str, role: str = "") -> QLabel:
-    label = QLabel(text)
+    label = styled_label(text, role=role, wrap=True)
     label.setTextFormat(Qt.TextFormat.PlainText)
-    label.setWordWrap(True)
-    label.setProperty("role", role)
     return label
 
 

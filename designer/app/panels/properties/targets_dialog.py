@@ -9,6 +9,7 @@ from designer.app.panels.properties.field_help import meaning_of
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.layouts import container, grid
 from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button, separator
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, msg
@@ -33,20 +34,17 @@ class TargetsDialog(Dialog):
     """Starts from the targets of one variant. An empty field means that there is no such target."""
 
     def __init__(self, controller: DocumentController, context: AppContext, design_id: str, parent: QWidget) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "targets", context.text(msg("Targets")))
         self._controller = controller
         self._context = context
         self._specs = {spec.path: spec for section in cluster_sections() for spec in section.fields}
         self.fields: dict[str, QLineEdit | QCheckBox] = {}
-        self.setObjectName("targets")
-        self.setWindowTitle(context.text(msg("Targets")))
         self.state = plain_label(context, "", role=Role.DIM)
         self.error = plain_label(context, "", role=Role.FAILED, wrap=True)
-        self.restore = push_button(context, msg("Restore defaults"))
+        self.restore = push_button(context, msg("Restore defaults"), self._restore_defaults)
         self.ok, cancel = push_button(context, msg("OK"), accent=True), push_button(context, msg("Cancel"))
         self.lay_out(self.state, self._build_form(), self.error, acting=[self.restore], ending=[cancel, self.ok])
         self.ok.setDefault(True)
-        self.restore.clicked.connect(self._restore_defaults)
         self.ok.clicked.connect(self._apply)
         cancel.clicked.connect(self.reject)
         self.finished.connect(self.deleteLater)
@@ -54,20 +52,17 @@ class TargetsDialog(Dialog):
         self.fields["targets.recovery_s"].setFocus()
 
     def _build_form(self) -> QWidget:
-        form, context = QWidget(), self._context
-        grid = QGridLayout(form)
-        grid.setContentsMargins(0, 0, 0, 0)
-        grid.setHorizontalSpacing(PADDING + UNIT)
-        grid.setVerticalSpacing(2 * UNIT)
+        context = self._context
+        cells = grid(spacing=(PADDING + UNIT, 2 * UNIT))
         for column, case in enumerate(_CASES, start=1):
-            grid.addWidget(plain_label(context, case, face=Face.SEMIBOLD), 0, column)
+            cells.addWidget(plain_label(context, case, face=Face.SEMIBOLD), 0, column)
         for title, *paths in _BY_CASE:
-            self._add_row(grid, title, paths)
+            self._add_row(cells, title, paths)
         for group in _GROUPS:
-            grid.addWidget(separator(context), grid.rowCount(), 0, 1, -1)
+            cells.addWidget(separator(context), cells.rowCount(), 0, 1, -1)
             for path in group:
-                self._add_row(grid, self._specs[path].short, [path])
-        return form
+                self._add_row(cells, self._specs[path].short, [path])
+        return container(cells)
 
     def _add_row(self, grid: QGridLayout, title: Message | str, paths: list[str]) -> None:
         row, label = grid.rowCount(), plain_label(self._context, title)

@@ -4,25 +4,16 @@ from collections.abc import Iterator
 
 from PySide6.QtCore import QEvent, QSignalBlocker, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import (
-    QAbstractItemView,
-    QComboBox,
-    QHBoxLayout,
-    QHeaderView,
-    QLabel,
-    QPushButton,
-    QSizePolicy,
-    QTableView,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QAbstractItemView, QComboBox, QHeaderView, QLabel, QSizePolicy, QTableView, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import Change, DocumentController
 from designer.app.panels.tables.connection_rows import ConnectionModel
 from designer.app.panels.tables.end_choice import EndChoice
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, column, extend, grows, row
 from designer.app.widgets.lazy_refresh import LazyRefresh
+from designer.app.widgets.parts import label_for, push_button
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.connections import AttachLun, Connect, DetachLun, Disconnect
 from designer.editing.commands.properties import MoveVms
@@ -54,30 +45,16 @@ class ConnectionsPanel(QWidget):
         self.table = _Table(self)
         self._set_up_table()
         self.first, self.second = EndChoice(context), EndChoice(context)
-        self.join = QPushButton(context.text(msg_in("action", "Connect")))
-        self.part = QPushButton(context.text(msg_in("action", "Disconnect")))
-        row = QHBoxLayout()
-        row.setContentsMargins(8, 4, 8, 4)
-        row.setSpacing(8)
+        self.join = push_button(context, msg_in("action", "Connect"), self.connect_pair)
+        self.part = push_button(context, msg_in("action", "Disconnect"), self.disconnect_chosen)
+        line = row(margins=(8, 4), spacing=8)
         for label, box in ((msg("From"), self.first), (msg_in("connection", "To"), self.second)):
-            name = QLabel(context.text(label))
-            name.setBuddy(box)
-            box.setAccessibleName(name.text())
             box.setMaximumWidth(_WIDEST_CHOICE)
-            row.addWidget(name)
-            row.addWidget(box, 3)
-        row.addWidget(self.join)
-        row.addStretch(1)
-        row.addWidget(self.part)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addLayout(row)
-        column.addWidget(self.table, 1)
+            extend(line, label_for(box, QLabel(context.text(label))), grows(box, 3))
+        extend(line, self.join, STRETCH, self.part)
+        self.setLayout(column(line, grows(self.table), spacing=0))
         self.first.currentIndexChanged.connect(self._fill_second)
         self.second.currentIndexChanged.connect(self._update_connect_button)
-        self.join.clicked.connect(self.connect_pair)
-        self.part.clicked.connect(self.disconnect_chosen)
         self._when_seen = LazyRefresh(self)
         self._connect_signals()
         self._on_selection_changed(controller.selection)

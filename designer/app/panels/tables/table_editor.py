@@ -12,16 +12,7 @@ from PySide6.QtCore import (
     Qt,
 )
 from PySide6.QtGui import QGuiApplication, QKeySequence
-from PySide6.QtWidgets import (
-    QHBoxLayout,
-    QHeaderView,
-    QMenu,
-    QPushButton,
-    QSizePolicy,
-    QTabBar,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QHeaderView, QMenu, QSizePolicy, QTabBar, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.commands.removal_keys import holds_elements
@@ -43,7 +34,10 @@ from designer.app.panels.tables.sheet_paste import (
 from designer.app.panels.tables.table_cells import Rows, clipboard_text, elements_of, heading, used_columns
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
+from designer.app.widgets import layouts
 from designer.app.widgets.elided_label import ElidedLabel
+from designer.app.widgets.layouts import grows
+from designer.app.widgets.parts import named, push_button
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.copying import clipboard
@@ -76,10 +70,8 @@ class TableEditor(QWidget):
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         self._is_filling = self._is_fitting = False
         self.model = CellModel(controller, context)
-        self.kinds = QTabBar()
-        self.kinds.setObjectName("table-kinds")
+        self.kinds = named(QTabBar(), "table-kinds", context.text(msg("Element type")))
         self.kinds.setDrawBase(False)
-        self.kinds.setAccessibleName(context.text(msg("Element type")))
         for rows in Rows:
             self.kinds.addTab(context.text(_TITLES[rows]))
         self.table = CellGrid(self.model)
@@ -87,21 +79,10 @@ class TableEditor(QWidget):
         self.table.setObjectName("element-table")
         self._set_up_table()
         hint = msg("Paste from Excel; a header row maps the columns")
-        self._hint = ElidedLabel(context.text(hint))
-        self._hint.setProperty("role", "faint")
-        self.add = QPushButton(context.text(msg("Add row")))
-        self.add.clicked.connect(self.add_row)
-        head = QHBoxLayout()
-        head.setContentsMargins(6, 2, 8, 2)
-        head.setSpacing(10)
-        head.addWidget(self.kinds)
-        head.addWidget(self._hint, 1)
-        head.addWidget(self.add)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addLayout(head)
-        column.addWidget(self.table, 1)
+        self._hint = ElidedLabel(context.text(hint), role="faint")
+        self.add = push_button(context, msg("Add row"), self.add_row)
+        head = layouts.row(self.kinds, grows(self._hint), self.add, margins=(6, 2, 8, 2), spacing=10)
+        self.setLayout(layouts.column(head, grows(self.table), spacing=0))
         self._connect()
         self._fill()
 

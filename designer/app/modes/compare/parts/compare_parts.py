@@ -4,12 +4,13 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QScrollArea, QSplitter, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.layouts import STRETCH, column, grows, row, scroll_area
 from designer.app.widgets.parts import PADDING, Scrolled, plain_label
 from designer.app.widgets.verdicts import outcome_cell
 from designer.assessment.outcome_words import Judgement
@@ -33,32 +34,14 @@ class ExplanationPane(QWidget):
         self.setObjectName("plainArea")
         self.setStyleSheet(f"#plainArea {{ border-top: 1px solid #{context.ink[Role.LINE]}; }}")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        outer = QVBoxLayout(self)
-        outer.setContentsMargins(PADDING, 8, 4, 6)
-        outer.setSpacing(4)
-        head = QHBoxLayout()
-        head.setContentsMargins(0, 0, 8, 0)
         self._title = ElidedLabel()
         self._title.setFont(interface_font(9.75, Face.SEMIBOLD))
-        self.buttons = QHBoxLayout()
-        head.addWidget(self._title, 1)
-        head.addLayout(self.buttons)
-        outer.addLayout(head)
+        self.buttons = row()
+        head = row(grows(self._title), self.buttons, margins=(0, 0, 8, 0))
         self._text = plain_label(context, "", points=9.5, wrap=True)
         self._facts = plain_label(context, "", points=9.25, role=Role.DIM, wrap=True)
-        inside = Scrolled()
-        inside.setObjectName("scrolled")
-        column = QVBoxLayout(inside)
-        column.setContentsMargins(0, 0, 8, 0)
-        column.setSpacing(4)
-        column.addWidget(self._facts)
-        column.addWidget(self._text)
-        column.addStretch(1)
-        scroll = QScrollArea()
-        scroll.setWidgetResizable(True)
-        scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        scroll.setWidget(inside)
-        outer.addWidget(scroll, 1)
+        inside = Scrolled(column(self._facts, self._text, STRETCH, margins=(0, 0, 8, 0), spacing=4))
+        self.setLayout(column(head, grows(scroll_area(inside)), margins=(PADDING, 8, 4, 6), spacing=4))
 
     def set_brief(self, brief: bool) -> None:
         """Switch between a two-line explanation and the full one with its figures."""
@@ -109,15 +92,6 @@ class FullHeightTable(FactTable):
 
 def is_enter(event: QKeyEvent) -> bool:
     return event.type() is QEvent.Type.KeyPress and event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}
-
-
-def splitter(orientation: Qt.Orientation) -> QSplitter:
-    """Create a splitter whose handle is the gap between cards."""
-    made = QSplitter(orientation)
-    made.setChildrenCollapsible(False)
-    made.setHandleWidth(9)
-    made.setStyleSheet("QSplitter::handle { background: transparent; }")
-    return made
 
 
 def cell_table(context: AppContext, name: str) -> FactTable:

@@ -3,9 +3,10 @@
 from math import exp, log
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
-from PySide6.QtWidgets import QDoubleSpinBox, QHBoxLayout, QSlider, QWidget
+from PySide6.QtWidgets import QDoubleSpinBox, QSlider, QWidget
 
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import grows, row
 from designer.app.widgets.parts import pad_spin_box, plain_label
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import Decimal, Message, msg
@@ -29,9 +30,6 @@ class FigureSlider(QWidget):
         self._context = context
         self._low, self._high, self._factor, self._is_log = 1.0, 2.0, 1.0, True
         self._value = 1.0
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(8)
         self._title = plain_label(context, "", points=9.5, role=Role.DIM)
         self._title.setFixedWidth(_NAME_WIDTH)
         self.slider = QSlider(Qt.Orientation.Horizontal)
@@ -44,9 +42,7 @@ class FigureSlider(QWidget):
         self.field.setGroupSeparatorShown(True)
         self.field.setKeyboardTracking(False)
         pad_spin_box(self.field)
-        row.addWidget(self._title)
-        row.addWidget(self.slider, 1)
-        row.addWidget(self.field)
+        self.setLayout(row(self._title, grows(self.slider), self.field, spacing=8))
         self.slider.valueChanged.connect(self._on_slider_moved)
         self.field.valueChanged.connect(self._on_field_edited)
 

@@ -2,9 +2,10 @@
 
 from collections.abc import Mapping
 
-from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QStackedWidget, QTabBar, QWidget
+from PySide6.QtWidgets import QButtonGroup, QStackedWidget, QTabBar, QWidget
 
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import container, row
 from designer.app.widgets.parts import PADDING, UNIT, push_button
 from designer.base.texts import Message, msg, msg_in
 
@@ -25,18 +26,17 @@ class PanelTabs(QStackedWidget):
             self.bar.addTab(context.text(title))
         for panel in (*main, *details):
             self.addWidget(panel)
-        self.detail_bar = QWidget()
+        line = row(margins=(PADDING, UNIT))
+        self.detail_bar = container(line)
         self.detail_bar.hide()
-        row = QHBoxLayout(self.detail_bar)
-        row.setContentsMargins(PADDING, UNIT, PADDING, UNIT)
         self._details = QButtonGroup(self)
         for panel, title in details.items():
             chip = push_button(context, title)
             chip.setCheckable(True)
             chip.setProperty("kind", "chip")
             self._details.addButton(chip, self.indexOf(panel))
-            row.addWidget(chip)
-        row.addStretch(1)
+            line.addWidget(chip)
+        line.addStretch(1)
         self._details.button(self._details_tab).setChecked(True)
         self._details.idToggled.connect(lambda: self.setCurrentIndex(self._details.checkedId()))
         self.bar.currentChanged.connect(self._open_tab)

@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QSignalBlocker
 from PySide6.QtGui import QKeySequence, QShortcut
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QSizePolicy, QSpinBox, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QSizePolicy, QSpinBox, QWidget
 
 from designer.analysis.bom.costs import cost_terms
 from designer.app.document.dialog_history import DialogHistory
@@ -10,7 +10,8 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.prices.price_table import PriceTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import pad_spin_box, plain_label, push_button
+from designer.app.widgets.layouts import STRETCH, container, gap, row
+from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plain_label, push_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -33,13 +34,10 @@ class PriceDialog(Dialog):
     """Applies each edit at once, as an undo step of the project."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "prices", context.text(msg("Prices")), size=(1100, 690))
         self._controller = controller
         self._context = context
         self._history = DialogHistory(controller, self)
-        self.setObjectName("prices")
-        self.setWindowTitle(context.text(msg("Prices")))
-        self.resize(1100, 690)
         self.table = PriceTable(context)
         self.currency = QLineEdit()
         self.currency.setMaxLength(MOST_CURRENCY_LENGTH)
@@ -50,7 +48,7 @@ class PriceDialog(Dialog):
         self.example = QCheckBox(context.text(msg("Example prices")))
         self.error_label = plain_label(context, "", role=Role.FAILED, wrap=True)
         self.undo_button = push_button(context, msg("Undo"), icon="arrow-back-up")
-        close = push_button(context, msg_in("action", "Close"))
+        close = push_button(context, msg_in("action", "Close"), self.reject)
         for button in (self.undo_button, close):
             button.setAutoDefault(False)  # Enter belongs to the table
         hint = msg(
@@ -58,11 +56,10 @@ class PriceDialog(Dialog):
             "Parts that the variants have in equal number need no price for the ranking. "
             "Enter 0 for what you already own. You can paste a column from a spreadsheet."
         )
-        note = plain_label(context, hint, points=9.0, role=Role.DIM, wrap=True)
+        note = hint_label(context, hint)
         for label in (self.error_label, note):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.lay_out(self._terms(), self.table, self.error_label, note, acting=[self.undo_button], ending=[close])
-        close.clicked.connect(self.reject)
         self._connect()
 
     def refresh(self) -> None:
@@ -81,19 +78,9 @@ class PriceDialog(Dialog):
         self.undo_button.setEnabled(self._history.can_undo)
 
     def _terms(self) -> QWidget:
-        terms = QWidget()
-        row = QHBoxLayout(terms)
-        row.setContentsMargins(0, 0, 0, 0)
-        for title, field in ((msg("Currency"), self.currency), (msg("Cost period (years)"), self.years)):
-            label = plain_label(self._context, title)
-            label.setBuddy(field)
-            field.setAccessibleName(self._context.text(title))
-            row.addWidget(label)
-            row.addWidget(field)
-            row.addSpacing(16)
-        row.addWidget(self.example)
-        row.addStretch(1)
-        return terms
+        currency = label_for(self.currency, plain_label(self._context, msg("Currency")))
+        years = label_for(self.years, plain_label(self._context, msg("Cost period (years)")))
+        return container(row(currency, self.currency, gap(16), years, self.years, gap(16), self.example, STRETCH))
 
     def _connect(self) -> None:
         controller = self._controller

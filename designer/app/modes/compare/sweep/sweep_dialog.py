@@ -2,19 +2,9 @@
 
 from functools import partial
 
-from PySide6.QtCore import QModelIndex, Qt
+from PySide6.QtCore import QModelIndex
 from PySide6.QtGui import QCloseEvent
-from PySide6.QtWidgets import (
-    QCheckBox,
-    QHBoxLayout,
-    QMenu,
-    QProgressBar,
-    QSpinBox,
-    QSplitter,
-    QStackedWidget,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QMenu, QProgressBar, QSpinBox, QSplitter, QWidget
 
 from designer.analysis.lookups import oldest_era
 from designer.app.document.document_controller import DocumentController
@@ -26,7 +16,8 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.fact_table import FactTable
-from designer.app.widgets.parts import PADDING, EmptyState, pad_spin_box, plain_label, push_button
+from designer.app.widgets.layouts import STRETCH, column, container, gap, grows, row, splitter, stack
+from designer.app.widgets.parts import PADDING, EmptyState, pad_spin_box, plain_label, push_button, secondary_button
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.comparison.decision import shape_label
@@ -51,7 +42,7 @@ class SweepDialog(Dialog):
     """Modeless, so that several configurations can be opened in turn."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "sweepDialog", context.text(msg("Explore configurations")), size=(1240, 640))
         self._controller = controller
         self._context = context
         self._design: Design | None = None
@@ -61,12 +52,9 @@ class SweepDialog(Dialog):
         self._own: tuple[VariantPoint, ...] = ()
         self.job = SweepJob(context.tasks, self)
         self.job.advanced.connect(self._show_progress)
-        self.setObjectName("sweepDialog")
-        self.setWindowTitle(context.text(msg("Explore configurations")))
         self._build()
         controller.document_changed.connect(self._show_state)
         controller.document_opened.connect(self.close)
-        self.resize(1240, 640)
 
     def show_design(self, design: Design) -> None:
         """Select the design to sweep, stopping a running sweep of another design."""
@@ -126,26 +114,14 @@ class SweepDialog(Dialog):
     # Building
 
     def _build(self) -> None:
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING + 4, PADDING + 4, PADDING + 4, PADDING + 4)
-        column.setSpacing(PADDING)
-        column.addLayout(self._build_head())
-        self._stack = QStackedWidget()
         text = msg("Evaluates every combination of node count per site, witness and vote assignment.")
         self._empty = EmptyState(self._context, "git-compare", msg("No results yet"), text)
-        self._stack.addWidget(self._empty)
-        self._stack.addWidget(self._build_results())
-        column.addWidget(self._stack, 1)
-        column.addLayout(self._build_foot())
+        self._stack = stack(self._empty, self._build_results())
+        self.setLayout(column(self._build_head(), grows(self._stack), self._build_foot(), margins=16, spacing=PADDING))
 
     def _build_head(self) -> QHBoxLayout:
-        head = QHBoxLayout()
-        head.setSpacing(8)
         self._title = plain_label(self._context, "", points=10.5, face=Face.SEMIBOLD)
-        head.addWidget(self._title)
-        head.addSpacing(PADDING)
         label = plain_label(self._context, msg("Maximum nodes"), role=Role.DIM)
-        head.addWidget(label)
         self.primary, self.secondary = QSpinBox(), QSpinBox()
         names = (msg("Maximum nodes at the primary site"), msg("Maximum nodes at the secondary site"))
         for spin, name in zip((self.primary, self.secondary), names, strict=True):
@@ -155,69 +131,46 @@ class SweepDialog(Dialog):
             spin.setAccessibleName(self._context.text(name))
             spin.valueChanged.connect(self._update_count)
             pad_spin_box(spin)
-        head.addWidget(self.primary)
-        head.addWidget(plain_label(self._context, "+", role=Role.DIM))
-        head.addWidget(self.secondary)
         self.products = QMenu(self)
-        self.storage = push_button(self._context, msg("Storage: as designed"), icon="database")
-        self.storage.setAutoDefault(False)
+        self.storage = secondary_button(self._context, msg("Storage: as designed"), icon="database")
         self.storage.setMenu(self.products)
-        head.addWidget(self.storage)
         self._number = plain_label(self._context, "", role=Role.DIM)
-        head.addWidget(self._number)
-        head.addStretch(1)
         self.progress = QProgressBar()
         self.progress.setFixedWidth(160)
         self.progress.setTextVisible(False)
-        head.addWidget(self.progress)
-        self.begin = push_button(self._context, msg_in("action", "Evaluate"), icon="player-play", accent=True)
-        self.begin.clicked.connect(self.start)
+        self.begin = push_button(
+            self._context, msg_in("action", "Evaluate"), self.start, icon="player-play", accent=True
+        )
         self.begin.setDefault(True)
-        self.cancel = push_button(self._context, msg_in("action", "Stop"))
-        self.cancel.setToolTip(self._context.text(msg("Stops and keeps the results so far")))
-        self.cancel.clicked.connect(self.job.stop)
-        for button in (self.begin, self.cancel):
-            head.addWidget(button)
-        return head
+        tip = msg("Stops and keeps the results so far")
+        self.cancel = push_button(self._context, msg_in("action", "Stop"), self.job.stop, tip=tip)
+        plus = plain_label(self._context, "+", role=Role.DIM)
+        choices = (label, self.primary, plus, self.secondary, self.storage, self._number)
+        return row(self._title, gap(PADDING), *choices, STRETCH, self.progress, self.begin, self.cancel, spacing=8)
 
     def _build_results(self) -> QSplitter:
-        across = QSplitter(Qt.Orientation.Horizontal)
-        across.setChildrenCollapsible(False)
         self.chart = ChartView(self._context, fills=True)
         self.chart.chosen.connect(self._choose_key)
-        across.addWidget(self.chart)
-        side = QWidget()
-        column = QVBoxLayout(side)
-        column.setContentsMargins(0, 0, 0, 0)
         self.only_front = QCheckBox(self._context.text(msg("Pareto-optimal only")))
         self.only_front.toggled.connect(self._show_rows)
-        column.addWidget(self.only_front)
         self.table = FactTable(self._context, "sweepTable")
         self.table.setAccessibleName(self._context.text(msg("All evaluated variants")))
         self.table.selectionModel().currentChanged.connect(self._choose_row)
         self.table.doubleClicked.connect(self._open_row)
-        column.addWidget(self.table, 1)
-        across.addWidget(side)
+        across = splitter(self.chart, container(column(self.only_front, grows(self.table))))
         across.setStretchFactor(0, 1)
         across.setStretchFactor(1, 0)
         across.setSizes([346, 862])
         return across
 
     def _build_foot(self) -> QHBoxLayout:
-        foot = QHBoxLayout()
-        foot.setSpacing(8)
         self.summary_label = plain_label(self._context, "", points=9.5, role=Role.DIM, wrap=True)
-        foot.addWidget(self.summary_label, 1)
-        self.adopt = push_button(self._context, msg("Open as a new variant"), accent=True)
-        self.adopt.setToolTip(self._context.text(msg("Adds the selected variant to the project; Undo removes it")))
-        self.adopt.clicked.connect(self.open_point)
-        close = push_button(self._context, msg_in("action", "Close"))
-        close.clicked.connect(self.close)
-        foot.addWidget(self.adopt)
-        foot.addWidget(close)
+        tip = msg("Adds the selected variant to the project; Undo removes it")
+        self.adopt = push_button(self._context, msg("Open as a new variant"), self.open_point, accent=True, tip=tip)
+        close = push_button(self._context, msg_in("action", "Close"), self.close)
         for button in (self.adopt, close, self.cancel):
             button.setAutoDefault(False)
-        return foot
+        return row(grows(self.summary_label), self.adopt, close, spacing=8)
 
     def _offer_products(self, design: Design) -> None:
         self.products.clear()

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.analysis.availability.texts import minutes_text
 from designer.analysis.bom.costs import CostFigure, money_text
@@ -13,6 +13,7 @@ from designer.app.modes.compare.parts.compare_parts import FullHeightTable
 from designer.app.modes.compare.sweep.sweep_rows import downtime_axes
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import PADDING, EmptyState, plain_area, plain_label, push_button, section_head
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -44,22 +45,12 @@ class CostPanel(QWidget):
         change = push_button(context, msg("Enter prices…"))
         for button in (self.enter, change):
             button.clicked.connect(self.prices_asked)
-        head = QHBoxLayout()
-        head.setContentsMargins(PADDING, 0, 0, 0)
-        head.addWidget(section_head(context, msg("Cost against downtime")), 1)
-        head.addWidget(change)
+        head = row(grows(section_head(context, msg("Cost against downtime"))), change, margins=(PADDING, 0, 0, 0))
         self.chart = ChartView(context, fills=True)
         self.dominance = plain_label(context, "", points=9.5, wrap=True)
         self.dominance.setContentsMargins(PADDING, 0, PADDING, PADDING)
-        self._charted, below = plain_area()
-        below.addLayout(head)
-        below.addWidget(self.chart, 1)
-        below.addWidget(self.dominance)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(self.table)
-        column.addWidget(self.empty, 1)
-        column.addWidget(self._charted, 1)
+        self._charted = plain_area(column(head, grows(self.chart), self.dominance, spacing=0))
+        self.setLayout(column(self.table, grows(self.empty), grows(self._charted)))
 
     def show_comparison(self, comparison: Comparison) -> None:
         assessments = [column.assessment for column in comparison.columns]

@@ -1,11 +1,12 @@
 """The Criteria tab: each criterion for every variant, with an explanation of the selected cell."""
 
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.modes.compare.parts.compare_parts import ExplanationPane, criterion_cell
 from designer.app.modes.compare.parts.compared_table import ComparedTable, WholeRows
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.layouts import column, grows
 from designer.base.texts import msg
 from designer.comparison.compare import Comparison
 from designer.comparison.criterion import Criterion
@@ -21,16 +22,12 @@ class CriteriaPanel(QWidget):
         super().__init__()
         self._context = context
         self._comparison: Comparison | None = None
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
         self.table = ComparedTable(context, "criteriaTable", least=_TITLE_WIDTH, spare=_TITLE_SPARE)
         self.table.setAccessibleName(context.text(msg("Criteria for every variant")))
         self.table.cell_chosen.connect(self._explain)
         self._room = WholeRows(self.table)
-        column.addWidget(self._room, 1)
         self.why = ExplanationPane(context)
-        column.addWidget(self.why)
+        self.setLayout(column(grows(self._room), self.why, spacing=0))
 
     def show_comparison(self, comparison: Comparison) -> None:
         self._comparison = comparison

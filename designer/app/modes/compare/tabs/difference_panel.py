@@ -9,7 +9,7 @@ from functools import partial
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, Signal
 from PySide6.QtGui import QHideEvent, QShowEvent
-from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QToolButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.baseline_menu import BaselineMenu, Side
@@ -19,12 +19,12 @@ from designer.app.runtime.background import Outcome as JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.fact_table import Cell, Row
-from designer.app.widgets.parts import PADDING, EmptyState, plain_label
+from designer.app.widgets.layouts import column, grows, row, stack
+from designer.app.widgets.parts import PADDING, EmptyState, hint_label, icon_button
 from designer.app.widgets.preview import scene_of
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.diff.consequences import Consequences, consequences
 from designer.comparison.diff.difference import Difference, difference
-from designer.drawing.graphics.ink import Role
 from designer.drawing.overlays.differences import Missing, Sign, missing_from
 from designer.model.design import Design
 
@@ -49,23 +49,18 @@ class DifferencePanel(QWidget):
         self._difference: Difference | None = None
         self._impact: Consequences | None = None
         self._basis: tuple[object, ...] = ()
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 8, 0, 0)
-        column.setSpacing(6)
-        column.addLayout(self._build_head())
-        self.summary_label = plain_label(context, "", points=9.0, role=Role.DIM, wrap=True)
+        self.summary_label = hint_label(context)
         self.summary_label.setContentsMargins(PADDING, 0, PADDING, 0)
-        column.addWidget(self.summary_label)
         self.table = cell_table(context, "differenceTable")
         self.table.setSelectionBehavior(self.table.SelectionBehavior.SelectRows)
         self.table.setAccessibleName(context.text(msg("Differences between the two variants")))
         self.table.selectionModel().currentChanged.connect(self._choose)
         self.table.viewport().installEventFilter(self)
-        self._stack = QStackedWidget()
-        self._stack.addWidget(self.table)
         text = msg("The variants are identical apart from labels and canvas positions.")
-        self._stack.addWidget(EmptyState(context, "git-compare", msg("No differences"), text))
-        column.addWidget(self._stack, 1)
+        self._stack = stack(self.table, EmptyState(context, "git-compare", msg("No differences"), text))
+        self.setLayout(
+            column(self._build_head(), self.summary_label, grows(self._stack), margins=(0, 8, 0, 0), spacing=6)
+        )
         controller.document_changed.connect(self._update_baselines)
 
     def show_designs(self, designs: Sequence[Design]) -> None:
@@ -102,9 +97,6 @@ class DifferencePanel(QWidget):
     # Building
 
     def _build_head(self) -> QHBoxLayout:
-        head = QHBoxLayout()
-        head.setContentsMargins(PADDING, 0, PADDING, 0)
-        head.setSpacing(8)
         self.first, self.second = ChoiceBox(), ChoiceBox()
         names = (msg("Variant to compare"), msg("Variant to compare with"))
         for box, name in zip((self.first, self.second), names, strict=True):
@@ -113,18 +105,10 @@ class DifferencePanel(QWidget):
             box.currentIndexChanged.connect(self._show)
         self.first.activated.connect(lambda _index: self._select_counterpart(self.first, self.second))
         self.second.activated.connect(lambda _index: self._select_counterpart(self.second, self.first))
-        self.swap = QToolButton()
-        self.swap.setIcon(self._context.icon("arrows-left-right"))
-        self.swap.setToolTip(self._context.text(msg("Swap variants")))
-        self.swap.setAccessibleName(self.swap.toolTip())
-        self.swap.clicked.connect(self._swap)
+        self.swap = icon_button(self._context, "arrows-left-right", msg("Swap variants"), self._swap)
         self.baselines = BaselineMenu(self._controller, self._context, self)
         self.baselines.keep_asked.connect(self.keep_asked)
-        head.addWidget(self.first, 1)
-        head.addWidget(self.swap)
-        head.addWidget(self.second, 1)
-        head.addWidget(self.baselines)
-        return head
+        return row(grows(self.first), self.swap, grows(self.second), self.baselines, margins=(PADDING, 0), spacing=8)
 
     # Selection
 

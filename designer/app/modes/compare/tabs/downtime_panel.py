@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtWidgets import QHBoxLayout, QScrollArea, QVBoxLayout
+from PySide6.QtWidgets import QScrollArea
 
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import CLASSES, minutes_text, nines_text
@@ -12,6 +12,7 @@ from designer.app.modes.compare.parts.compare_parts import FullHeightTable
 from designer.app.modes.compare.tabs.tornado_panel import TornadoPanel
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.layouts import STRETCH, column, grows, row
 from designer.app.widgets.parts import PADDING, Scrolled, clear, plain_label, section_head
 from designer.base.texts import Message, msg
 from designer.comparison.annual_downtime import AnnualDowntime
@@ -27,28 +28,15 @@ class DowntimePanel(QScrollArea):
         super().__init__()
         self._context = context
         self._years: tuple[AnnualDowntime, ...] = ()
-        inside = Scrolled()
-        self._column = QVBoxLayout(inside)
-        self._column.setContentsMargins(0, 4, 0, PADDING)
-        self._column.setSpacing(4)
-        self.setWidget(inside)
         self.setWidgetResizable(True)
-        head = QHBoxLayout()
-        head.setContentsMargins(PADDING, 4, PADDING, 0)
-        head.addWidget(section_head(context, msg("Annual downtime per VM")), 1)
-        self._column.addLayout(head)
+        head = row(grows(section_head(context, msg("Annual downtime per VM"))), margins=(PADDING, 4, PADDING, 0))
         self.chart = ChartView(context)
-        self._column.addWidget(self.chart)
         self.figures = FullHeightTable(context, "yearTable", least=_NAME_WIDTH)
         self.figures.setAccessibleName(context.text(msg("Annual downtime by cause, for every variant")))
-        self._column.addWidget(self.figures)
         self.tornado = TornadoPanel(controller, context)
-        self._column.addWidget(self.tornado)
-        self._texts = QVBoxLayout()
-        self._texts.setContentsMargins(PADDING, 6, PADDING, 0)
-        self._texts.setSpacing(4)
-        self._column.addLayout(self._texts)
-        self._column.addStretch(1)
+        self._texts = column(margins=(PADDING, 6, PADDING, 0), spacing=4)
+        parts = (head, self.chart, self.figures, self.tornado, self._texts)
+        self.setWidget(Scrolled(column(*parts, STRETCH, margins=(0, 4, 0, PADDING), spacing=4)))
 
     def show_years(self, years: Sequence[AnnualDowntime]) -> None:
         self._years = tuple(years)

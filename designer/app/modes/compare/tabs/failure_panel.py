@@ -1,12 +1,13 @@
 """The Failures tab: the outcome of every failure in every variant, with explanations and playback."""
 
 from PySide6.QtCore import QModelIndex, Signal
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.modes.compare.parts.compare_parts import ExplanationPane
 from designer.app.modes.compare.parts.compared_table import ComparedTable, WholeRows
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.layouts import column, extend, grows
 from designer.app.widgets.parts import push_button
 from designer.app.widgets.verdicts import verdict_cell, verdict_facts
 from designer.assessment.effects import effect_of
@@ -35,29 +36,18 @@ class FailurePanel(QWidget):
         self._context = context
         self._designs: list[Design] = []
         self._groups: dict[str, FailureGroup] = {}
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
         self.table = ComparedTable(context, "failureTable", least=_TITLE_WIDTH)
         self.table.setAccessibleName(context.text(msg("Outcome of every failure for every variant")))
         self.table.cell_chosen.connect(self._explain)
         self.table.cell_entered.connect(self._play_here)
         self._room = WholeRows(self.table)
-        column.addWidget(self._room, 1)
         self.why = ExplanationPane(context)
-        self.play = push_button(context, msg("Open in Simulate"))
-        self.play.setToolTip(
-            context.text(msg("Shows this variant's run step by step; you can also double-click a cell"))
-        )
-        self.play.clicked.connect(self._play_here)
-        self.play_all = push_button(context, msg("Play in all"), icon="player-play")
-        self.play_all.setToolTip(
-            context.text(msg("Plays the failure in every variant's diagram, side by side and in sync"))
-        )
-        self.play_all.clicked.connect(self._play_everywhere)
-        for button in (self.play_all, self.play):
-            self.why.buttons.addWidget(button)
-        column.addWidget(self.why)
+        tip = msg("Shows this variant's run step by step; you can also double-click a cell")
+        self.play = push_button(context, msg("Open in Simulate"), self._play_here, tip=tip)
+        tip = msg("Plays the failure in every variant's diagram, side by side and in sync")
+        self.play_all = push_button(context, msg("Play in all"), self._play_everywhere, icon="player-play", tip=tip)
+        extend(self.why.buttons, self.play_all, self.play)
+        self.setLayout(column(grows(self._room), self.why, spacing=0))
 
     def show_comparison(self, comparison: Comparison) -> None:
         self._designs = [column.design for column in comparison.columns]

@@ -2,13 +2,14 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtWidgets import QHBoxLayout, QScrollArea, QVBoxLayout
+from PySide6.QtWidgets import QScrollArea
 
 from designer.analysis.figures.memory import MemoryAfter, NodeMemory
 from designer.app.modes.chart_view import ChartView
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
-from designer.app.widgets.parts import PADDING, Scrolled, clear, plain_label
+from designer.app.widgets.layouts import STRETCH, column, grows, row
+from designer.app.widgets.parts import PADDING, Scrolled, clear, hint_label, plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.charts.memory_bars import memory_bars
 from designer.drawing.graphics.ink import Face, Role
@@ -25,33 +26,20 @@ class MemoryPanel(QScrollArea):
         super().__init__()
         self._context = context
         self._variants: tuple[tuple[Design, tuple[MemoryAfter, ...]], ...] = ()
-        inside = Scrolled()
-        column = QVBoxLayout(inside)
-        column.setContentsMargins(0, 8, 0, PADDING)
-        column.setSpacing(4)
-        self.setWidget(inside)
         self.setWidgetResizable(True)
-        head = QHBoxLayout()
-        head.setContentsMargins(PADDING, 0, PADDING, 0)
-        head.setSpacing(8)
-        head.addWidget(plain_label(context, msg("Memory after"), role=Role.DIM))
         self.loss = ChoiceBox()
         self.loss.setAccessibleName(context.text(msg("Failure after which memory is shown")))
         self.loss.setToolTip(self.loss.accessibleName())
         self.loss.currentIndexChanged.connect(self._show)
-        head.addWidget(self.loss, 1)
-        column.addLayout(head)
+        label = plain_label(context, msg("Memory after"), role=Role.DIM)
+        head = row(label, grows(self.loss), margins=(PADDING, 0), spacing=8)
         self.chart = ChartView(context)
-        column.addWidget(self.chart)
         rule = msg("Beside each bar: VM demand plus Dynamic Memory buffer, out of the node's memory for VMs.")
-        note = plain_label(context, rule, points=9.0, role=Role.FAINT, wrap=True)
+        note = hint_label(context, rule, role=Role.FAINT)
         note.setContentsMargins(PADDING, 0, PADDING, 0)
-        column.addWidget(note)
-        self._texts = QVBoxLayout()
-        self._texts.setContentsMargins(PADDING, 6, PADDING, 0)
-        self._texts.setSpacing(4)
-        column.addLayout(self._texts)
-        column.addStretch(1)
+        self._texts = column(margins=(PADDING, 6, PADDING, 0), spacing=4)
+        layout = column(head, self.chart, note, self._texts, STRETCH, margins=(0, 8, 0, PADDING), spacing=4)
+        self.setWidget(Scrolled(layout))
 
     def show_memory(self, designs: Sequence[Design], memory: Sequence[tuple[MemoryAfter, ...]]) -> None:
         """Show these variants, keeping the selected failure or else selecting a site failure."""

@@ -3,13 +3,14 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QToolTip, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.compare.parts.compare_parts import RATING_STYLES
 from designer.app.modes.compare.parts.key_table import KeyTable
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Cell, Row
+from designer.app.widgets.layouts import column, grows, row
 from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, msg_in, sentences
@@ -53,15 +54,8 @@ class OverviewPanel(QWidget):
         self.table.clicked.connect(self._ask_details)
         self.table.cell_entered.connect(self._ask_details)
         self.table.heads.sectionDoubleClicked.connect(self._open_variant)
-        line = QHBoxLayout()
-        line.addWidget(self.targets, 1)
-        line.addWidget(self.change)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(UNIT)
-        column.addLayout(line)
-        column.addWidget(self.table, 1)
-        column.addWidget(self.footnote)
+        line = row(grows(self.targets), self.change)
+        self.setLayout(column(line, grows(self.table), self.footnote, spacing=UNIT))
         self.set_presenting(presenting=False)
 
     def show_comparison(self, comparison: Comparison) -> None:

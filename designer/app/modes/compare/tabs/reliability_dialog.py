@@ -2,19 +2,21 @@
 
 from collections.abc import Callable, Sequence
 
-from PySide6.QtWidgets import QDialogButtonBox, QHBoxLayout, QMenu, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QMenu, QWidget
 
 from designer.analysis.availability.logic.components import wire
 from designer.analysis.availability.texts import ASSUMED, PARTS, common_cause_meaning, plausibility_warnings
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.parts.figure_table import HOURS, SHARE, FigureRow, FigureTable
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import plain_label, push_button, section_head
+from designer.app.widgets import layouts
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import STRETCH, grows
+from designer.app.widgets.parts import hint_label, plain_label, secondary_button, section_head
 from designer.assets.reliability import reliability
 from designer.base.errors import DesignerError
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.reliability import ResetAssumption, ResetPartFigures, SetAssumption, SetPartFigures
 from designer.editing.undo.command import Command
@@ -43,14 +45,11 @@ class ReliabilityDialog(Dialog):
     """Applies each edit at once as an undo step; entered values can be reset to the catalogue's."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+        super().__init__(parent, "reliability", context.text(msg("MTBF / MTTR")), size=(1240, 690))
         self._controller = controller
         self._context = context
         self._rows: tuple[_PartRow, ...] = ()
         self._assumed: tuple[AssumedFigure, ...] = ()
-        self.setObjectName("reliability")
-        self.setWindowTitle(context.text(msg("MTBF / MTTR")))
-        self.resize(1240, 690)
         low, usual, high = msg("low"), msg("typical"), msg("high")
         self.parts = FigureTable(
             context,
@@ -99,49 +98,24 @@ class ReliabilityDialog(Dialog):
     # Building
 
     def _build(self) -> None:
-        text = self._context.text
-        self.own = push_button(self._context, msg("Override for an element"))
-        self.own.setToolTip(
-            text(msg("Sets different values for one node, site or link than for the others of its type"))
-        )
+        tip = msg("Sets different values for one node, site or link than for the others of its type")
+        self.own = secondary_button(self._context, msg("Override for an element"), tip=tip)
         self.own.setMenu(QMenu(self.own))
+        tip = msg("Discards the values entered in the selected row")
         self.reset, self.reset_assumed = (
-            push_button(self._context, msg("Reset to catalogue"), icon="arrow-back-up") for _ in range(2)
+            secondary_button(self._context, msg("Reset to catalogue"), icon="arrow-back-up", tip=tip) for _ in range(2)
         )
-        for button in (self.reset, self.reset_assumed):
-            button.setToolTip(text(msg("Discards the values entered in the selected row")))
-        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close)
-        close = buttons.button(QDialogButtonBox.StandardButton.Close)
-        close.setText(text(msg_in("action", "Close")))
-        # Enter belongs to the tables.
-        close.setAutoDefault(False)
-        buttons.rejected.connect(self.reject)
-        foot = QHBoxLayout()
-        for button in (self.own, self.reset, self.reset_assumed):
-            button.setAutoDefault(False)
-        foot.addWidget(self.reset_assumed)
-        foot.addStretch(1)
-        foot.addWidget(buttons)
+        buttons = ButtonBox(self, self._context)
+        buttons.main.setAutoDefault(False)  # Enter belongs to the tables
         hint = msg(
             "Type to replace a value; the units h, min, d and a (years) are accepted. Changing a typical value scales "
             "low and high in proportion. Entered values apply to all variants and can be undone."
         )
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 12, 16, 12)
-        column.setSpacing(8)
-        column.addWidget(self.parts, 1)
-        middle = QHBoxLayout()
-        for button in (self.own, self.reset):
-            middle.addWidget(button)
-        middle.addStretch(1)
-        column.addLayout(middle)
-        column.addWidget(section_head(self._context, msg("Assumptions")))
-        column.addWidget(self.assumed)
-        column.addWidget(self.message_label)
-        column.addWidget(self.doubts)
-        for note in (common_cause_meaning(), hint):
-            column.addWidget(plain_label(self._context, note, points=9.0, role=Role.FAINT, wrap=True))
-        column.addLayout(foot)
+        parts = (grows(self.parts), layouts.row(self.own, self.reset, STRETCH))
+        assumptions = (section_head(self._context, msg("Assumptions")), self.assumed, self.message_label, self.doubts)
+        notes = (hint_label(self._context, note, role=Role.FAINT) for note in (common_cause_meaning(), hint))
+        foot = layouts.row(self.reset_assumed, STRETCH, buttons)
+        self.setLayout(layouts.column(*parts, *assumptions, *notes, foot, margins=(16, 12), spacing=8))
 
     def _connect(self) -> None:
         self.parts.value_typed.connect(self._on_hours_entered)

@@ -5,7 +5,7 @@ from functools import partial
 
 from PySide6.QtCore import QSignalBlocker
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QLabel, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLabel, QWidget
 
 from designer.analysis.availability.sensitivity import Parameter, Trial, base_trial
 from designer.analysis.availability.texts import common_cause_meaning, minutes_text, origin_text
@@ -17,7 +17,8 @@ from designer.app.runtime.background import Outcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import PADDING, clear, plain_label, push_button, section_head
+from designer.app.widgets.layouts import STRETCH, column, container, grid, grows, row
+from designer.app.widgets.parts import PADDING, clear, hint_label, plain_label, push_button, section_head
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.sensitivity import Sensitivity, sensitivities
 from designer.drawing.charts.tornado import Tornado, tornado_bars
@@ -50,17 +51,12 @@ class TornadoPanel(QWidget):
         self._trials: dict[str, Trial] = {}
         self._chosen = ""
         self.results: list[QLabel] = []
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, PADDING, 0, 0)
-        column.setSpacing(4)
-        column.addLayout(self._build_head())
         self.waiting = plain_label(context, msg("Running the sensitivity analysis…"), points=9.5, role=Role.DIM)
         self.waiting.setContentsMargins(PADDING, 4, PADDING, 4)
-        column.addWidget(self.waiting)
         self.chart = ChartView(context)
         self.chart.chosen.connect(self.choose)
-        column.addWidget(self.chart)
-        column.addWidget(self._build_trial())
+        head, trial = self._build_head(), self._build_trial()
+        self.setLayout(column(head, self.waiting, self.chart, trial, margins=(0, PADDING, 0, 0), spacing=4))
         for empty in (self.variant, self.chart, self._trial):
             empty.hide()
 
@@ -97,61 +93,37 @@ class TornadoPanel(QWidget):
     # Building
 
     def _build_head(self) -> QHBoxLayout:
-        head = QHBoxLayout()
-        head.setContentsMargins(PADDING, 0, PADDING, 0)
-        head.addWidget(section_head(self._context, msg("Sensitivity analysis")), 1)
         self.variant = ChoiceBox()
         self.variant.setAccessibleName(self._context.text(msg("Variant to analyse")))
         self.variant.currentIndexChanged.connect(self._show_variant)
-        head.addWidget(self.variant, 1)
-        return head
+        title = section_head(self._context, msg("Sensitivity analysis"))
+        return row(grows(title), grows(self.variant), margins=(PADDING, 0))
 
     def _build_trial(self) -> QWidget:
-        self._trial = QWidget()
-        column = QVBoxLayout(self._trial)
-        column.setContentsMargins(PADDING, 4, PADDING, 0)
-        column.setSpacing(6)
-        self._results = QGridLayout()
-        self._results.setHorizontalSpacing(10)
-        self._results.setVerticalSpacing(2)
-        for name in range(_ACROSS):
-            self._results.setColumnStretch(2 * name, 1)
-        column.addLayout(self._results)
-        row = QHBoxLayout()
-        row.addWidget(plain_label(self._context, msg("Try other values for"), points=9.5, role=Role.DIM))
+        self._results = grid(spacing=(10, 2), shares=(1, 0) * _ACROSS)
         self.lever = ChoiceBox()
         self.lever.setAccessibleName(self._context.text(msg("Input to vary")))
         self.lever.currentIndexChanged.connect(self._on_lever_chosen)
-        row.addWidget(self.lever, 1)
-        column.addLayout(row)
         self.first, self.second = FigureSlider(self._context, "first"), FigureSlider(self._context, "second")
         self.first.tried.connect(self._update_trial)
         self.second.tried.connect(self._update_trial)
-        column.addWidget(self.first)
-        column.addWidget(self.second)
         self.everywhere = QCheckBox(self._context.text(msg("For all components of this type")))
         self.everywhere.toggled.connect(self._update_trial)
-        column.addWidget(self.everywhere)
-        self.origin = plain_label(self._context, "", points=9.0, role=Role.FAINT, wrap=True)
-        column.addWidget(self.origin)
-        column.addLayout(self._build_buttons())
+        self.origin = hint_label(self._context, role=Role.FAINT)
+        lever = row(
+            plain_label(self._context, msg("Try other values for"), points=9.5, role=Role.DIM), grows(self.lever)
+        )
+        parts = (self._results, lever, self.first, self.second, self.everywhere, self.origin, self._build_buttons())
+        self._trial = container(column(*parts, margins=(PADDING, 4, PADDING, 0), spacing=6))
         return self._trial
 
     def _build_buttons(self) -> QHBoxLayout:
-        row = QHBoxLayout()
-        self.keep = push_button(self._context, msg("Apply values"))
-        self.keep.setToolTip(self._context.text(msg("Uses these values in all variants; can be undone")))
-        self.keep.clicked.connect(self._apply_trials)
-        self.back = push_button(self._context, msg("Discard"))
-        self.back.setToolTip(self._context.text(msg("Discards the trial values")))
-        self.back.clicked.connect(self._discard_trials)
-        self.all = push_button(self._context, msg("Values and sources…"))
-        self.all.clicked.connect(self.show_figures)
-        for button in (self.keep, self.back):
-            row.addWidget(button)
-        row.addStretch(1)
-        row.addWidget(self.all)
-        return row
+        tip = msg("Uses these values in all variants; can be undone")
+        self.keep = push_button(self._context, msg("Apply values"), self._apply_trials, tip=tip)
+        tip = msg("Discards the trial values")
+        self.back = push_button(self._context, msg("Discard"), self._discard_trials, tip=tip)
+        self.all = push_button(self._context, msg("Values and sources…"), self.show_figures)
+        return row(self.keep, self.back, STRETCH, self.all)
 
     # Computation
 

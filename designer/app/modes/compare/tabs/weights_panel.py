@@ -2,11 +2,13 @@
 
 from functools import partial
 
-from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QLabel, QScrollArea, QSpinBox, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QScrollArea, QSpinBox
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, clear, pad_spin_box, plain_label, push_button, section_head
+from designer.app.widgets import layouts
+from designer.app.widgets.layouts import STRETCH, container, grid, grows
+from designer.app.widgets.parts import PADDING, clear, hint_label, pad_spin_box, plain_label, push_button, section_head
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import Comparison
 from designer.comparison.weights import Ranking, order_text, range_text, weigh
@@ -26,37 +28,21 @@ class WeightsPanel(QScrollArea):
         self._titles: dict[str, Message] = {}
         self.spins: dict[str, QSpinBox] = {}
         self.ranges: dict[str, QLabel] = {}
-        inside = QWidget()
-        inside.setObjectName("scrolled")
-        column = QVBoxLayout(inside)
-        column.setContentsMargins(PADDING, 8, PADDING, PADDING)
-        column.setSpacing(6)
-        self.setWidget(inside)
         self.setWidgetResizable(True)
-        head = QHBoxLayout()
-        head.addWidget(section_head(context, msg("Ranking by your weights")), 1)
-        self.reset = push_button(context, msg("Equal weights"))
-        self.reset.clicked.connect(self._reset)
-        head.addWidget(self.reset)
-        column.addLayout(head)
+        self.reset = push_button(context, msg("Equal weights"), self._reset)
+        head = layouts.row(grows(section_head(context, msg("Ranking by your weights"))), self.reset)
         self.order = plain_label(context, "", points=10.5, face=Face.SEMIBOLD, wrap=True)
         self.why = plain_label(context, "", points=9.5, role=Role.DIM, wrap=True)
-        column.addWidget(self.order)
-        column.addWidget(self.why)
-        self._grid = QGridLayout()
-        self._grid.setHorizontalSpacing(10)
-        self._grid.setVerticalSpacing(4)
-        self._grid.setColumnStretch(0, 1)
-        self._grid.setColumnStretch(2, 1)
-        column.addLayout(self._grid)
-        self.silent = plain_label(context, "", points=9.0, role=Role.FAINT, wrap=True)
-        column.addWidget(self.silent)
+        self._grid = grid(spacing=(10, 4), shares=(1, 0, 1))
+        self.silent = hint_label(context, role=Role.FAINT)
         rule = msg(
             "For each criterion the best variant gets the full weight, the worst gets none and the others a "
             "proportional share."
         )
-        column.addWidget(plain_label(context, rule, points=9.0, role=Role.FAINT, wrap=True))
-        column.addStretch(1)
+        parts = (head, self.order, self.why, self._grid, self.silent, hint_label(context, rule, role=Role.FAINT))
+        self.setWidget(
+            container(layouts.column(*parts, STRETCH, margins=(PADDING, 8, PADDING, PADDING), spacing=6), "scrolled")
+        )
         controller.document_changed.connect(self._reload_weights)
 
     def show_comparison(self, comparison: Comparison) -> None:
@@ -82,7 +68,7 @@ class WeightsPanel(QScrollArea):
             spin.setToolTip(self._context.text(msg("0 ignores the criterion; 10 is the highest weight")))
             spin.valueChanged.connect(partial(self._set_weight, name))
             pad_spin_box(spin)
-            limits = plain_label(self._context, "", points=9.0, role=Role.DIM, wrap=True)
+            limits = hint_label(self._context)
             self._grid.addWidget(label, row, 0)
             self._grid.addWidget(spin, row, 1)
             self._grid.addWidget(limits, row, 2)

@@ -2,17 +2,7 @@
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import (
-    QComboBox,
-    QDoubleSpinBox,
-    QHBoxLayout,
-    QLineEdit,
-    QListWidget,
-    QListWidgetItem,
-    QSizePolicy,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QComboBox, QDoubleSpinBox, QHBoxLayout, QListWidget, QListWidgetItem, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.simulate.scenarios.event_catalogue import (
@@ -23,7 +13,8 @@ from designer.app.modes.simulate.scenarios.event_catalogue import (
     kind_name,
 )
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import pad_spin_box, plain_label
+from designer.app.widgets.layouts import STRETCH, column, container, grows, row
+from designer.app.widgets.parts import filter_field, hint_label, named, pad_spin_box, plain_label
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
@@ -62,25 +53,13 @@ class EventChooser(QWidget):
         self._design: Design | None = None
         self._failed: frozenset[str] = frozenset()
         self._known: dict[ActionKind, tuple[tuple[InjectableEvent, str], ...]] = {}
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(6)
-        column.addLayout(self._kind_row())
-        self.filter = QLineEdit()
-        self.filter.setPlaceholderText(context.text(msg("Filter…")))
-        self.filter.setAccessibleName(context.text(msg("Filter events")))
-        self.filter.setClearButtonEnabled(True)
-        column.addWidget(self.filter)
-        self.events = QListWidget()
-        self.events.setObjectName("failureList")
-        self.events.setAccessibleName(context.text(msg("Events available in this design")))
+        self.filter = filter_field(context, msg("Filter events"))
+        self.events = named(QListWidget(), "failureList", context.text(msg("Events available in this design")))
         self.events.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
         self.events.setMinimumHeight(140)
-        column.addWidget(self.events, 1)
-        self.rest = plain_label(context, "", points=9.0, role=Role.DIM, wrap=True)
-        column.addWidget(self.rest)
+        self.rest = hint_label(context)
         self._quality = self._quality_row()
-        column.addWidget(self._quality)
+        self.setLayout(column(self._kind_row(), self.filter, grows(self.events), self.rest, self._quality, spacing=6))
         self.kind.currentIndexChanged.connect(self._refresh_categories)
         self.sort.currentIndexChanged.connect(self._show)
         self.filter.textChanged.connect(self._show)
@@ -138,38 +117,26 @@ class EventChooser(QWidget):
     # Building
 
     def _kind_row(self) -> QHBoxLayout:
-        row = QHBoxLayout()
-        self.kind = QComboBox()
-        self.kind.setObjectName("eventKind")
-        self.kind.setAccessibleName(self._context.text(msg("Event type")))
+        self.kind = named(QComboBox(), "eventKind", self._context.text(msg("Event type")))
         for kind in ActionKind:
             self.kind.addItem(self._capitalised(kind_name(kind)), kind.value)
-        self.sort = QComboBox()
-        self.sort.setObjectName("eventSort")
-        self.sort.setAccessibleName(self._context.text(msg("Event category")))
-        row.addWidget(self.kind, 2)
-        row.addWidget(self.sort, 3)
-        return row
+        self.sort = named(QComboBox(), "eventSort", self._context.text(msg("Event category")))
+        return row(grows(self.kind, 2), grows(self.sort, 3))
 
     def _quality_row(self) -> QWidget:
-        holder = QWidget()
-        row = QHBoxLayout(holder)
-        row.setContentsMargins(0, 0, 0, 0)
         self.loss = self._number("lineLoss", msg("Packet loss"), most=_MAX_LOSS, unit="\u00a0%")
         self.latency = self._number("lineLatency", msg("Added latency"), most=_MAX_LATENCY, unit="\u00a0ms")
         self.loss.setValue(_DEFAULT_LOSS)
-        for label, field in ((msg("Packet loss"), self.loss), (msg("Added latency"), self.latency)):
-            row.addWidget(plain_label(self._context, label, role=Role.DIM))
-            row.addWidget(field)
-        row.addStretch(1)
+        loss, latency = (
+            plain_label(self._context, field.accessibleName(), role=Role.DIM) for field in (self.loss, self.latency)
+        )
+        holder = container(row(loss, self.loss, latency, self.latency, STRETCH))
         holder.hide()
         return holder
 
     def _number(self, name: str, label: Message, *, most: float, unit: str) -> QDoubleSpinBox:
-        field = UnitDoubleSpinBox()
+        field = named(UnitDoubleSpinBox(), name, self._context.text(label))
         pad_spin_box(field)
-        field.setObjectName(name)
-        field.setAccessibleName(self._context.text(label))
         field.setRange(0.0, most)
         field.setDecimals(2)
         field.setSuffix(unit)

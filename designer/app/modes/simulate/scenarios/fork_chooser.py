@@ -3,13 +3,14 @@
 from functools import partial
 
 from PySide6.QtCore import QObject, QPoint, Signal
-from PySide6.QtWidgets import QDialogButtonBox, QMenu, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QMenu, QWidget
 
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.event_chooser import EventChooser
 from designer.app.modes.simulate.scenarios.forking import events_for_element, failed_by, instant_text
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, grows
 from designer.app.widgets.parts import plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
@@ -71,31 +72,19 @@ class ForkDialog(Dialog):
     """Selects a failure, repair or cancellation to inject at one instant of a run."""
 
     def __init__(self, context: AppContext, design: Design, scenario: Scenario, at_ms: int, *, parent: QWidget) -> None:
-        super().__init__(parent)
-        self.setObjectName("fork")
-        self.setWindowTitle(context.text(msg("Inject fault")))
-        self.resize(520, 560)
+        super().__init__(parent, "fork", context.text(msg("Inject fault")), size=(520, 560))
         self._at_ms = at_ms
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
         text = msg(
             "The selected event is injected {moment} after the start, and the run continues from there. The original "
             "run is kept under Branches.",
             moment=instant_text(at_ms),
         )
-        column.addWidget(plain_label(context, text, role=Role.DIM, wrap=True))
         self.events = EventChooser(context)
         self.events.set_design(design, failed=failed_by(design, scenario, at_ms))
-        column.addWidget(self.events, 1)
-        kinds = QDialogButtonBox.StandardButton
-        buttons = QDialogButtonBox(kinds.Ok | kinds.Cancel)
-        self.accept_button = buttons.button(kinds.Ok)
-        self.accept_button.setText(context.text(msg("Inject")))
-        buttons.button(kinds.Cancel).setText(context.text(msg("Cancel")))
-        buttons.accepted.connect(self.accept)
-        buttons.rejected.connect(self.reject)
-        column.addWidget(buttons)
+        buttons = ButtonBox(self, context, msg("Inject"))
+        self.accept_button = buttons.main
+        intro = plain_label(context, text, role=Role.DIM, wrap=True)
+        self.setLayout(column(intro, grows(self.events), buttons, margins=16, spacing=10))
         self.events.activated.connect(self.accept)
         self.events.changed.connect(self._update_button)
         self.events.filter.setFocus()

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from PySide6.QtWidgets import QHBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
@@ -14,6 +14,7 @@ from designer.app.modes.simulate.scenarios.standard_scenarios import (
 )
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, Severity
+from designer.app.widgets.layouts import row
 from designer.app.widgets.parts import PADDING, push_button
 from designer.base.texts import msg, msg_in
 from designer.editing.commands.variants import AddScenario, RemoveScenario, ReplaceScenario
@@ -27,14 +28,10 @@ class SavedScenarios(QWidget):
         self._controller = controller
         self._context = context
         self._list = scenarios
-        self.save = push_button(context, msg("Save in project"))
-        self.edit = push_button(context, msg("Edit…"))
-        self.remove = push_button(context, msg_in("action", "Remove"))
-        row = QHBoxLayout(self)
-        row.setContentsMargins(PADDING, 0, PADDING, PADDING)
-        for button, slot in ((self.save, self._save), (self.edit, self._ask_change), (self.remove, self._remove)):
-            row.addWidget(button)
-            button.clicked.connect(slot)
+        self.save = push_button(context, msg("Save in project"), self._save)
+        self.edit = push_button(context, msg("Edit…"), self._ask_change)
+        self.remove = push_button(context, msg_in("action", "Remove"), self._remove)
+        self.setLayout(row(self.save, self.edit, self.remove, margins=(PADDING, 0, PADDING, PADDING)))
         scenarios.current_changed.connect(self._update_buttons)
 
     def _update_buttons(self) -> None:

@@ -3,23 +3,14 @@
 from collections.abc import Iterable
 
 from PySide6.QtCore import QTime
-from PySide6.QtWidgets import (
-    QComboBox,
-    QDialogButtonBox,
-    QFormLayout,
-    QLabel,
-    QLineEdit,
-    QPlainTextEdit,
-    QTimeEdit,
-    QVBoxLayout,
-    QWidget,
-)
+from PySide6.QtWidgets import QComboBox, QFormLayout, QLineEdit, QPlainTextEdit, QTimeEdit, QWidget
 
 from designer.app.modes.simulate.scenarios.script_editor import ScriptEditor
 from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, LONGEST_NAME, scenario_title
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import Dialog
-from designer.app.widgets.parts import pad_spin_box
+from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.layouts import column, form, grows
+from designer.app.widgets.parts import pad_spin_box, styled_label
 from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Design
 from designer.model.scenario import Action, Movement, Scenario
@@ -64,17 +55,11 @@ class ScenarioDialog(Dialog):
         self.script = ScriptEditor(context)
         self.script.set_design(design)
         self.script.set_actions(scenario.actions)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(16, 16, 16, 16)
-        column.setSpacing(10)
-        column.addLayout(self._form())
-        column.addWidget(self.script, 1)
-        self._error_label = QLabel()
-        self._error_label.setProperty("role", "error")
-        self._error_label.setWordWrap(True)
-        column.addWidget(self._error_label)
-        self.buttons = self._buttons()
-        column.addWidget(self.buttons)
+        self._error_label = styled_label(role="error", wrap=True)
+        action = msg_in("action", "Save") if self._is_saved else msg_in("action", "Simulate")
+        self.buttons = ButtonBox(self, context, action, self._accept_if_valid, button=ButtonBox.StandardButton.Save)
+        parts = (self._form(), grows(self.script), self._error_label, self.buttons)
+        self.setLayout(column(*parts, margins=16, spacing=10))
 
     def scenario(self) -> Scenario:
         """Return the scenario with the user's edits."""
@@ -93,27 +78,14 @@ class ScenarioDialog(Dialog):
         selected = None if self._is_saved else self.script.chooser.action(round(self.script.at.value() * 1000))
         return self.script.script() or (() if selected is None else (selected,))
 
-    def _buttons(self) -> QDialogButtonBox:
-        buttons = QDialogButtonBox.StandardButton
-        box = QDialogButtonBox(buttons.Save | buttons.Cancel)
-        accept = msg_in("action", "Save") if self._is_saved else msg_in("action", "Simulate")
-        box.button(buttons.Save).setText(self._context.text(accept))
-        box.button(buttons.Cancel).setText(self._context.text(msg("Cancel")))
-        box.accepted.connect(self._accept_if_valid)
-        box.rejected.connect(self.reject)
-        return box
-
     def _form(self) -> QFormLayout:
-        form = QFormLayout()
-        form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         rows: list[tuple[Message, QWidget]] = [(msg("During"), self.during), (msg("Start time"), self.begins)]
         if self._is_saved:
             rows[:0] = (msg("Name"), self.name), (msg_in("scenario", "Applies to"), self.everywhere)
             rows.append((msg("Note"), self.note))
-        for label, field in rows:
-            field.setAccessibleName(self._context.text(label))
-            form.addRow(self._context.text(label), field)
-        return form
+        fields = form(*((self._context.text(label), field) for label, field in rows))
+        fields.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
+        return fields
 
     def _accept_if_valid(self) -> None:
         error = self._validate()

@@ -3,7 +3,7 @@
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QComboBox, QFormLayout, QListWidget, QListWidgetItem, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QComboBox, QListWidget, QListWidgetItem, QWidget
 
 from designer.app.modes.simulate.scenarios.event_chooser import heading_item
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
@@ -17,6 +17,7 @@ from designer.app.modes.simulate.scenarios.standard_scenarios import (
     standard_moves,
 )
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import column, form, grows
 from designer.app.widgets.parts import RADIUS, ROW, UNIT
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
@@ -54,13 +55,9 @@ class ScenarioList(QWidget):
         self._selected: Scenario | None = None
         self.offers: tuple[Offer, ...] = ()
         self.rows = self._build_rows()
-        self._form = QFormLayout()
-        self._form.setContentsMargins(UNIT, 0, UNIT, 0)
+        self._form = form(margins=(UNIT, 0))
         self.boxes = {parameter: self._add_box(parameter) for parameter in Parameter}
-        column = QVBoxLayout(self)
-        column.setContentsMargins(2 * UNIT, 0, 2 * UNIT, 2 * UNIT)
-        column.addWidget(self.rows, 1)
-        column.addLayout(self._form)
+        self.setLayout(column(grows(self.rows), self._form, margins=(2 * UNIT, 0, 2 * UNIT, 2 * UNIT)))
         self._show_choices()
 
     @property

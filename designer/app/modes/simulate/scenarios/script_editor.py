@@ -11,17 +11,17 @@ from PySide6.QtWidgets import (
     QHeaderView,
     QTableWidget,
     QTableWidgetItem,
-    QVBoxLayout,
     QWidget,
 )
 
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.event_chooser import EventChooser
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import pad_spin_box, plain_label, push_button
+from designer.app.widgets import layouts
+from designer.app.widgets.layouts import STRETCH, grows
+from designer.app.widgets.parts import hint_label, named, pad_spin_box, secondary_button
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.base.texts import msg
-from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 
@@ -49,19 +49,15 @@ class ScriptEditor(QWidget):
         self._design: Design | None = None
         self._actions: list[Action] = []
         self.chooser = EventChooser(context)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(8)
-        column.addWidget(self.chooser, 3)
-        column.addLayout(self._joint_row())
         self.lines = QTableWidget(0, 2)
         self._set_up_table()
-        column.addWidget(self.lines, 2)
         text = msg(
             "No events added: only the event selected above is simulated. Add events to combine several in one run."
         )
-        self.empty = plain_label(context, text, points=9.0, role=Role.DIM, wrap=True)
-        column.addWidget(self.empty)
+        self.empty = hint_label(context, text)
+        self.setLayout(
+            layouts.column(grows(self.chooser, 3), self._joint_row(), grows(self.lines, 2), self.empty, spacing=8)
+        )
         self.chooser.activated.connect(self.add_line)
         self.chooser.changed.connect(self._update_controls)
         self._show_lines(-1)
@@ -123,10 +119,7 @@ class ScriptEditor(QWidget):
     # Building
 
     def _joint_row(self) -> QHBoxLayout:
-        row = QHBoxLayout()
-        self.joint = QComboBox()
-        self.joint.setObjectName("joint")
-        self.joint.setAccessibleName(self._context.text(msg("Event timing")))
+        self.joint = named(QComboBox(), "joint", self._context.text(msg("Event timing")))
         for joint, text in (
             (EventTiming.AT, msg("at a time after the start")),
             (EventTiming.TOGETHER, msg("together with the selected row")),
@@ -134,29 +127,18 @@ class ScriptEditor(QWidget):
         ):
             self.joint.addItem(self._context.text(text), joint.value)
         self.joint.currentIndexChanged.connect(self._update_controls)
-        self.at = UnitDoubleSpinBox()
+        self.at = named(UnitDoubleSpinBox(), "eventAt", self._context.text(msg("Seconds after the start")))
         pad_spin_box(self.at)
-        self.at.setObjectName("eventAt")
         self.at.setRange(0.0, _MAX_S)
         self.at.setDecimals(1)
         self.at.setSuffix("\u00a0s")
-        self.at.setAccessibleName(self._context.text(msg("Seconds after the start")))
-        self.add = push_button(self._context, msg("Add"), icon="plus")
+        tip = msg("Add the selected event to the scenario")
+        self.add = secondary_button(self._context, msg("Add"), self.add_line, icon="plus", tip=tip)
         self.add.setObjectName("addLine")
-        self.add.setToolTip(self._context.text(msg("Add the selected event to the scenario")))
-        self.add.clicked.connect(self.add_line)
-        self.remove = push_button(self._context, msg("Remove row"), icon="trash")
+        tip = msg("Remove the selected row (Delete)")
+        self.remove = secondary_button(self._context, msg("Remove row"), self.remove_line, icon="trash", tip=tip)
         self.remove.setObjectName("removeLine")
-        self.remove.setToolTip(self._context.text(msg("Remove the selected row (Delete)")))
-        self.remove.clicked.connect(self.remove_line)
-        for button in (self.add, self.remove):
-            button.setAutoDefault(False)
-        row.addWidget(self.joint)
-        row.addWidget(self.at)
-        row.addStretch(1)
-        row.addWidget(self.add)
-        row.addWidget(self.remove)
-        return row
+        return layouts.row(self.joint, self.at, STRETCH, self.add, self.remove)
 
     def _set_up_table(self) -> None:
         heads = (msg("Time from start"), msg("Event"))

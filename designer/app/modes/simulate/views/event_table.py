@@ -6,12 +6,14 @@ from dataclasses import replace
 
 from PySide6.QtCore import QModelIndex, Signal
 from PySide6.QtGui import QResizeEvent, QShowEvent
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.services.context import AppContext
+from designer.app.widgets import layouts
 from designer.app.widgets.fact_table import Cell, FactTable, Row
-from designer.app.widgets.parts import PADDING, ROW
+from designer.app.widgets.layouts import grows
+from designer.app.widgets.parts import PADDING, ROW, filter_field
 from designer.base.texts import Decimal, msg, msg_in
 from designer.base.units import US_PER_S
 from designer.drawing.graphics.ink import Role
@@ -38,24 +40,16 @@ class EventTable(QWidget):
         self._rows: tuple[Row, ...] = ()
         self._shown: tuple[int, ...] = ()
         self._place = -1
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
         self.table = FactTable(context, "eventTable")
         self.table.setAccessibleName(context.text(msg("Steps of the run")))
-        self.filter = QLineEdit()
+        self.filter = filter_field(context, msg("Filter events"), msg("Filter events…"))
         self.filter.setObjectName("eventFilter")
-        self.filter.setPlaceholderText(context.text(msg("Filter events…")))
-        self.filter.setAccessibleName(context.text(msg("Filter events")))
-        self.filter.setClearButtonEnabled(True)
         self.filter.setMinimumWidth(110)
         self.follow = QCheckBox(context.text(msg("Follow the playhead")))
         self.follow.setChecked(True)
-        row = QHBoxLayout()
-        row.setContentsMargins(PADDING, 4, PADDING, 0)
-        row.addWidget(self.filter, 1)
-        row.addWidget(self.follow)
-        column.addLayout(row)
-        column.addWidget(self.table)
+        self.setLayout(
+            layouts.column(layouts.row(grows(self.filter), self.follow, margins=(PADDING, 4, PADDING, 0)), self.table)
+        )
         self.filter.textChanged.connect(self._apply_filter)
         self.follow.toggled.connect(self._show_mark)
         self.table.verticalScrollBar().valueChanged.connect(self._fit_visible_rows)

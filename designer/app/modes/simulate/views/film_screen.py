@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.rendering.fonts import interface_font
@@ -10,7 +10,8 @@ from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.views.count_bar import CountBar
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import PADDING, push_button
+from designer.app.widgets.layouts import column, grows, row
+from designer.app.widgets.parts import PADDING, push_button, styled_label
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.drawing.diagram.legibility import PRESENTED_TEXT, SCREEN_TEXT
@@ -49,9 +50,8 @@ class CaptionBar(QWidget):
             f"QLabel {{ color: #{context.ink[ink]}; background: transparent; }}"
         )
         self.title = ElidedLabel()
-        self.detail = QLabel()
+        self.detail = styled_label(wrap=True)
         self.detail.setTextFormat(Qt.TextFormat.PlainText)
-        self.detail.setWordWrap(True)
         self.detail.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.detail.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.clock = QLabel()
@@ -62,18 +62,11 @@ class CaptionBar(QWidget):
         self.next_action.setAccessibleDescription(
             context.text(msg("Take the runbook's next action and continue the run"))
         )
-        texts = QVBoxLayout()
-        texts.setSpacing(1)
-        texts.addWidget(self.title)
-        texts.addWidget(self.detail)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(PADDING + 4, 7, PADDING, 4)
-        row.setSpacing(PADDING)
-        row.addLayout(texts, 1)
-        for button in (self.open_steps, self.next_action):
-            row.addWidget(button)
+        texts = column(self.title, self.detail, spacing=1)
+        buttons = (self.open_steps, self.next_action)
+        for button in buttons:
             button.hide()
-        row.addWidget(self.clock)
+        self.setLayout(row(grows(texts), *buttons, self.clock, margins=(PADDING + 4, 7, PADDING, 4), spacing=PADDING))
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self.set_scale(1.0)
 
@@ -135,12 +128,7 @@ class FilmScreen(QWidget):
         self.counters = CountBar(context)
         self.caption = CaptionBar(context)
         self._scale = 0.0
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(0)
-        column.addWidget(self.counters)
-        column.addWidget(self.canvas, 1)
-        column.addWidget(self.caption)
+        self.setLayout(column(self.counters, grows(self.canvas), self.caption, spacing=0))
         self.caption.open_steps.clicked.connect(self._open_beat)
         playback.cursor_changed.connect(self._show_frame)
         self._fitted: tuple[Film, QSize, float, Film] | None = None

@@ -3,10 +3,11 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QLabel, QSizePolicy, QWidget
+from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import FROM_STYLE, grid
 from designer.app.widgets.parts import PADDING
 from designer.base.record import record
 from designer.base.texts import Message
@@ -34,10 +35,8 @@ class NumberStrip(QWidget):
         self.setObjectName("plainArea")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
-        self._grid = QGridLayout(self)
-        self._grid.setContentsMargins(PADDING, 0, PADDING, 4)
-        self._grid.setVerticalSpacing(2)
-        self._grid.setColumnStretch(1, 1)
+        self._grid = grid(margins=(PADDING, 0, PADDING, 4), spacing=(FROM_STYLE, 2), shares=(0, 1))
+        self.setLayout(self._grid)
 
     @property
     def figures(self) -> tuple[Figure, ...]:

@@ -1,6 +1,6 @@
 """The result of a run: a summary line, and the final state, downtime and data loss of each VM and pair."""
 
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.analysis.caveats import Result, caveats
 from designer.app.canvas.rendering.fonts import interface_font
@@ -15,6 +15,7 @@ from designer.app.modes.simulate.views.storage_facts import pair_role
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import Cell, FactTable, Row
+from designer.app.widgets.layouts import column
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import US_PER_S, duration_text, percent_text
 from designer.drawing.graphics.ink import Face, Role
@@ -109,11 +110,9 @@ class EndingTable(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
         self.table = FactTable(context, "endingTable")
         self.table.setAccessibleName(context.text(msg("Final state of the run")))
-        column.addWidget(self.table)
+        self.setLayout(column(self.table))
 
     def show_run(self, facts: RunFacts) -> None:
         timeline = facts.timeline

@@ -1,9 +1,10 @@
 """The card that explains the current step: what happens, why, the effect of skipping it, and the source."""
 
-from PySide6.QtWidgets import QLabel, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QLabel, QWidget
 
 from designer.analysis.sources import cited
 from designer.app.services.context import AppContext
+from designer.app.widgets.layouts import STRETCH, column
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
@@ -14,17 +15,12 @@ class StepCard(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        column = QVBoxLayout(self)
-        column.setContentsMargins(PADDING, 10, PADDING, PADDING)
-        column.setSpacing(7)
-        column.addWidget(section_head(context, msg("Why this step")))
         self.what = plain_label(context, "", face=Face.MEDIUM, wrap=True)
         self.why = plain_label(context, "", points=9.75, role=Role.DIM, wrap=True)
         self.otherwise = plain_label(context, "", points=9.75, role=Role.DIM, wrap=True)
         self.source = plain_label(context, "", points=9.25, role=Role.PRIMARY, wrap=True)
-        for label in (self.what, self.why, self.otherwise, self.source):
-            column.addWidget(label)
-        column.addStretch(1)
+        labels = (section_head(context, msg("Why this step")), self.what, self.why, self.otherwise, self.source)
+        self.setLayout(column(*labels, STRETCH, margins=(PADDING, 10, PADDING, PADDING), spacing=7))
 
     def show_step(self, step: Step) -> None:
         """Show a step, hiding empty parts."""
