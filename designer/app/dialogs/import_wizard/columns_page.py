@@ -79,9 +79,9 @@ class ColumnsPage(QWidget):
         sheets = layouts.column(section_head(self._context, msg("Sheets")), self.sheets, spacing=4)
         unused = layouts.column(section_head(self._context, msg("Not used")), self.unused, spacing=4)
         below = layouts.row(grows(sheets), grows(unused, 3), spacing=2 * PADDING)
-        self.setLayout(
-            layouts.column(grows(self.grid, 3), grows(below, 2), self.questions, self.totals, spacing=PADDING)
-        )
+        layout = layouts.column(grows(self.grid, 3), self.questions, self.totals, spacing=PADDING)
+        self.setLayout(layout)
+        layout.insertLayout(1, below, 2)  # afterwards, so that Tab reaches the warnings before the lists
 
     def choices(self) -> ColumnChoices:
         return self._choices
