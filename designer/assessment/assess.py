@@ -1,8 +1,10 @@
 """All conclusions about one design, computed once (docs/model/assessment.md)."""
 
 from collections.abc import Callable
+from copy import copy
 from dataclasses import dataclass, field
 from functools import cached_property
+from typing import Any, TypeVar
 
 from designer.analysis.availability.approximations import Approximation, approximations
 from designer.analysis.availability.outages import Minutes
@@ -38,6 +40,8 @@ from designer.resilience.cluster.condition import at_start
 from designer.resilience.evaluation.matrix import Row
 from designer.topology.carriers import cable_routes
 
+_Result = TypeVar("_Result")
+
 
 @dataclass
 class Assessment:
@@ -47,6 +51,22 @@ class Assessment:
     reliability: TypedReliability = SHIPPED
     prices: PriceList = NO_PRICES
     _rows: tuple[Row, ...] | None = field(default=None, compare=False, repr=False)
+    _derived: dict[object, Any] = field(default_factory=dict, init=False, compare=False, repr=False)
+
+    def derived(self, compute: Callable[..., _Result], *arguments: object) -> _Result:
+        """Return ``compute(self, *arguments)``, computed once. It must be a module's, and must not read the prices."""
+        if (question := (compute, *arguments)) not in self._derived:
+            self._derived[question] = compute(self, *arguments)
+        answer: _Result = self._derived[question]
+        return answer
+
+    def carried_over(self, design: Design, prices: PriceList) -> "Assessment":
+        """Return the conclusions so far at these prices, for a design of which the same ones hold."""
+        carried = copy(self)
+        carried.design, carried.prices = design, prices
+        for priced in ("cost", "purchase"):
+            vars(carried).pop(priced, None)
+        return carried
 
     def matrix(self, progress: Callable[[float], None] | None = None) -> tuple[Row, ...]:
         if self._rows is None:

@@ -25,6 +25,7 @@ __all__ = [
     "FailureLine",
     "Ranking",
     "compare",
+    "comparison_of",
     "criterion_title",
     "figures",
     "in_detail",
@@ -114,6 +115,16 @@ def compare(
     variants = tuple(assess(design, project) for design in designs)
     if early is not None:
         early(variants)
+    return comparison_of(project, variants, progress, counting)
+
+
+def comparison_of(
+    project: Project,
+    variants: Sequence[Assessment],
+    progress: Callable[[float], None] | None = None,
+    counting: Callable[[float], None] | None = None,
+) -> Comparison:
+    """Compare variants of the project, reusing what their assessments already know."""
     return _with_ranking(tabulate(variants, progress, counting), rank(project, variants))
 
 

@@ -72,7 +72,7 @@ _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Cell]
     "minutes-per-year": (
         msg("Annual downtime per VM"),
         "min",
-        lambda variant: metrics.minutes_per_year(variant.design, variant.reliability),
+        lambda variant: variant.derived(metrics.downtime_cell),
     ),
     "single-points": (
         msg("Single points of failure"),
@@ -99,7 +99,7 @@ def criteria_of(
     tell(0.0)
     columns = []
     for variant in variants:
-        columns.append([_CRITERIA[name][2](variant) for name in ids])
+        columns.append([_cell(variant, name) if name == "cost" else variant.derived(_cell, name) for name in ids])
         tell(len(columns) / len(variants))
     return tuple(
         Criterion(
@@ -116,3 +116,7 @@ def criteria_of(
 def criterion_title(criterion_id: str) -> Message:
     """Return a criterion's title, or its id if unknown."""
     return worded_for(_CRITERIA[criterion_id][0]) if criterion_id in _CRITERIA else msg("{id}", id=criterion_id)
+
+
+def _cell(variant: Assessment, criterion_id: str) -> Cell:
+    return _CRITERIA[criterion_id][2](variant)

@@ -237,6 +237,10 @@ def blackout(design: Design) -> Cell:
     return Cell(found.time_s, found.reason)
 
 
+def downtime_cell(variant: Assessment) -> Cell:
+    return minutes_per_year(variant.design, variant.reliability)
+
+
 def minutes_per_year(design: Design, typed: TypedReliability = SHIPPED) -> Cell:
     """Return the mean annual downtime per VM, with its causes."""
     if not design.vms:

@@ -3,9 +3,10 @@
 from collections.abc import Callable, Sequence
 
 from designer.analysis.figures.memory import MemoryAfter, memory_figures
+from designer.assessment.assess import Assessment, assess
 from designer.base.record import record
 from designer.comparison.annual_downtime import AnnualDowntime, yearly
-from designer.comparison.compare import Comparison, compare
+from designer.comparison.compare import Comparison, comparison_of
 from designer.comparison.summary.key_rows import KeyRow, key_rows, rows_before_downtime
 from designer.model.project import Project
 
@@ -29,17 +30,27 @@ def overview(
 
     Raises ``UnknownElement`` for an unknown design id.
     """
-    comparison = compare(
-        project,
-        design_ids,
-        progress=lambda share: progress(share / 2),
-        counting=lambda share: progress((1 + share) / 2),
-        early=lambda variants: early(rows_before_downtime(variants)),
+    variants = [assess(project.design(design_id), project) for design_id in design_ids]
+    early(rows_before_downtime(variants))
+    return overview_of(project, variants, progress)
+
+
+def overview_of(project: Project, variants: Sequence[Assessment], progress: Callable[[float], None]) -> Overview:
+    """Reuse what the assessments already know, and leave in them what the page needs."""
+    comparison = comparison_of(
+        project, variants, lambda share: progress(share / 2), lambda share: progress((1 + share) / 2)
     )
     key_rows(comparison, with_suggestion=True)  # computes what the rows need, so that the window does not wait
-    designs = [column.design for column in comparison.columns]
     return Overview(
         comparison,
-        tuple(yearly(design, project.reliability) for design in designs),
-        tuple(memory_figures(design) for design in designs),
+        tuple(variant.derived(_year) for variant in variants),
+        tuple(variant.derived(_memory) for variant in variants),
     )
+
+
+def _year(variant: Assessment) -> AnnualDowntime:
+    return yearly(variant.design, variant.reliability)
+
+
+def _memory(variant: Assessment) -> tuple[MemoryAfter, ...]:
+    return memory_figures(variant.design)

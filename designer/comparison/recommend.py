@@ -134,11 +134,16 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         grounds=(_reason(order, topic, deciding),),
         price=wording.trade_offs(first, rivals),
         dismissed=dismissed_questions(dismissed),
-        takeover=None if any(map(_fails_over, order)) else failover_advice(first.design),
+        takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
         close_call=tuple(rival.design.id for rival in rivals if _is_close(first, rival)),
         risks=first.risks,
         price_request=wording.price_request(first, rivals),
     )
+
+
+def prepare_recommendation(variant: Assessment) -> None:
+    """Compute what only the first in rank is asked for, so that a new order costs nothing."""
+    recommendation_of((variant,) if variant.matrix() else ())
 
 
 def dismissed_questions(stored: Collection[str]) -> tuple[Question, ...]:
@@ -173,6 +178,10 @@ def _reason(order: Sequence[Assessment], topic: Topic, text: Message) -> Reason:
         question = Question.HEADROOM if checks[0].id == "headroom" else _FAILURES.get(kind, Question.PROMISES)
         is_ahead = missed_counts(rival, but=checks[0]) < missed_counts(first)
     return Reason(question, text, rival.design.id if is_ahead else None)
+
+
+def _advice(variant: Assessment) -> FailoverAdvice | None:
+    return failover_advice(variant.design)
 
 
 def _fails_over(variant: Assessment) -> bool:

@@ -21,6 +21,7 @@ from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project import Project
+from designer.model.project_data.prices import PriceList
 from designer.model.site import SiteRole
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import shape_of, with_quorum, witness_place
@@ -65,12 +66,27 @@ def suggestion_for(variants: Sequence[Assessment]) -> Suggestion | None:
     if any(variant.meets_targets for variant in variants):
         return None
     taken = {variant.design.id for variant in variants}
-    cures = [cure for variant in variants if not variant.idle_count and (cure := _smallest_cure(variant, taken))]
+    running = (variant for variant in variants if not variant.idle_count)
+    cures = [cure for variant in running if (cure := variant.derived(_Cure).offer(taken, variant.prices))]
     order = ranked([cure.assessment for cure in cures])
     return next((cure for cure in cures if cure.assessment is order[0]), None)
 
 
-def _smallest_cure(variant: Assessment, taken: set[str]) -> Suggestion | None:
+class _Cure:
+    """The smallest cure of one variant, sought once for any rivals and prices."""
+
+    def __init__(self, variant: Assessment) -> None:
+        self._latest = _smallest_cure(variant)
+
+    def offer(self, taken: set[str], prices: PriceList) -> Suggestion | None:
+        if (cure := self._latest) is not None:
+            design_id = free_id(cure.based_on, taken)
+            design = cure.design if cure.design.id == design_id else cure.design.evolve(id=design_id)
+            self._latest = cure = replace(cure, assessment=cure.assessment.carried_over(design, prices))
+        return cure
+
+
+def _smallest_cure(variant: Assessment) -> Suggestion | None:
     drafts = (
         sized
         for mediated in _with_mediator(_Draft(variant.design))
@@ -80,7 +96,7 @@ def _smallest_cure(variant: Assessment, taken: set[str]) -> Suggestion | None:
     )
     for draft in sorted(drafts, key=lambda draft: len(draft.changes)):
         if _survives_known_failures(variant, draft.design):
-            suggestion = _described(variant, draft, taken)
+            suggestion = _described(variant, draft)
             if suggestion.assessment.meets_targets and set(suggestion.assessment.errors) <= set(variant.errors):
                 return suggestion
     return None
@@ -97,12 +113,12 @@ def _survives_known_failures(variant: Assessment, design: Design) -> bool:
     return all(check.is_met is not False for check in recovery_checks(design, SingleEffects(tuple(effects))))
 
 
-def _described(variant: Assessment, draft: _Draft, taken: set[str]) -> Suggestion:
+def _described(variant: Assessment, draft: _Draft) -> Suggestion:
     base, changes = variant.design, tuple(description for _, description in draft.changes)
     label = msg("{label} with {change}", label=base.label, change=draft.changes[0][0])
     sentence = msg("{label} would meet every target with {changes}.", label=base.label, changes=changes)
     design = draft.design.evolve(
-        id=free_id(base.id, taken), label=shortened(str(label), _LONGEST_LABEL), description=""
+        id=free_id(base.id, {base.id}), label=shortened(str(label), _LONGEST_LABEL), description=""
     )
     return Suggestion(base.id, label, changes, sentence, Assessment(design, variant.reliability, variant.prices))
 

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from enum import StrEnum
 from itertools import accumulate
 
+from designer.analysis.design_cache import cached_per_design
 from designer.analysis.figures.memory import memory_figures
 from designer.analysis.rule import eras_before
 from designer.base.record import record
@@ -101,9 +102,10 @@ def processor_count(design: Design) -> ProcessorCount:
 
 def licence_counts(design: Design) -> tuple[LicenceCount, ...]:
     """Count licences for Windows Server on the nodes and in their VMs, Cluster Enabler and array replication."""
-    return (*_windows(design), *_enabler(design), *_replication(design))
+    return (*windows_licences(design), *_enabler(design), *_replication(design))
 
 
+@cached_per_design
 def windows_licences(design: Design) -> tuple[LicenceCount, ...]:
     """Count the nodes' Windows Server licences by version and edition. Hyper-V Server needs none."""
     return tuple(_windows(design))

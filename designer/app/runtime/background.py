@@ -4,6 +4,7 @@ Only the newest result of each channel is delivered. Never pass a widget, a QObj
 """
 
 import logging
+import os
 import traceback
 from collections.abc import Callable
 from concurrent.futures import (
@@ -101,6 +102,7 @@ class _Executors:
         self._board: Board | None = None
         self._interims: Queue[tuple[int, object]] | None = None
         self._numbers = count(1)
+        self.has_processes = long is None
         self.listeners: dict[int, Callable[[object], None]] = {}
         """By job number, who receives the interim results from the worker process."""
 
@@ -121,6 +123,12 @@ class _Executors:
         if self._short is None:
             self._short = ThreadPoolExecutor(max_workers=2, thread_name_prefix="checks")
         return self._short
+
+    def use_thread(self) -> None:
+        """Run heavy jobs on a thread of this process, where they report no progress and cannot be interrupted."""
+        self._board = self._interims = None
+        self.has_processes = False
+        self._long = ThreadPoolExecutor(max_workers=1, thread_name_prefix="heavy")
 
     def number(self) -> int:
         """Return a new job number, which identifies a heavy job's progress."""
@@ -167,6 +175,7 @@ class _Executors:
             if executor is not None:
                 executor.shutdown(wait=False, cancel_futures=True)
         self._short = self._long = None
+        self._interims = None  # the worker may end in the middle of a message
 
 
 class TaskRunner(QObject):
@@ -187,6 +196,7 @@ class TaskRunner(QObject):
         super().__init__(parent)
         self._executors = _Executors(short, long)
         self._shares_executors = False
+        self._second: TaskRunner | None = None
         self._tickets: dict[str, int] = {}
         self._names: dict[str, Message] = {}
         self._numbers: dict[str, int] = {}
@@ -202,6 +212,19 @@ class TaskRunner(QObject):
         other._executors, other._shares_executors = self._executors, True
         other.faulted.connect(self.faulted)
         return other
+
+    def second_worker(self) -> "TaskRunner | None":
+        """Return a runner with a process of its own, which lives from its first heavy job until it is shut down.
+
+        None with a single core, or where heavy jobs do not run in a process.
+        """
+        if not self._executors.has_processes or (os.cpu_count() or 1) < 2:
+            return None
+        if self._second is None:
+            self._second = TaskRunner(parent=self)
+            self._second.faulted.connect(self.faulted)
+            self._second.task_changed.connect(self._announce)
+        return self._second
 
     def submit(  # noqa: PLR0913 - the options are keywords
         self,
@@ -220,8 +243,7 @@ class TaskRunner(QObject):
         superseded heavy job is cancelled, unless ``lasts`` is set (for writing files). With ``interim``, the job is
         called with a function, whose arguments ``interim`` receives on this thread until the job ends or is superseded.
         """
-        ticket = self._tickets.get(channel, 0) + 1
-        self._tickets[channel] = ticket
+        self._tickets[channel] = self._tickets.get(channel, 0) + 1
         self._waiting[channel] = done
         if name is not None:
             self._names.pop(channel, None)  # the newest goes last, and the last is shown
@@ -230,23 +252,18 @@ class TaskRunner(QObject):
         self._cancel(channel)
         if lasts:
             self._lasting.add(channel)
-        executor = self._executors.executor(heavy=heavy)
         if heavy:
             self._numbers[channel] = self._executors.number()
         if interim is not None:
             self._watching[channel] = interim
-            job = partial(job, self._teller(channel))
-        if heavy:
-            from designer.app.runtime.worker import run_numbered  # noqa: PLC0415 - used with the process pool only
-
-            job = partial(run_numbered, self._numbers[channel], job)
         try:
-            future = executor.submit(job)
-        except BrokenExecutor:
-            self._executors.drop(executor)
-            executor = self._executors.executor(heavy=heavy)
-            future = executor.submit(job)
-        future.add_done_callback(_Callback(_dispatcher().arrived.emit, ref(self), channel, ticket, executor))
+            self._start(channel, job)
+        except (OSError, ImportError, NotImplementedError) as error:  # the system gives no process or no semaphore
+            if not heavy or not self._executors.has_processes:
+                raise
+            _LOG.warning("no worker process, so heavy jobs run on a thread: %s", error)
+            self._executors.use_thread()
+            self._start(channel, job)
 
     def forget(self, channel: str) -> None:
         """Abandon the channel's job; its outcome will not be delivered."""
@@ -259,6 +276,8 @@ class TaskRunner(QObject):
         """Cancel the job that the status bar names, even a lasting one; its callback receives a refusal."""
         channel = next(reversed(self._names), None)
         if channel is None:
+            if self._second is not None:
+                self._second.cancel_shown()
             return
         done = self._waiting.get(channel)
         self._lasting.discard(channel)
@@ -268,6 +287,8 @@ class TaskRunner(QObject):
 
     def shown_progress(self) -> float | None:
         """Return the progress of the job that the status bar names, if it reports any."""
+        if not self._names and self._second is not None:
+            return self._second.shown_progress()
         return self.job_progress(next(reversed(self._names), ""))
 
     def is_busy(self, channel: str) -> bool:
@@ -311,6 +332,33 @@ class TaskRunner(QObject):
             self.faulted.emit(delivery.outcome.fault)
         done(delivery.outcome)
 
+    def _start(self, channel: str, job: Callable[..., object]) -> None:
+        heavy = channel in self._numbers
+        executor = self._executors.executor(heavy=heavy)
+        if channel in self._watching:
+            job = partial(job, self._teller(channel))
+        if heavy:
+            from designer.app.runtime.worker import run_numbered  # noqa: PLC0415 - used with the process pool only
+
+            job = partial(run_numbered, self._numbers[channel], job)
+        try:
+            future = executor.submit(job)
+        except BrokenExecutor:
+            self._executors.drop(executor)
+            executor = self._executors.executor(heavy=heavy)
+            future = executor.submit(job)
+        ticket = self._tickets[channel]
+        future.add_done_callback(_Callback(_dispatcher().arrived.emit, ref(self), channel, ticket, executor))
+
+    def _announce(self) -> None:
+        self.task_changed.emit(self._shown_name())
+
+    def _shown_name(self) -> Message | None:
+        """Return the name of this runner's newest job, or else that of its second worker."""
+        if not self._names and self._second is not None:
+            return self._second._shown_name()  # noqa: SLF001 - same class
+        return next(reversed(self._names.values()), None)
+
     def _teller(self, channel: str) -> Callable[[object], None]:
         """Return the function to which the channel's newest job passes its interim results."""
         address = _Delivery(ref(self), channel, self._tickets[channel], Outcome(), is_interim=True)
@@ -343,7 +391,7 @@ class TaskRunner(QObject):
     def _mark_idle(self, channel: str) -> None:
         self._release(channel)
         if self._names.pop(channel, None) is not None:
-            self.task_changed.emit(next(reversed(self._names.values()), None))
+            self._announce()
 
 
 def _tell(emit: Callable[[object], None], address: _Delivery, value: object) -> None:

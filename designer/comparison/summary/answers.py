@@ -211,7 +211,7 @@ def downtime(variant: Assessment) -> Answer:
     is_missed = any(check.id == "availability" for check in variant.missed_targets)
     return Answer(
         msg("{time} a year", time=time_text(downtime_s(variant))),
-        metrics.minutes_per_year(variant.design, variant.reliability).reason,
+        variant.derived(metrics.downtime_cell).reason,
         with_remarks(note, variant.approximations),
         Judgement.BAD if is_missed else None,
     )

@@ -6,7 +6,8 @@ from concurrent.futures import Executor, Future
 import pytest
 from PySide6.QtCore import Qt
 
-from designer.app.modes.compare.compare_page import CHANNEL, ComparePage
+from designer.app.modes.compare.compare_page import ComparePage
+from designer.app.modes.compare.comparer import CHANNEL
 from designer.app.modes.document.document_page import PREVIEW, DocumentPage
 from designer.app.runtime.background import TaskRunner
 from designer.model.project import Project

@@ -1,14 +1,32 @@
-"""The background job that compares variants. It imports no widgets, so that it can run in a worker process."""
+"""The background jobs that compare variants. They import no widgets, so that they can run in a worker process."""
 
 from collections.abc import Callable, Sequence
+from copy import deepcopy
 
 from designer.app.runtime.worker import report_progress
-from designer.comparison.overview import Overview, overview
-from designer.comparison.summary.key_rows import KeyRow
+from designer.assessment.assess import Assessment
+from designer.comparison.overview import Overview, overview_of
+from designer.comparison.recommend import prepare_recommendation
+from designer.comparison.summary.key_rows import KeyRow, rows_before_downtime
 from designer.model.project import Project
 
 
-def compare_with_progress(
-    project: Project, design_ids: Sequence[str], early: Callable[[tuple[KeyRow, ...]], None]
+def compare_all(
+    project: Project, variants: Sequence[Assessment], early: Callable[[tuple[KeyRow, ...]], None]
 ) -> Overview:
-    return overview(project, design_ids, report_progress, early)
+    """Compare the variants, and leave each with what it needs to rank first at other prices."""
+    early(rows_before_downtime(variants))
+    compared = overview_of(project, variants, report_progress)
+    for variant in variants:
+        prepare_recommendation(variant)
+    return compared
+
+
+def assess_share(
+    project: Project, variants: Sequence[Assessment], early: Callable[[Sequence[Assessment]], None]
+) -> Sequence[Assessment]:
+    """Assess some of the compared variants; ``early`` receives them once they can answer the first rows."""
+    for variant in variants:
+        _ = variant.errors, variant.site_switch, variant.link_need  # whether these are shown depends on the others
+    compare_all(project, variants, lambda _rows: early(deepcopy(variants)))  # a thread sends them while this goes on
+    return variants

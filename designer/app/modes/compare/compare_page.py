@@ -1,14 +1,13 @@
 """The Compare page: up to four variants side by side, with an overview, its details and a recommendation."""
 
 from collections.abc import Collection
-from functools import partial
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QApplication, QHBoxLayout, QStackedWidget, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import Change, DocumentController, Mode
-from designer.app.modes.compare.compare_job import compare_with_progress
+from designer.app.modes.compare.comparer import Comparer
 from designer.app.modes.compare.joint_player import JointPlayer, JointScenarioDialog
 from designer.app.modes.compare.parts.panel_tabs import PanelTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
@@ -40,7 +39,6 @@ from designer.editing.commands.variants import RecommendDesign
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 
-CHANNEL = "comparison"
 _DEBOUNCE_MS = 250
 _IRRELEVANT_FIELDS = frozenset(
     {"designs", "title", "shows", "recommended", "scenarios", "registers", "document", "priorities", "kept_baselines"}
@@ -56,8 +54,6 @@ _CRITERION_OF = {
     Topic.TARGETS: "rto-site-s",
     Topic.SITE_THEN_NODE: "not-started-after-site-and-node",
 }
-_MANY_VMS = 150
-"""Above this many VMs the comparison runs in a worker process, to keep the window responsive."""
 
 
 class ComparePage(QWidget):
@@ -90,6 +86,9 @@ class ComparePage(QWidget):
         self._debounce = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
         self._debounce.timeout.connect(self.refresh)
         self._build()
+        self._comparer = Comparer(context.tasks, self)
+        self._comparer.rows_known.connect(self.overview.show_rows)
+        self._comparer.finished.connect(self._on_result)
         self._controller.document_changed.connect(self._on_document_changed)
         self._controller.document_opened.connect(self._reset)
         self._controller.mode_changed.connect(self._on_mode_changed)
@@ -146,14 +145,7 @@ class ComparePage(QWidget):
         if self._comparison is None or self._chosen != tuple(column.design.id for column in self._comparison.columns):
             self._comparison = None
         self._show_first_rows(designs)
-        self._context.tasks.submit(
-            CHANNEL,
-            partial(compare_with_progress, project, self._chosen),
-            self._on_result,
-            interim=self.overview.show_rows,
-            name=msg("Comparing the variants"),
-            heavy=sum(len(design.vms) for design in designs) > _MANY_VMS,
-        )
+        self._comparer.start(project, designs)
 
     # Building
 
@@ -374,7 +366,7 @@ class ComparePage(QWidget):
         return tuple(design for design in self._controller.project.designs if design.id in self._chosen)
 
     def _reset(self) -> None:
-        self._context.tasks.forget(CHANNEL)
+        self._comparer.stop()
         self.player.stop()
         self.tabs.setCurrentWidget(self.overview)
         self._comparison = None
@@ -392,7 +384,7 @@ class ComparePage(QWidget):
 
     def _invalidate(self) -> None:
         """Mark the results stale and cancel a running computation, whose result would look current."""
-        self._context.tasks.forget(CHANNEL)
+        self._comparer.stop()
         self._show_stale(stale=True)
         if self._controller.mode is Mode.COMPARE:
             self._debounce.start()
@@ -422,6 +414,14 @@ class ComparePage(QWidget):
         if not _affects_results(change):
             if self._comparison is not None and not self._is_stale:
                 self.card.show_comparison(self._comparison)
+            return
+        if (
+            not _affects_results(change, apart_from="prices")
+            and self._controller.mode is Mode.COMPARE
+            and not self._is_stale
+        ):
+            self._is_stale = True  # the old figures stay in sight, since ranking again takes a moment only
+            self._comparer.start(change.after, self._designs())
             return
         before, after = (
             [(design.id, design.label) for design in project.designs] for project in (change.before, change.after)
@@ -468,10 +468,10 @@ class ComparePage(QWidget):
         self._controller.set_mode(Mode.DESIGN)
 
 
-def _affects_results(change: Change) -> bool:
+def _affects_results(change: Change, apart_from: str = "") -> bool:
     """Whether the change affects any input of the comparison."""
     before, after = change.before, change.after
     if [design.id for design in before.designs] != [design.id for design in after.designs] or change.change_set.designs:
         return True
-    names = (name for name in type(after).model_fields if name not in _IRRELEVANT_FIELDS)
+    names = (name for name in type(after).model_fields if name not in {*_IRRELEVANT_FIELDS, apart_from})
     return any(getattr(before, name) != getattr(after, name) for name in names)
