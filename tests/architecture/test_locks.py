@@ -51,7 +51,7 @@ def test_every_dependency_is_locked_and_documented() -> None:
 
     assert names <= locked
     assert {name for name in locked if f"| {name} " not in licences} == set()
-    assert {name for name in names if f"### {name}" not in reasons} == set()
+    assert {name for name in names if f"| {name} |" not in reasons} == set()
 
 
 def test_the_core_lock_has_no_qt() -> None:
