@@ -29,7 +29,9 @@ class ChangedSetting:
 
 def changed_settings(design: Design) -> tuple[ChangedSetting, ...]:
     """Return the changed settings that the cluster's Windows version has; none without nodes or for single hosts."""
-    clusters = (one for one in each_cluster(design) if one.nodes and (design.is_stretched or not is_single_host(one)))
+    clusters = (
+        part for part in each_cluster(design) if part.nodes and (design.is_stretched or not is_single_host(part))
+    )
     readers = _resiliency, _heartbeats, _quorum, _migration
     return tuple(dict.fromkeys(setting for cluster in clusters for read in readers for setting in read(cluster)))
 

@@ -72,12 +72,12 @@ def fix_for(
     unknown design. ``words`` names the elements that the fix adds.
     """
     design = project.design(design_id)
-    make = UNSTRETCHED_FIXES[rule] if rule in UNSTRETCHED_FIXES and is_unstretched(design) else _FIXES.get(rule)
-    if make is None:
+    fix = UNSTRETCHED_FIXES[rule] if rule in UNSTRETCHED_FIXES and is_unstretched(design) else _FIXES.get(rule)
+    if fix is None:
         return None
     steps = FixBuilder(project, design_id, words)
     try:
-        name = make(steps, tuple(subject for subject in subjects if design.find(subject) is not None))
+        name = fix(steps, tuple(subject for subject in subjects if design.find(subject) is not None))
         unchanged = steps.project is project
     except EditRefused:
         return None
@@ -93,7 +93,7 @@ def preview(project: Project, fix: Command) -> ChangeSet:
 
 def fixable_rules() -> frozenset[str]:
     """Return the ids of the rules that may have a fix."""
-    return frozenset(_FIXES) | {rule for rule, make in UNSTRETCHED_FIXES.items() if make}
+    return frozenset(_FIXES) | {rule for rule, fix in UNSTRETCHED_FIXES.items() if fix}
 
 
 # --- Cluster and groups -----------------------------------------------------------------------------------------------

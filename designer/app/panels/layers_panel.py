@@ -45,7 +45,7 @@ class LayersPanel(QWidget):
             if design is None
             else (element for element in design.elements() if not isinstance(element, ResourceGroup))
         )
-        found = [layer_of(element) for element in seen]
+        layers = [layer_of(element) for element in seen]
         for layer in _ORDER:
             shown, locked = layer not in choice.hidden, layer in choice.locked
             name = layer_name(layer)
@@ -55,7 +55,7 @@ class LayersPanel(QWidget):
             self._update_button(
                 self.locks[layer], "lock" if locked else "lock-open", _lock_tip(name, locked=locked), locked
             )
-            self._counts[layer].setText(self._context.translator.number(found.count(layer)))
+            self._counts[layer].setText(self._context.translator.number(layers.count(layer)))
         self.all.setEnabled(bool(choice.unpickable_layers))
 
     def _row(self, layer: Layer) -> QHBoxLayout:

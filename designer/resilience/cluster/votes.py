@@ -268,8 +268,8 @@ def count_votes(design: Design, votes: Votes, down: Down) -> Quorum:
         )
         for group in partitions(design, down)
     )
-    alone = [one.nodes for one in standings if one.own >= votes.need]
-    rivals = [one.nodes for one in standings if one.reaches_witness and one.own + votes.witness >= votes.need]
+    alone = [side.nodes for side in standings if side.own >= votes.need]
+    rivals = [side.nodes for side in standings if side.reaches_witness and side.own + votes.witness >= votes.need]
     favoured = min(down.first, default=favoured_site(design))
     rivals.sort(key=lambda nodes: not any(design.node(node_id).site == favoured for node_id in nodes))
     return Quorum(standings, tuple(alone or rivals), bool(rivals and not alone), votes.need, votes.total, votes)

@@ -21,9 +21,9 @@ class RecoveryDialog(Dialog):
     postponed = Signal(object)
     """A tuple of the items that were neither restored nor discarded when the dialog closed."""
 
-    def __init__(self, context: AppContext, found: tuple[Recoverable, ...], parent: QWidget | None = None) -> None:
+    def __init__(self, context: AppContext, unsaved: tuple[Recoverable, ...], parent: QWidget | None = None) -> None:
         super().__init__(parent, "recovery", context.text(msg("Recovered work")))
-        self._found = list(found)
+        self._found = list(unsaved)
         self.setMinimumWidth(520)
         heading = styled_label(
             context.text(msg("The program closed before this work was saved. You can restore it.")), wrap=True

@@ -37,13 +37,13 @@ class PdfPages:
 
     def outline(self) -> tuple[Bookmark, ...]:
         """Return the bookmarks in order, except those without a page."""
-        found = []
+        bookmarks = []
         for bookmark in self._document.get_toc():
             target = bookmark.get_dest()
             page = None if target is None else target.get_index()
             if page is not None:
-                found.append(Bookmark(bookmark.get_title(), bookmark.level, page))
-        return tuple(found)
+                bookmarks.append(Bookmark(bookmark.get_title(), bookmark.level, page))
+        return tuple(bookmarks)
 
     def place_of(self, name: str) -> tuple[int, float] | None:
         """Return a named destination's page and its distance from the page's top in points."""
@@ -281,14 +281,14 @@ class PagePreview(QAbstractScrollArea):
     def _visible(self) -> list[tuple[int, QRect]]:
         tops, room = self._tops(), self.viewport().size()
         shift = QPoint(self.horizontalScrollBar().value(), self.verticalScrollBar().value())
-        found = []
+        visible = []
         for page in range(self.page_count):
             size = self._size(page)
             left = max(GAP, (room.width() - size.width()) // 2)
             area = QRect(QPoint(left, tops[page]) - shift, size)
             if area.bottom() >= 0 and area.top() <= room.height():
-                found.append((page, area))
-        return found
+                visible.append((page, area))
+        return visible
 
     def _nearest(self, page: int) -> QImage | None:
         """Return a cached image of the page at another scale, as a placeholder."""

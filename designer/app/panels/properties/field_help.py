@@ -48,9 +48,9 @@ def meaning_of(owner: object, path: str) -> Meaning | None:
     """Return the help entry of the field at a dotted path; None for computed fields."""
     kind, name = type(holder_of(owner, path)).__name__, path.rpartition(".")[2]
     for table in (ELEMENT_MEANINGS, CLUSTER_MEANINGS):
-        found = table.get(f"{kind}.{name}")
-        if found is not None:
-            return found
+        meaning = table.get(f"{kind}.{name}")
+        if meaning is not None:
+            return meaning
     return ELEMENT_MEANINGS.get(name)
 
 

@@ -100,9 +100,9 @@ class FieldRow(QWidget):
             self.refuse(None)  # the rejected text has been replaced
         mixed = msg_in("origin of a value", "mixed")
         self.origin = self._context.text(origin if is_one and same else "" if same else mixed)
-        told = self.origin and self._context.text(msg("Origin: {origin}", origin=self.origin))
+        source = self.origin and self._context.text(msg("Origin: {origin}", origin=self.origin))
         named = self.editor if self.spec.look is EditorKind.YES_NO else self.label
-        named.setToolTip(f"{self._meaning}\n{told}".strip())
+        named.setToolTip(f"{self._meaning}\n{source}".strip())
 
     @property
     def is_being_typed(self) -> bool:

@@ -145,8 +145,8 @@ def _preferred_owners(design: Design, group: ResourceGroup) -> Text:
 
 def _owners(design: Design, group: ResourceGroup) -> Text:
     """The nodes that are possible owners of all resources in the group."""
-    found = group.hosts_among(node.id for node in design.nodes)
-    return msg_in("owners", "all") if len(found) == len(design.nodes) else ", ".join(map(design.name_of, found)) or "–"
+    hosts = group.hosts_among(node.id for node in design.nodes)
+    return msg_in("owners", "all") if len(hosts) == len(design.nodes) else ", ".join(map(design.name_of, hosts)) or "–"
 
 
 def settings_section(studied: AnalysedDesign, *, briefly: bool = False) -> Section | None:

@@ -57,15 +57,15 @@ class MemoryPanel(QScrollArea):
 
     def _failure_titles(self) -> dict[str, Message]:
         """Return the titles of all applicable failures by the failed element's id, with the healthy state first."""
-        found: dict[str, Message] = {}
+        titles: dict[str, Message] = {}
         for design, figures in self._variants:
             for after in figures:
                 lost = after.lost or _NOTHING
                 title = msg("startup, before any failure")
                 if after.lost is not None:
                     title = msg("failure of {what}", what=design.name_of(after.lost))
-                found.setdefault(lost, title)
-        return found
+                titles.setdefault(lost, title)
+        return titles
 
     def _worst_case_index(self, known: Sequence[str]) -> int:
         """Return the index of the first site failure, which is the worst case; 0 if there is none."""
@@ -74,8 +74,8 @@ class MemoryPanel(QScrollArea):
 
     def _show(self) -> None:
         lost = self.loss.currentData()
-        found = [(design, _after(design, figures, lost)) for design, figures in self._variants]
-        bars = [bar for design, after in found if after is not None for bar in _bars(design, after)]
+        variants = [(design, _after(design, figures, lost)) for design, figures in self._variants]
+        bars = [bar for design, after in variants if after is not None for bar in _bars(design, after)]
         self.chart.setVisible(bool(bars))
 
         def build_scene(width: float, _height: float) -> Scene:
@@ -83,11 +83,11 @@ class MemoryPanel(QScrollArea):
 
         description = ". ".join(f"{name}: {self._context.text(memory.reason)}" for _, name, memory in bars)
         self.chart.show_chart(build_scene, description)
-        self._show_texts(found)
+        self._show_texts(variants)
 
-    def _show_texts(self, found: Sequence[tuple[Design, MemoryAfter | None]]) -> None:
+    def _show_texts(self, variants: Sequence[tuple[Design, MemoryAfter | None]]) -> None:
         clear(self._texts)
-        for design, after in found:
+        for design, after in variants:
             self._texts.addWidget(plain_label(self._context, design.label, points=9.75, face=Face.SEMIBOLD))
             if after is None:
                 self._add_text(

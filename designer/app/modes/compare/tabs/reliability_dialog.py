@@ -79,9 +79,9 @@ class ReliabilityDialog(Dialog):
         self._rows, self._assumed = tuple(rows), known.assumptions
         self.parts.show_lines([self._part_line(row) for row in rows])
         self.assumed.show_lines([_assumed_line(assumption) for assumption in known.assumptions])
-        found = plausibility_warnings(known, reliability())
-        self.doubts.setText("\n".join(self._context.text(text) for text in found))
-        self.doubts.setVisible(bool(found))
+        doubts = plausibility_warnings(known, reliability())
+        self.doubts.setText("\n".join(self._context.text(text) for text in doubts))
+        self.doubts.setVisible(bool(doubts))
         self._show_buttons()
 
     def show_key(self, key: str) -> None:
@@ -219,10 +219,10 @@ class ReliabilityDialog(Dialog):
         kind = self._assumed[self.assumed.currentRow()].kind
         self._run(lambda: ResetAssumption(kind))
 
-    def _run(self, make: Callable[[], Command]) -> bool:
+    def _run(self, make_command: Callable[[], Command]) -> bool:
         """Run one edit as its own undo step. If it is rejected, show the error and restore the old value."""
         try:
-            self._controller.attempt(make(), self)
+            self._controller.attempt(make_command(), self)
         except DesignerError as refusal:
             self._show_error(refusal.message)
             return False

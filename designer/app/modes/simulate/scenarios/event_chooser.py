@@ -85,8 +85,8 @@ class EventChooser(QWidget):
         """Return the selected event, or None."""
         if self.events.currentRow() < 0:
             return None
-        found = self.events.currentItem().data(_HAPPENING)
-        return found if isinstance(found, InjectableEvent) else None
+        event = self.events.currentItem().data(_HAPPENING)
+        return event if isinstance(event, InjectableEvent) else None
 
     def action(self, at_ms: int) -> Action | None:
         """Return the selection as an action; None if it is empty or a degraded link has neither loss nor latency."""
@@ -109,8 +109,8 @@ class EventChooser(QWidget):
         """Select the event for a target, which must be one that the design offers."""
         self.kind.setCurrentIndex(self.kind.findData(kind.value))
         self.sort.setCurrentIndex(0)
-        found = next(text for happening, text in self._all(kind) if happening.target == target)
-        self.filter.setText(found)
+        label = next(text for happening, text in self._all(kind) if happening.target == target)
+        self.filter.setText(label)
         rows = range(self.events.count())
         self.events.setCurrentRow(next(row for row in rows if self.events.item(row).data(TARGET) == target))
 
@@ -177,7 +177,7 @@ class EventChooser(QWidget):
         chosen = self.happening()
         words = self.filter.text().casefold().split()
         sort = self.sort.currentData()
-        found = [
+        matches = [
             (happening, text)
             for happening, text in self._all(self._kind())
             if (not sort or happening.sort == sort) and all(word in text.casefold() for word in words)
@@ -185,7 +185,7 @@ class EventChooser(QWidget):
         self.events.blockSignals(True)
         self.events.clear()
         place, heading = -1, None
-        for happening, text in found[:_MAX_SHOWN]:
+        for happening, text in matches[:_MAX_SHOWN]:
             if not sort and happening.sort is not heading:
                 heading = happening.sort
                 self.events.addItem(heading_item(self._context, category_name(heading)))
@@ -196,10 +196,10 @@ class EventChooser(QWidget):
             self.events.addItem(item)
             if place < 0 or happening == chosen:
                 place = self.events.count() - 1
-        if found:
+        if matches:
             self.events.setCurrentRow(place)
         self.events.blockSignals(False)
-        self._show_overflow(len(found))
+        self._show_overflow(len(matches))
         self._on_selection_changed()
 
     def _show_overflow(self, count: int) -> None:
