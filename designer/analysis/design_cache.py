@@ -1,16 +1,13 @@
-"""Memoization of per-design results, reused while the fields that they depend on are unchanged."""
+"""When a memoized result still holds for an edited design: while the fields that it depends on are unchanged."""
 
 from collections.abc import Callable
-from functools import cache, wraps
+from functools import cache, partial
 from itertools import compress, repeat
 from operator import attrgetter, is_, is_not
-from typing import TypeVar
 
 from designer.base.frozen import Frozen
 from designer.model.design import COLLECTIONS, Design
 
-_Result = TypeVar("_Result")
-_CACHE_SIZE = 4
 _collections = attrgetter(*(name for name in COLLECTIONS if name != "notes"))
 
 
@@ -28,6 +25,11 @@ def is_same_to_rules(first: Design, second: Design, ignoring: frozenset[str] = f
     return [*map(len, before)] == [*map(len, after)] and all(map(_same_elements, before, after, repeat(ignoring)))
 
 
+def same_except(*names: str) -> Callable[[Design, Design], bool]:
+    """Return :func:`is_same_to_rules` for a result that does not depend on the named element fields."""
+    return partial(is_same_to_rules, ignoring=frozenset(names))
+
+
 def _same_elements(first: tuple[Frozen, ...], second: tuple[Frozen, ...], ignoring: frozenset[str]) -> bool:
     if all(map(is_, first, second)):
         return True
@@ -39,31 +41,3 @@ def _same_elements(first: tuple[Frozen, ...], second: tuple[Frozen, ...], ignori
 @cache
 def _field_getter(kind: type[Frozen], ignoring: frozenset[str]) -> Callable[[Frozen], object]:
     return attrgetter(*(name for name in kind.model_fields if name not in ignoring))
-
-
-def cached_per_design(compute: Callable[[Design], _Result]) -> Callable[[Design], _Result]:
-    """Memoize ``compute`` for the last few designs, which the cache keeps alive. Thread-safe."""
-    return _memoize(compute, frozenset())
-
-
-def cached_ignoring(*names: str) -> Callable[[Callable[[Design], _Result]], Callable[[Design], _Result]]:
-    """Like :func:`cached_per_design`, for a result that does not depend on the named element fields."""
-    return lambda compute: _memoize(compute, frozenset(names))
-
-
-def _memoize(compute: Callable[[Design], _Result], ignoring: frozenset[str]) -> Callable[[Design], _Result]:
-    entries: tuple[tuple[Design, _Result], ...] = ()
-
-    @wraps(compute)
-    def cached(design: Design) -> _Result:
-        nonlocal entries
-        before = entries
-        if before and before[0][0] is design:
-            return before[0][1]
-        hit = next((entry for entry in before if is_same_to_rules(entry[0], design, ignoring)), None)
-        result = compute(design) if hit is None else hit[1]
-        # Re-key the entry to this design, so that the following calls hit the identity check above.
-        entries = ((design, result), *(entry for entry in before if entry is not hit))[:_CACHE_SIZE]
-        return result
-
-    return cached

@@ -8,9 +8,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 
-from designer.analysis.design_cache import cached_per_design
+from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.survivors import after_losses
 from designer.analysis.lookups import ids
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import memory_text, percent_text
@@ -57,7 +58,7 @@ class Headroom:
         return not self.not_started and self.percent >= (target_percent or 0)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def worst_headroom(design: Design) -> Headroom | None:
     """The headroom after the worst loss of one node or site; None where no VM could run after any loss."""
     rooms = _of_two_clusters(design) if design.replica else _of_one_cluster(design)

@@ -3,7 +3,8 @@
 from collections.abc import Iterable, Iterator
 from itertools import combinations
 
-from designer.analysis.design_cache import cached_per_design
+from designer.analysis.design_cache import is_same_to_rules
+from designer.base.memoize import memoize
 from designer.model.array import Array, LunPair
 from designer.model.design import Design, Element
 from designer.model.era import Era
@@ -50,18 +51,18 @@ def _hosts(design: Design, group: ResourceGroup) -> tuple[tuple[Node, ...], tupl
     return known[able]
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def _known_hosts(_design: Design) -> dict[frozenset[str] | None, tuple[tuple[Node, ...], tuple[str, ...]]]:
     """Return the cache for :func:`_hosts`; hundreds of groups have the same possible owners."""
     return {}
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def groups_with_vm(design: Design) -> tuple[tuple[ResourceGroup, VirtualMachine], ...]:
     return tuple((group, design.vm(group.vm)) for group in design.groups)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def pairs(design: Design) -> tuple[LunPair, ...]:
     """The LUNs that have a replica."""
     return tuple(lun for lun in design.luns if lun.r2 is not None)
@@ -78,7 +79,7 @@ def swaps_roles(design: Design) -> bool:
     return not kinds or any(kind.has_r1_and_r2 for kind in kinds)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def pairs_by_arrays(design: Design) -> dict[tuple[str, str], list[LunPair]]:
     """The replicated LUNs by the two arrays that hold them, whichever is R1; in the order of first use."""
     by_arrays: dict[tuple[str, str], list[LunPair]] = {}

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
-from designer.analysis.design_cache import cached_ignoring, cached_per_design, is_same_to_rules
+from designer.analysis.design_cache import is_same_to_rules, same_except
 from designer.analysis.finding import Finding
 from designer.analysis.joined_findings import is_of_whole_design, joined_findings
 from designer.analysis.rule import FIGURES, Rule
@@ -32,6 +32,7 @@ from designer.analysis.rules import (
     storage_pool,
     storage_replica,
 )
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.note import Waiver
@@ -93,14 +94,14 @@ def _cached_runner(inputs: frozenset[str], *, of_whole: bool) -> Callable[[Desig
     rules = tuple(rule for rule in RULES if (rule.heeds, is_of_whole_design(rule)) == (inputs, of_whole))
     ignored = FIGURES - inputs
 
-    @cached_ignoring(*ignored, "name")
+    @memoize(same=same_except(*ignored, "name"))
     def results(design: Design) -> _RuleResults:
         passed = frozenset() if design.replica else _passed_rules(design.reduced)
         return _RuleResults(
             design, tuple((rule, () if rule.id in passed else tuple(rule.findings(design))) for rule in rules)
         )
 
-    @cached_ignoring(*ignored)
+    @memoize(same=same_except(*ignored))
     def findings(design: Design) -> tuple[Finding, ...]:
         known = results(design)
         if is_same_to_rules(known.design, design, ignored):
@@ -111,7 +112,7 @@ def _cached_runner(inputs: frozenset[str], *, of_whole: bool) -> Callable[[Desig
     return findings
 
 
-@cached_ignoring(*FIGURES, "name")
+@memoize(same=same_except(*FIGURES, "name"))
 def _passed_rules(reduced: Design) -> frozenset[str]:
     """Return the ids of the rules that the representative VMs pass, and therefore all VMs of their classes."""
     return frozenset(rule.id for rule in RULES if rule.by_make and next(rule.findings(reduced), None) is None)
@@ -127,7 +128,7 @@ def _findings(design: Design, *, of_whole: bool = False) -> Iterator[Finding]:
     return (finding for scope, runner in _RUNNERS if scope is of_whole for finding in runner(design))
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def _sorted_findings(design: Design) -> tuple[Finding, ...]:
     of_clusters = joined_findings(design, _findings) if design.replica else _findings(design)
     findings = (*of_clusters, *_findings(design, of_whole=True))

@@ -2,7 +2,8 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from designer.analysis.design_cache import cached_per_design
+from designer.analysis.design_cache import is_same_to_rules
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.model.design import Design, Element
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, failing
@@ -25,7 +26,7 @@ class SingleFailure:
     route: str = ""
 
 
-verdicts_of = cached_per_design(first_verdicts)
+verdicts_of = memoize(same=is_same_to_rules)(first_verdicts)
 
 
 @cached_per_design

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from enum import StrEnum
 from math import inf
 
-from designer.analysis.design_cache import cached_per_design
+from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effect import Effect, Recovery, WorstCase, worst_case
 from designer.assessment.outcome_words import (
@@ -14,6 +14,7 @@ from designer.assessment.outcome_words import (
     is_only_migration,
     protection_note,
 )
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import msg, sentences
 from designer.base.units import seconds
@@ -97,7 +98,7 @@ class SingleEffects:
         return None if summary is None else summary.gravest
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def single_evaluations(design: Design) -> tuple[tuple[FailureKind, Evaluation], ...]:
     verdict_of = verdicts_of(design)
     losses = _single_losses(design).items()
@@ -166,7 +167,7 @@ def recovery_point_s(design: Design, instants: tuple[Instant, ...], verdict: Ver
     return max(_recovery_point_s(design, instants, ending) for ending in _endings(verdict))
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def _single_losses(design: Design) -> Mapping[Loss, FailureKind]:
     """List each element, then the parts that are no elements: a cable route, a site's host path and a drive."""
     return {

@@ -1,14 +1,15 @@
 """The loss of a site before or after another failure."""
 
-from designer.analysis.design_cache import cached_per_design
+from designer.analysis.design_cache import is_same_to_rules
 from designer.assessment.effect import Effect
 from designer.assessment.effects import Evaluation, FailureKind, evaluation_of, single_evaluations
+from designer.base.memoize import memoize
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Instant, failing
 from designer.resilience.evaluation.verdict import can_lose_data, evaluate_next
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def site_then_node_evaluations(design: Design) -> tuple[Evaluation, ...]:
     """Evaluate the loss of each of the two sites, followed by that of each node that it leaves."""
     return tuple(
@@ -25,7 +26,7 @@ def site_then_node(design: Design) -> Effect | None:
     return max(effects, key=lambda effect: (len(effect.left_off), effect.gravity), default=None)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def failure_then_site_evaluations(design: Design) -> tuple[Evaluation, ...]:
     """Evaluate the loss of each site while a node elsewhere, an arbiter, its link or a link between sites is down.
 

@@ -1,43 +1,59 @@
-"""Cache results by the identity of the arguments. An edit leaves most of a design's objects unchanged."""
+"""The one memoizer for results that describe an immutable value, such as a design or a failure case."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from functools import wraps
-from typing import TypeVar
+from inspect import signature
+from operator import attrgetter
+from typing import Any, ParamSpec, TypeVar
 
-_Owner = TypeVar("_Owner")
-_Member = TypeVar("_Member")
+_Arguments = ParamSpec("_Arguments")
 _Result = TypeVar("_Result")
-_RECENT = 4
+_Answers = dict[Hashable, Any]
+_UNKNOWN: Any = object()
+_RECENT_OWNERS = 4
+_RECENT_ANSWERS = 8
 
 
-def memoize_last(compute: Callable[[_Owner, _Member], _Result]) -> Callable[[_Owner, _Member], _Result]:
-    """Memoize only the last call of ``compute``, by the identity of its two immutable arguments."""
-    last: tuple[_Owner, _Member, _Result] | None = None
+def memoize(
+    key: Callable[..., Hashable] = lambda _, *arguments: arguments, *, same: Callable[[Any, Any], bool] | None = None
+) -> Callable[[Callable[_Arguments, _Result]], Callable[_Arguments, _Result]]:
+    """Cache a function's results for its first argument, the owner, by the ``key`` of all arguments. Thread-safe.
 
-    @wraps(compute)
-    def answered(owner: _Owner, member: _Member) -> _Result:
-        nonlocal last
-        found = last
-        if found is None or found[0] is not owner or found[1] is not member:
-            found = last = (owner, member, compute(owner, member))
-        return found[2]
+    The results live in the owner's ``answers`` dictionary, and as long as the owner. A design is replaced by every edit
+    and then kept for undo, so it has none. For such an owner pass ``same``: a few results of the last few owners are
+    kept, and serve every owner that is the ``same`` as one of them.
+    """
 
-    return answered
+    def decorate(compute: Callable[..., _Result]) -> Callable[..., _Result]:
+        answers_of = _recent_answers(same) if same else attrgetter("answers")
+
+        @wraps(compute)
+        def memoized(*arguments: object, **named: object) -> _Result:
+            if named:
+                arguments = signature(compute).bind(*arguments, **named).args
+            answers, question = answers_of(arguments[0]), (memoized, key(*arguments))
+            answer: _Result = answers.get(question, _UNKNOWN)
+            if answer is _UNKNOWN:
+                if same and len(answers) >= _RECENT_ANSWERS:
+                    answers.clear()
+                answer = answers[question] = compute(*arguments)
+            return answer
+
+        return memoized
+
+    return decorate
 
 
-def memoize_recent(compute: Callable[[_Owner, _Member], _Result]) -> Callable[[_Owner, _Member], _Result]:
-    """Memoize the last few calls, by the identity of a large first argument and the value of a small second one."""
-    recent: tuple[tuple[_Owner, _Member, _Result], ...] = ()
+def _recent_answers(same: Callable[[Any, Any], bool]) -> Callable[[object], _Answers]:
+    recent: tuple[tuple[object, _Answers], ...] = ()
 
-    @wraps(compute)
-    def answered(owner: _Owner, member: _Member) -> _Result:
+    def answers_of(owner: object) -> _Answers:
         nonlocal recent
         known = recent
-        if known and known[0][0] is owner and known[0][1] is member:
-            return known[0][2]
-        found = next((entry for entry in known if entry[0] is owner and entry[1] == member), None)
-        result = compute(owner, member) if found is None else found[2]
-        recent = ((owner, member, result), *(entry for entry in known if entry is not found))[:_RECENT]
-        return result
+        if known and known[0][0] is owner:
+            return known[0][1]
+        answers = next((answers for other, answers in known if same(other, owner)), {})
+        recent = ((owner, answers), *(entry for entry in known if entry[1] is not answers))[:_RECENT_OWNERS]
+        return answers
 
-    return answered
+    return answers_of

@@ -352,8 +352,8 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "Sized": "analysis.bom.sizing:SizingRow",
     },
     "analysis.design_cache": {
-        "once": "analysis.design_cache:cached_per_design",
-        "once_ignoring": "analysis.design_cache:cached_ignoring",
+        "once": "compat.retired:once",
+        "once_ignoring": "compat.retired:once_ignoring",
     },
     "analysis.figures.memory": {
         "Ease": "analysis.figures.memory:PressureLevel",
@@ -422,7 +422,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "SHORT_WORDS": "compat.outcome_tables:LABELS",
     },
     "base.memoize": {
-        "kept_for_last": "base.memoize:memoize_last",
+        "kept_for_last": "compat.retired:kept_for_last",
         "kept_for_same": "compat.retired:kept_for_same",
     },
     "cli.baseline_changes": {

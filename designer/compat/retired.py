@@ -8,6 +8,8 @@ from typing import Any, TypeVar
 
 from pydantic import BaseModel, ConfigDict
 
+from designer.analysis.design_cache import is_same_to_rules, same_except
+from designer.base.memoize import memoize
 from designer.base.texts import msg
 from designer.compat.outcome_tables import MEANINGS, tone_of
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene
@@ -48,6 +50,19 @@ _MAX_KEPT = 2048
 
 def replace(part: Any, **changes: Any) -> Any:  # noqa: ANN401 - any dataclass
     return dataclasses.replace(part, **changes)
+
+
+def once(compute: Callable[[Design], Part]) -> Callable[[Design], Part]:
+    return memoize(same=is_same_to_rules)(compute)
+
+
+def once_ignoring(*names: str) -> Callable[[Callable[[Design], Part]], Callable[[Design], Part]]:
+    return memoize(same=same_except(*names))
+
+
+def kept_for_last(compute: Callable[[Any, Any], Part]) -> Callable[[Any, Any], Part]:
+    kept = kept_for_same(lambda owner, members: compute(owner, *members))
+    return wraps(compute)(lambda owner, member: kept(owner, (member,)))
 
 
 def kept_for_same(compute: Callable[[Any, Sequence[Any]], Part]) -> Callable[[Any, Sequence[Any]], Part]:

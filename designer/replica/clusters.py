@@ -9,9 +9,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from math import ceil
+from operator import is_
 
 from designer.base.ids import next_id
-from designer.base.memoize import memoize_recent
+from designer.base.memoize import memoize
 from designer.model.array import LunCopy, LunPair
 from designer.model.design import Design
 from designer.model.layout import Layout
@@ -93,12 +94,10 @@ class Clusters:
         return volumes
 
 
-_clusters = memoize_recent(Clusters)
-
-
+@memoize(same=is_)
 def clusters_of(design: Design) -> Clusters:
     """Return the two clusters of a design with Hyper-V Replica."""
-    return _clusters(design, design.replica or ReplicaSettings())
+    return Clusters(design, design.replica or ReplicaSettings())
 
 
 def each_cluster(design: Design) -> tuple[Design, ...]:

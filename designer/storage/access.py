@@ -1,9 +1,10 @@
 """What nodes reach: the stores (arrays and pools) and the witness; and whether replication runs between two stores."""
 
 from functools import cached_property
+from operator import is_
 from typing import Generic
 
-from designer.base.memoize import memoize_recent
+from designer.base.memoize import memoize
 from designer.model.array import LunPair, ReplicationMode, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.link import NetworkRole
@@ -106,7 +107,7 @@ class Access(Generic[Truth]):
         return self._logic.some(self.reach.adapter_works(node, network) for network in own) if own else self._logic.true
 
 
-@memoize_recent
+@memoize(same=is_)
 def access_in(design: Design, down: Down) -> Access[bool]:
     """Return the access for one set of failures."""
     return Access(reach_in(design, down), mediation_in(design, down))

@@ -8,9 +8,10 @@ one site counts as a single rack.
 
 from collections.abc import Collection, Iterator, Mapping
 from functools import cached_property
+from operator import is_
 from typing import Generic
 
-from designer.base.memoize import memoize_recent
+from designer.base.memoize import memoize
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.pool import StoragePool
@@ -148,7 +149,7 @@ def racks_of(design: Design) -> dict[str, tuple[Node, ...]]:
     return racks
 
 
-@memoize_recent
+@memoize(same=is_)
 def _quorums_in(design: Design, down: Down) -> dict[str, PoolQuorum[bool]]:
     links = Links(design, BOOLEANS, down.is_up)
     return {pool.id: PoolQuorum(links, pool) for pool in design.pools}

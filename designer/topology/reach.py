@@ -3,10 +3,10 @@
 from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
 from itertools import product
-from operator import and_
+from operator import and_, is_
 from typing import Generic
 
-from designer.base.memoize import memoize_recent
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.node import Node
@@ -149,12 +149,12 @@ class Reach(Links[Truth]):
                 yield link.networks, ends, works
 
 
-@memoize_recent
+@memoize(same=is_)
 def _adapters_in(design: Design, failed: frozenset[tuple[str, str]]) -> Adapters[bool]:
     return Adapters(design, BOOLEANS, Down(nics=failed).is_up)
 
 
-@memoize_recent
+@memoize(same=is_)
 def reach_in(design: Design, down: Down) -> Reach[bool]:
     """Return the reachability for one set of failures."""
     return Reach(design, BOOLEANS, down.is_up, _adapters_in(design, down.nics))

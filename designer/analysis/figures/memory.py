@@ -8,9 +8,10 @@ from collections.abc import Callable, Sequence
 from enum import StrEnum
 from functools import cache
 
-from designer.analysis.design_cache import cached_per_design
+from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.survivors import Placement, after_losses, settled
 from designer.analysis.lookups import ids
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
@@ -103,13 +104,13 @@ class MemoryAfter:
         return next((usage for usage in self.nodes if usage.node == node_id), None)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def memory_figures(design: Design) -> tuple[MemoryAfter, ...]:
     """Return normal operation, then each planned failure: every node, and every site with several nodes."""
     return tuple(_after(design, placement) for placement in (settled(design), *after_losses(design)))
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def node_memories(design: Design) -> Callable[[str, tuple[str, ...]], NodeMemory]:
     """Return :func:`node_memory` by ids, remembering its results: a failure changes the load of only a few nodes."""
     return cache(lambda node_id, vm_ids: node_memory(design.node(node_id), design.vms_by_id(vm_ids)))

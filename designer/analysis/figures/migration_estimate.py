@@ -3,8 +3,9 @@
 The engine simulates the same model step by step; both use :mod:`designer.resilience.network.precopy`.
 """
 
-from designer.analysis.design_cache import cached_per_design
+from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.lookups import owners
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.units import US_PER_MS, seconds
 from designer.model.design import Design
@@ -139,7 +140,7 @@ class Moves:
         return Move(vm, lane.source, lane.target, terms.rate_mib_s, copied, total_s)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def moves_of(design: Design) -> Moves:
     return Moves(design)
 

@@ -6,9 +6,10 @@ Formulas and worked examples are in docs/model/links.md. Rules, panels and docum
 from collections.abc import Sequence
 from math import ceil
 
-from designer.analysis.design_cache import cached_per_design
+from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.far_paths import READ_PERCENT, far_bandwidth, far_io_mib_s
 from designer.analysis.lookups import links_between, pairs_by_arrays
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import BITS_PER_MIB, MIB_PER_GIB, US_PER_S, duration_text, milliseconds_text, rate_text
@@ -230,7 +231,7 @@ class LinkLoad:
         )
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def link_loads(design: Design) -> tuple[LinkLoad, ...]:
     """Return the load for each pair of replicating arrays that has a link."""
     joined = ((arrays, links_between(design, arrays), luns) for arrays, luns in pairs_by_arrays(design).items())

@@ -8,11 +8,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import chain
 
-from designer.analysis.design_cache import cached_ignoring, cached_per_design
+from designer.analysis.design_cache import is_same_to_rules, same_except
 from designer.analysis.figures.fast_placement import FirstChoices
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import MEMORY
 from designer.analysis.single_verdicts import verdicts_of
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.node import Node
@@ -55,7 +56,7 @@ def losses(design: Design) -> Iterator[tuple[str, tuple[Node, ...], Instant]]:
             yield site.id, rest, (Loss(LossKind.SITE, site.id),)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def settled(design: Design) -> Placement:
     """Return the initial placement: each VM on its designed node, or left out if it does not fit there."""
     loads = tuple((node, _fitting(node, design.vms_on(node.id))) for node in design.nodes)
@@ -75,7 +76,7 @@ def _fitting(node: Node, vms: Sequence[VirtualMachine]) -> tuple[VirtualMachine,
     return tuple(fitting)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def after_losses(design: Design) -> tuple[Placement, ...]:
     """Return the failure matrix's placement after each planned failure; a cold start needs startup memory.
 
@@ -84,7 +85,7 @@ def after_losses(design: Design) -> tuple[Placement, ...]:
     return _placements(design, _after_losses(design))
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def distinct_loads(design: Design) -> tuple[tuple[Node, tuple[VirtualMachine, ...]], ...]:
     """Return the distinct (node, VMs) combinations before and after the planned failures."""
     loads = dict.fromkeys(
@@ -99,7 +100,7 @@ def after_site_loss(design: Design, site_id: str) -> Placement:
     return _placements(design, (_place_after(design, site_id, rest, (Loss(LossKind.SITE, site_id),)),))[0]
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def after_drains(design: Design) -> tuple[Placement, ...]:
     """Return the placement after draining each node and site; live migration needs a VM's assigned memory."""
     return _placements(design, _after_drains(design))
@@ -173,7 +174,7 @@ def _placements(design: Design, by_ids: tuple[_PlacementIds, ...]) -> tuple[Plac
     )
 
 
-@cached_ignoring(*PLACEMENT_NEUTRAL_FIELDS)
+@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS))
 def _after_losses(design: Design) -> tuple[_PlacementIds, ...]:
     start, placements = _initial_loads(design), []
     for lost, rest, instant in losses(design):
@@ -231,26 +232,26 @@ def _of_places(lost: str, rest: tuple[Node, ...], places: _Places) -> _Placement
     return _PlacementIds(lost, tuple((node.id, running.get(node.id, ())) for node in rest), off)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def _initial_loads(design: Design) -> dict[str, tuple[str, ...]]:
     return {node.id: ids(load) for node, load in settled(design).loads}
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def _first_choices(design: Design) -> FirstChoices:
     return FirstChoices(design, needed_mib)
 
 
-@cached_ignoring(*PLACEMENT_NEUTRAL_FIELDS)
+@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS))
 def _placement_cache(_design: Design) -> dict[str, _PlacementIds]:
     """Return the cache of placements by failed element, filled on demand."""
     return {}
 
 
-_bonds = cached_per_design(storage_affinity_of)
+_bonds = memoize(same=is_same_to_rules)(storage_affinity_of)
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def _ranks(design: Design) -> dict[str, int]:
     return {vm.id: rank for rank, vm in enumerate(design.vms)}
 
@@ -281,12 +282,12 @@ class _Candidates:
         return {vm.id: options(case, vm, ids(self._design.nodes)) for vm in self._design.vms}
 
 
-@cached_ignoring(*PLACEMENT_NEUTRAL_FIELDS, *MEMORY)
+@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS, *MEMORY))
 def _candidates(reduced: Design) -> _Candidates:
     return _Candidates(reduced)
 
 
-@cached_ignoring(*PLACEMENT_NEUTRAL_FIELDS)
+@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS))
 def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
     held, reduced = held_mib(design), design.reduced
     brought = {vm.id: max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib for vm in design.vms}

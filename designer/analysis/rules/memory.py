@@ -5,13 +5,14 @@ See docs/rules.md, docs/model/memory.md and docs/model/versions.md.
 
 from collections.abc import Iterator
 
-from designer.analysis.design_cache import cached_per_design
+from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.memory import highest_pressure, memory_figures
 from designer.analysis.figures.survivors import Placement, after_drains, after_losses, distinct_loads, settled
 from designer.analysis.finding import Severity
 from designer.analysis.headroom import missed_headroom, verdict_text
 from designer.analysis.lookups import ids, oldest_era, owners
 from designer.analysis.rule import MEMORY, PROCESSORS, VOTES, Observation, Rule, eras_before
+from designer.base.memoize import memoize
 from designer.base.texts import Decimal, Message, Param, msg, msg_in
 from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
@@ -302,7 +303,7 @@ def too_little_headroom(design: Design) -> Iterator[Observation]:
         )
 
 
-@cached_per_design
+@memoize(same=is_same_to_rules)
 def _most_vcpus(design: Design) -> dict[str, int]:
     """Return each node's highest vCPU count, before or after a planned failure."""
     carried = dict.fromkeys(design.node_ids, 0)

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import cache
 
-from designer.analysis.design_cache import cached_ignoring
+from designer.analysis.design_cache import same_except
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import ids
 from designer.analysis.outage_causes import Cause, cause_of, remedy_for
@@ -15,6 +15,7 @@ from designer.analysis.rule import FIGURES, MEMORY, VOTES, Observation, Rule
 from designer.analysis.rules import active_active, cluster, groups, links, membership, memory, pairs, products, quorum
 from designer.analysis.rules.site_losses import missed_recovery, unsurvivable
 from designer.analysis.single_verdicts import SingleFailure, route_failures, single_failures
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design, Element
@@ -124,7 +125,7 @@ def _restarted_with_loss(verdict: Verdict) -> tuple[VmVerdict, ...]:
     return tuple(vm for vm in losing_writes(verdict) if vm.vm not in down and not vm.never_ran)
 
 
-@cached_ignoring(*FIGURES - _HEEDS)
+@memoize(same=same_except(*FIGURES - _HEEDS))
 def _failures(design: Design) -> tuple[SingleFailure, ...]:
     """Evaluate the single failures in the order of the design's elements, and keep those that disturb a VM.
 

@@ -3,7 +3,6 @@
 from functools import partial
 
 from designer.base.errors import DesignerError
-from designer.base.memoize import memoize_last
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.editing.layout import bounds
@@ -99,7 +98,6 @@ class AddElement(BaseCommand):
         """Return the id that the element will get; for a VM with its LUN and group, the VM's id."""
         return _new_id(project.design(self.design_id), self.apply(project).design(self.design_id), self.kind)
 
-    @memoize_last  # new_id, apply and label are called in succession
     def _added(self, design: Design) -> Design:
         if not self.wired:
             return self._placed(design)

@@ -2,9 +2,10 @@
 
 from enum import StrEnum
 
+from designer.base.memoize import memoize
 from designer.model.array import LunPair
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import Case, per_case
+from designer.resilience.cluster.condition import Case
 from designer.storage.pair import halts
 
 
@@ -47,7 +48,7 @@ def redirected_through(case: Case, vm: VirtualMachine, node_id: str) -> str:
     return "" if case.reaches_disks(vm, node_id) else case.carrier_of(vm, node_id) or ""
 
 
-@per_case(lambda _, vm: vm.luns)
+@memoize(lambda _, vm: vm.luns)
 def has_halted_lun(case: Case, vm: VirtualMachine) -> bool:
     """Whether domino mode blocks any LUN of the VM."""
     return any(is_halted(case, case.design.lun(lun_id)) for lun_id in vm.luns)

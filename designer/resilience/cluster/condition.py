@@ -1,10 +1,11 @@
 """The settled cluster between two events: failed components, current votes, pair states and VM placement."""
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping
+from collections.abc import Collection, Hashable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
-from functools import cached_property, wraps
-from typing import Any, Concatenate, ParamSpec, TypeVar
+from functools import cached_property
+from typing import Any
 
+from designer.base.memoize import memoize
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
@@ -18,10 +19,6 @@ from designer.storage.pair import COPYING, PairCondition
 from designer.storage.volumes import pairs_at_start
 from designer.topology.down import Down
 from designer.topology.reach import partitions
-
-_Arguments = ParamSpec("_Arguments")
-_Answer = TypeVar("_Answer")
-_UNKNOWN: Any = object()
 
 
 @dataclass(frozen=True)
@@ -115,27 +112,6 @@ class Condition:
         return dict(self.vms)
 
 
-def per_case(
-    key: Callable[..., Hashable] = lambda _, *arguments: arguments,
-) -> Callable[[Callable[Concatenate["Case", _Arguments], _Answer]], Callable[Concatenate["Case", _Arguments], _Answer]]:
-    """Cache a function's answers on the case that is its first argument, by the ``key`` of its arguments."""
-
-    def decorate(
-        compute: Callable[Concatenate["Case", _Arguments], _Answer],
-    ) -> Callable[Concatenate["Case", _Arguments], _Answer]:
-        @wraps(compute)
-        def cached(case: "Case", /, *arguments: _Arguments.args, **named: _Arguments.kwargs) -> _Answer:
-            question = cached, key(case, *arguments, **named)
-            answer: _Answer = case.answers.get(question, _UNKNOWN)
-            if answer is _UNKNOWN:
-                answer = case.answers[question] = compute(case, *arguments, **named)
-            return answer
-
-        return cached
-
-    return decorate
-
-
 @dataclass(frozen=True)
 class Case:
     """A failure to evaluate: the design, the cluster's condition just before, and everything that is down now.
@@ -150,7 +126,7 @@ class Case:
     copied: Mapping[str, int] = field(default_factory=dict, compare=False)
     ground: "Case | None" = field(default=None, compare=False, repr=False)
     answers: dict[Hashable, Any] = field(default_factory=dict, init=False, compare=False, repr=False)
-    """What :func:`per_case` has cached."""
+    """What ``memoize`` has cached."""
 
     @property
     def base(self) -> "Case":
@@ -166,19 +142,19 @@ class Case:
         """Return the ids of working arrays that the node has a working host path to."""
         return () if node_id in self.down.nodes else self.arrays_at_paths(node_id)
 
-    @per_case()
+    @memoize()
     def arrays_at_paths(self, node_id: str) -> tuple[str, ...]:
         """Return the ids of working arrays on the node's working host paths, even if the node is down."""
         if self.ground:
             return self.ground.arrays_at_paths(node_id)
         return arrays_at_paths(self.design, self.down, self.design.node(node_id))
 
-    @per_case()
+    @memoize()
     def outside(self, node_ids: tuple[str, ...]) -> frozenset[str]:
         """Return the running nodes that are not among these."""
         return self.design.node_ids.difference(node_ids, self.down.nodes)
 
-    @per_case(lambda _, lun: lun.make)
+    @memoize(lambda _, lun: lun.make)
     def replicates(self, lun: LunPair) -> bool:
         """Whether both arrays of the pair are up and a replication link between them works."""
         return replication_up(self.design, self.down, lun)
@@ -188,7 +164,7 @@ class Case:
         pair = self.before.pair(lun.id)
         return lun.make, pair.state, pair.writable, pair.copy, pair.halted, lun.id in self.down.swaps
 
-    @per_case(state_of)
+    @memoize(state_of)
     def sides(self, lun: LunPair) -> tuple[str, ...]:
         """Return the arrays on which the LUN is writable: one, or both for a synchronized active-active pair."""
         pair = self.before.pair(lun.id)
@@ -197,7 +173,7 @@ class Case:
             pair = replace(pair, writable=favoured_array(self.design, self.down, lun, pair.writable))
         return kind_of(self.design, lun).writable_stores(self.design, self.down, lun, pair, replicating=replicating)
 
-    @per_case(lambda _, vm, node_id: (vm.luns, node_id))
+    @memoize(lambda _, vm, node_id: (vm.luns, node_id))
     def reaches_disks(self, vm: VirtualMachine, node_id: str) -> bool:
         """Whether the node has host paths of its own to a writable side of all LUNs of the VM."""
         return self._reaches(node_id, map(self.sides, map(self.design.lun, vm.luns)))
@@ -219,7 +195,7 @@ class Case:
             return None
         return self._carrier_of_luns(vm.luns, node_id)
 
-    @per_case()
+    @memoize()
     def _carrier_of_luns(self, lun_ids: tuple[str, ...], node_id: str) -> str | None:
         return self.carrier_of_volumes(tuple(map(self.design.lun, lun_ids)), node_id)
 
@@ -230,11 +206,11 @@ class Case:
             return None
         return self._first_carrier(tuple(map(self.sides, luns)), node_id)
 
-    @per_case()
+    @memoize()
     def _members_reaching(self, open_sides: tuple[tuple[str, ...], ...]) -> list[str]:
         return [member for member in self.before.votes.members if self._reaches(member, open_sides)]
 
-    @per_case()
+    @memoize()
     def _first_carrier(self, open_sides: tuple[tuple[str, ...], ...], node_id: str) -> str | None:
         design, able = self.design, self._members_reaching(open_sides)
         heard = next((group for group in self._partitions if node_id in group), ()) if able else ()
@@ -262,7 +238,7 @@ def case_of_loss(design: Design, before: Condition, down: Down) -> Case:
     return Case(design, before, down)
 
 
-@per_case()
+@memoize()
 def _replicated_by_nodes(case: Case) -> list[LunPair]:
     """Return one volume of each class whose replication a node failure can stop."""
     luns = map(case.design.lun, case.design.classes.luns.counts)
@@ -332,7 +308,7 @@ def is_unprotected(case: Case, after: Condition) -> bool:
     )
 
 
-@per_case()
+@memoize()
 def _distinct_pairs(case: Case) -> tuple[PairCondition, ...]:
     """Return one pair for each class of LUN and state."""
     first_of = case.design.classes.luns.of

@@ -1,5 +1,6 @@
 """The effect of an arbitration between active-active arrays on the VMs that keep running."""
 
+from designer.base.memoize import memoize
 from designer.base.record import evolve
 from designer.base.texts import Message, sentences
 from designer.base.units import US_PER_MS
@@ -8,7 +9,7 @@ from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import running_node
 from designer.resilience.cluster.array_race import ruling_on
-from designer.resilience.cluster.condition import Case, Condition, per_case
+from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
@@ -28,7 +29,7 @@ def _rulings(case: Case) -> dict[str, Ruling]:
     }
 
 
-@per_case()
+@memoize()
 def _active_luns(case: Case) -> tuple[LunPair, ...]:
     return tuple(lun for lun in case.design.luns if kind_of(case.design, lun).has_mediator)
 

@@ -5,9 +5,10 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import filterfalse
 
+from designer.base.memoize import memoize
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads
-from designer.resilience.cluster.condition import Case, per_case
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity, storage_affinity_of
@@ -66,6 +67,6 @@ def claims_of(case: Case, verdicts: Iterable[VmVerdict]) -> Claims:
     return Claims(case.design, _affinity(case.prior), (verdict.vm for verdict in verdicts if verdict.node))
 
 
-@per_case()
+@memoize()
 def _affinity(case: Case) -> StorageAffinity:
     return storage_affinity_of(case.design)

@@ -4,8 +4,9 @@ from collections.abc import Collection, Hashable, Iterator, Mapping
 from dataclasses import replace
 from functools import cache, partial
 
+from designer.base.memoize import memoize
 from designer.resilience.cluster.access import running_node
-from designer.resilience.cluster.condition import Case, Condition, per_case, settle_pair
+from designer.resilience.cluster.condition import Case, Condition, settle_pair
 from designer.resilience.cluster.failover_kind import Option
 from designer.resilience.cluster.outcome import AUTOMATIC, VmVerdict
 from designer.resilience.cluster.votes import Quorum, settled_votes
@@ -117,12 +118,12 @@ def _after_failover(case: Case, lun_id: str, *, swaps: bool, split_brain: bool, 
     return settle_pair(case, lun, pair, written=written)
 
 
-@per_case()
+@memoize()
 def _pairs_in_use(case: Case) -> tuple[PairCondition, ...]:
     return apply_consistency_groups(case.design, _pairs_without_failover(case)[0])
 
 
-@per_case()
+@memoize()
 def _pairs_without_failover(case: Case) -> tuple[tuple[PairCondition, ...], Mapping[str, PairCondition]]:
     """Return the settled pairs if all LUNs are written to, and by class those that settle differently if not."""
     classes, changed, unused = pair_classes(case), dict[str, PairCondition](), {}

@@ -3,12 +3,13 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.units import US_PER_MS
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import Loads
-from designer.resilience.cluster.condition import Case, per_case
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.recovery import Recovery, claims_of
@@ -106,7 +107,7 @@ def _staying(case: Case) -> Iterator[NodeVms]:
             yield from _vms_by_node(case, dict.fromkeys(map(host_classes(case.base).of.__getitem__, there.verdicts)))
 
 
-@per_case()
+@memoize()
 def _all_by_node(case: Case) -> tuple[NodeVms, ...]:
     return tuple(_vms_by_node(case, host_classes(case).members))
 
@@ -138,7 +139,7 @@ def _stays(case: Case, vm: VirtualMachine, node_id: str) -> bool:
     return keeps and not is_passed_on(case, vm)
 
 
-@per_case()
+@memoize()
 def _unaffected(_case: Case, vm_ids: tuple[str, ...], node_id: str, through: str) -> dict[str, VmVerdict]:
     return {vm: VmVerdict(vm, Outcome.N, node_id, DataLoss.NONE, 0, started=True, through=through) for vm in vm_ids}
 

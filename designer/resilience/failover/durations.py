@@ -5,11 +5,12 @@ All inputs are the design's own timings, which are assumptions.
 
 from collections.abc import Hashable, Sequence
 
+from designer.base.memoize import memoize
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
 from designer.model.policy import Timings
 from designer.model.workload import ResourceSettings, RestartAction, VirtualMachine
-from designer.resilience.cluster.condition import Case, per_case
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.outcome import MANUAL, Outcome
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.dependencies import VM, group_chain
@@ -109,7 +110,7 @@ def notice_us(case: Case, quorum: Quorum, vm: VirtualMachine) -> int:
     return _missed_us(case, quorum) + (timings.regroup_ms + arbitration) * US_PER_MS
 
 
-@per_case()
+@memoize()
 def _regroups(case: Case) -> bool:
     """Whether the failure changes which nodes hear each other, or whether the members have their witness."""
     design, members = case.design, case.before.votes.members
@@ -121,7 +122,7 @@ def _regroups(case: Case) -> bool:
     return contact(case.down) != contact(case.before.down)
 
 
-@per_case(lambda _, quorum: quorum.living)
+@memoize(lambda _, quorum: quorum.living)
 def _missed_us(case: Case, quorum: Quorum) -> int:
     """Return the microseconds of missed heartbeats."""
     lost = [member for member in case.before.votes.members if not quorum.lives(member)]

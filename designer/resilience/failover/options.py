@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import filterfalse
 
+from designer.base.memoize import memoize
 from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.era import facts
@@ -12,7 +13,7 @@ from designer.model.node import Node
 from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
 from designer.resilience.cluster.access import VolumeAccess, has_halted_lun, vm_access
-from designer.resilience.cluster.condition import Case, per_case
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
 from designer.resilience.failover.representatives import storage_classes
@@ -78,7 +79,7 @@ def choices(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> Choice
     return _choices_among(case, vm, group, node_ids)
 
 
-@per_case(
+@memoize(
     lambda case, vm, group, node_ids: (
         (vm.luns, case.design.node(vm.node).site, _policy_key(group), group.possible_owners, group.hosts, node_ids)
     )
@@ -126,7 +127,7 @@ def _policy_key(group: ResourceGroup) -> Hashable:
     return group.policy, group.cluster_enabler_resource, group.disk_depends_on_enabler
 
 
-@per_case(lambda _, vm, group, outside: (vm.luns, _policy_key(group), outside))
+@memoize(lambda _, vm, group, outside: (vm.luns, _policy_key(group), outside))
 def _option_by_node(case: Case, vm: VirtualMachine, group: ResourceGroup, outside: frozenset[str]) -> dict[str, Option]:
     """Return how the VM's storage would come online on each node with paths to it, possible owner or not."""
     found: dict[str, Option] = {}
@@ -137,7 +138,7 @@ def _option_by_node(case: Case, vm: VirtualMachine, group: ResourceGroup, outsid
     return found
 
 
-@per_case(lambda _, group: _policy_key(group))
+@memoize(lambda _, group: _policy_key(group))
 def _nodes_by_access(case: Case, group: ResourceGroup) -> dict[tuple[tuple[str, ...], FailoverPolicy], list[str]]:
     """Group the nodes by the arrays that they reach and the policy in effect on them."""
     found: dict[tuple[tuple[str, ...], FailoverPolicy], list[str]] = {}

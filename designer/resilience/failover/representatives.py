@@ -2,9 +2,10 @@
 
 from collections.abc import Hashable
 
+from designer.base.memoize import memoize
 from designer.model.classes import Grouping
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.condition import Case, per_case
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import Option
 
 
@@ -50,12 +51,12 @@ def _for_grouping(case: Case) -> Case:
     return case if tells_apart else case.prior
 
 
-@per_case()
+@memoize()
 def _pair_classes(case: Case) -> Grouping:
     return Grouping.by_key((lun.id, case.state_of(lun)) for lun in case.design.luns)
 
 
-@per_case()
+@memoize()
 def _storage_classes(case: Case) -> Grouping:
     """LUNs in a consistency group are like no others. Nor are any during a resync, which ends at its own time."""
     design = case.design
@@ -64,7 +65,7 @@ def _storage_classes(case: Case) -> Grouping:
     return Grouping.by_key((vm.id, tuple(map(class_of, vm.luns))) for vm in design.vms)
 
 
-@per_case()
+@memoize()
 def _host_classes(case: Case) -> Grouping:
     design, storage_of = case.design, _storage_classes(case).of
 
@@ -76,7 +77,7 @@ def _host_classes(case: Case) -> Grouping:
     return Grouping.by_key((vm.id, key(vm)) for vm in design.vms)
 
 
-@per_case()
+@memoize()
 def _vm_classes(case: Case) -> Grouping:
     """A crashed guest, another kind of role, and any VM beside a resync or a faulty resource are like no other."""
     design, before = case.design, case.before

@@ -1,8 +1,9 @@
 """The bandwidth that replication leaves to a live migration on the routes between the switches."""
 
 from collections import Counter
+from operator import is_
 
-from designer.base.memoize import memoize_recent
+from designer.base.memoize import memoize
 from designer.model.design import Design
 from designer.resilience.failover.resync import bundles_of, links_between, total_bps, write_rates
 from designer.resilience.network.fair_share import BITS_PER_KIB, left_bps
@@ -18,7 +19,7 @@ def spare_mbit(design: Design, down: Down, path: MigrationPath) -> float:
     return min(path.rate_mbit, spare_bps / 1_000_000)
 
 
-@memoize_recent
+@memoize(same=is_)
 def _replicated_bps(design: Design, down: Down) -> Counter[str]:
     """Spread the writes over the working routes in proportion to their bandwidth."""
     rates, written, taken = write_rates(design, {vm.id for vm in design.vms}), Counter[frozenset[str]](), Counter[str]()

@@ -2,12 +2,13 @@
 
 from dataclasses import replace
 
+from designer.base.memoize import memoize
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import is_halted
-from designer.resilience.cluster.condition import Case, per_case
+from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, Option
 from designer.storage.access import is_pool_split, replicates_until_regroup
 from designer.storage.failover_table import LOSS_RANK, CopyAge, DataLoss, RoleAction, RoleDecision, Situation
@@ -40,7 +41,7 @@ def moved_together(design: Design, vm: VirtualMachine) -> tuple[str, ...]:
     return (*vm.luns, *(lun.id for lun in design.luns if lun.consistency_group in sets and lun.id not in own))
 
 
-@per_case(lambda case, policy, lun, arrays: (case.state_of(lun), policy, arrays))
+@memoize(lambda case, policy, lun, arrays: (case.state_of(lun), policy, arrays))
 def _decision(case: Case, policy: FailoverPolicy, lun: LunPair, arrays: tuple[str, ...]) -> RoleDecision | None:
     """The row for this LUN seen from a node that reaches ``arrays``; None when it reaches no copy."""
     pair = case.before.pair(lun.id)
