@@ -13,7 +13,7 @@ from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.quick_fixes.trade_offs import WITNESS_RACE
-from designer.editing.support.auto_storage import has_storage_at_both_sites, is_replicated, vms_without_volume
+from designer.editing.support.auto_storage import has_storage_at_both_sites, vms_without_volume
 from designer.editing.support.auto_wiring import are_sites_linked
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
@@ -26,7 +26,8 @@ from designer.model.witness import WitnessKind
 from designer.planning.platforms import platform_of
 from designer.planning.storage_change import main_sites
 from designer.planning.storage_choice import is_unstretched
-from designer.storage.lookup import kind_for
+from designer.planning.storage_plans import plan_for
+from designer.storage.lookup import is_replicated, kind_for
 from designer.storage.selection import mirrored_volumes
 
 FAILOVER = "failover"
@@ -114,8 +115,7 @@ def _sites(design: Design, words: DefaultNames) -> NextStep:
 
 
 def _nodes(design: Design, words: DefaultNames) -> NextStep:
-    has_racks = kind_for(platform_of(design).product).spans_racks
-    title = msg("Equal nodes in both racks") if has_racks else msg("Nodes at both sites")
+    title = plan_for(platform_of(design).product).nodes_goal
     nodes = missing_parts.nodes(design, words)
     button = msg("Add a node") if len(nodes) == 1 else msg("Add nodes")
     return _adding(design, NextStep("nodes", title, len(main_sites(design)) == 2 and not nodes, button), nodes)

@@ -64,6 +64,8 @@ class StoragePlan:
 
     # Size of the cluster
 
+    nodes_goal: ClassVar[Message] = msg("Nodes at both sites")
+
     def site_nodes(self, era: Era) -> range:
         return range(1, facts(era).max_nodes // 2 + 1)
 
@@ -160,6 +162,7 @@ class _Campus(_OnDrives):
     """One pool over two equal racks."""
 
     copy_counts = (2, 4)
+    nodes_goal = msg("Equal nodes in both racks")
 
     def pools(self, design: Design, copies: Copies, new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
         pool = design.pool or StoragePool(id=new_id("pool"), name="S2D pool")

@@ -50,6 +50,17 @@ class StorageKind:
         """Return the stores that accept writes without a failover, the preferred one first. They may have failed."""
         return (pair.writable,)
 
+    def sites_with_copy(self, design: Design, lun: LunPair) -> set[str]:
+        return {design.site_of(store) for store in lun.arrays}
+
+    def owner_site(self, design: Design, lun: LunPair) -> str | None:
+        """Return the site whose nodes normally own a CSV; None if any node may."""
+        return design.site_of(lun.writable_array)
+
+    def is_csv(self, lun: LunPair) -> bool:
+        """Whether the volume is a Cluster Shared Volume once it is built."""
+        return lun.csv
+
     def io_pause_us(self, design: Design, lun: LunPair) -> int:
         """Return how long I/O stops when the stores lose contact and one of them continues."""
         return 0

@@ -48,6 +48,16 @@ def kinds_of(design: Design) -> tuple[StorageKind, ...]:
     return tuple(dict.fromkeys(map(kind_for, products_of(design))))
 
 
+def built_kinds(design: Design) -> set[type[StorageKind]]:
+    """Return the classes of the design's kinds. A pool over two racks is built even if it has no volume."""
+    return {type(kind) for kind in kinds_of(design)} | (set() if design.pool is None else {CampusPool})
+
+
+def nodes_replicate(design: Design) -> bool:
+    """Whether the nodes send the copies of the data themselves, over SMB."""
+    return design.pool is not None or any(kind.replicates_by_nodes for kind in kinds_of(design))
+
+
 def pool_of(design: Design, lun: LunPair) -> StoragePool | None:
     """Return the pool that holds the volume's first copy; None if an array does."""
     return next((pool for pool in design.pools if pool.id == lun.r1.array), None)
@@ -56,3 +66,9 @@ def pool_of(design: Design, lun: LunPair) -> StoragePool | None:
 def uses_arrays(design: Design) -> bool:
     """Whether the design has arrays, or no storage yet."""
     return bool(design.arrays) or not design.pools
+
+
+def is_replicated(design: Design) -> bool:
+    """Whether a pool spans the racks, or stores at different sites are linked and mirror the volumes, if any."""
+    linked = any(design.site_of(link.a) != design.site_of(link.b) for link in design.replication_links)
+    return design.pool is not None or (linked and (not design.luns or any(lun.r2 for lun in design.luns)))

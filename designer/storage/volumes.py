@@ -1,6 +1,5 @@
 """Questions about several volumes at once, each of which its own kind answers."""
 
-from collections import Counter
 from collections.abc import Iterable
 from itertools import cycle
 
@@ -34,22 +33,6 @@ def needs_cluster(design: Design, lun_ids: Iterable[str]) -> bool:
     return any(not kind_of(design, lun).has_arrays for lun in map(design.lun, lun_ids))
 
 
-def owner_site(design: Design, lun: LunPair) -> str | None:
-    """Return the site whose nodes normally own a CSV; None in a pool over two racks, where any node may.
-
-    That is the site of its source. If both arrays serve it, it is the site that runs most of its VMs, and in a tie
-    that of the preferred array.
-    """
-    kind = kind_of(design, lun)
-    if kind.spans_racks:
-        return None
-    source = design.site_of(lun.writable_array)
-    if kind.has_one_source:
-        return source
-    vms = Counter(design.node(vm.node).site for vm in design.vms if lun.id in vm.luns)
-    return max((source, *vms), key=lambda site_id: vms[site_id])
-
-
 def spread_owners(design: Design, luns: Iterable[LunPair], site_id: str) -> dict[str, Node]:
     """Assign the volumes, by id, to the site's nodes in turn."""
     return dict(zip((lun.id for lun in luns), cycle(design.nodes_in(site_id)), strict=False))
@@ -57,7 +40,7 @@ def spread_owners(design: Design, luns: Iterable[LunPair], site_id: str) -> dict
 
 def planned_owners(design: Design) -> dict[str, Node]:
     """Return the nodes to which the runbook gives the active-active CSVs, by id. Windows places the other CSVs."""
-    homes = {lun: owner_site(design, lun) for lun in mirrored_volumes(design) if lun.csv}
+    homes = {lun: kind_of(design, lun).owner_site(design, lun) for lun in mirrored_volumes(design) if lun.csv}
     owners: dict[str, Node] = {}
     for site in design.sites:
         owners |= spread_owners(design, (lun for lun, home in homes.items() if home == site.id), site.id)

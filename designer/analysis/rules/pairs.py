@@ -74,7 +74,7 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
             if design.is_stretched
             else msg("Give every VM of the cluster a LUN."),
         )
-    held = {lun.id: _sites_with_copy(design, lun) for lun in design.luns}
+    held = {lun.id: kind_of(design, lun).sites_with_copy(design, lun) for lun in design.luns}
     for group, vm in groups_with_vm(design):
         sites = owner_sites(design, group)
         for lun in (design.lun(lun_id) for lun_id in vm.luns if not held[lun_id].issuperset(sites)):
@@ -389,12 +389,6 @@ def array_overfull(design: Design) -> Iterator[Observation]:
                 ),
                 msg("Add capacity to the array, or reduce its volumes."),
             )
-
-
-def _sites_with_copy(design: Design, lun: LunPair) -> set[str]:
-    if kind_of(design, lun).spans_racks:
-        return {node.site for node in design.nodes}
-    return {design.site_of(store) for store in lun.arrays}
 
 
 def _moves_with_group(lun: LunPair) -> bool:

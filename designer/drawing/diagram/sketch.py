@@ -15,7 +15,6 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import Site, SiteRole
 from designer.replica.clusters import each_cluster, is_single_host
-from designer.storage.racks import spans_racks
 
 WIDTH, TEXT_SIZE = 142.0, 7.0
 _GAP, _INSET, _BOX = 5.0, 5.0, 13.0
@@ -57,8 +56,7 @@ def variant_sketch(design: Design, lettering: Lettering) -> Scene:
         storage.append(None if site is None else _storage_at(design, site))
         if site is not None:
             marks += _nodes(design.nodes_in(site.id), side, lettering)
-    if spans_racks(design):
-        storage = [next(Label(pool.name, Role.REPLICATION) for pool in design.pools if pool.site is None)]
+    storage = [Label(pool.name, Role.REPLICATION) for pool in design.pools if pool.site is None] or storage
     is_mirrored = len(storage) > 1 and all(storage) and bool(design.replication_links)
     marks += _storage(storage, (0, 1) if is_mirrored else (), lettering)
     if design.replica is not None:

@@ -10,7 +10,6 @@ from designer.drawing.symbols.site import ROLE_OF
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import SiteRole
-from designer.storage.racks import spans_racks
 
 HEIGHT = 72.0
 _SITE_GAP, _INSET = 18.0, 6.0
@@ -27,7 +26,7 @@ def thumbnail(design: Design, lettering: Lettering, width: float) -> tuple[Mark,
     """
     wide = (width - _SITE_GAP) / 2
     marks: list[Mark] = []
-    storage: list[Rect] = []
+    boxes: dict[str, Rect] = {}
     for site_role, left in ((SiteRole.PRIMARY, 0.0), (SiteRole.SECONDARY, wide + _SITE_GAP)):
         if (site := design.site_with_role(site_role)) is None:
             continue
@@ -40,11 +39,12 @@ def thumbnail(design: Design, lettering: Lettering, width: float) -> tuple[Mark,
             )
         )
         marks += _nodes(design.nodes_in(site.id), lettering, frame, role)
-        if design.arrays_in(site.id) or any(pool.site in {None, site.id} for pool in design.pools):
-            storage.append(Rect(left + wide / 4, _STORAGE_Y - _STORAGE_HEIGHT / 2, wide / 2, _STORAGE_HEIGHT))
-    if len(storage) > 1 and spans_racks(design):
-        storage = [storage[0].united(storage[1])]
-    elif len(storage) > 1 and design.replication_links:
+        pools = [pool for pool in design.pools if pool.site in {None, site.id}]
+        for store in (*pools, *design.arrays_in(site.id))[:1]:
+            box = Rect(left + wide / 4, _STORAGE_Y - _STORAGE_HEIGHT / 2, wide / 2, _STORAGE_HEIGHT)
+            boxes[store.id] = boxes[store.id].united(box) if store.id in boxes else box
+    storage = list(boxes.values())
+    if len(storage) > 1 and design.replication_links:
         marks.append(line(polyline([box.centre for box in storage]), Role.REPLICATION, 2.0))
     marks += (area(rounded_rectangle(box, 3), Role.REPLICATION) for box in storage)
     if design.replica is not None:

@@ -7,10 +7,11 @@ from designer.drawing.symbols.display_state import PairLook
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import product_of
-from designer.storage.arbitration import arbitration_of
+from designer.storage.arbitration import arbitration_of, lacks_preference
 from designer.storage.kind import StorageKind
 from designer.storage.kinds.active_active import ActiveActive
 from designer.storage.kinds.cluster_enabler import ClusterEnabler
+from designer.storage.kinds.pool import CampusPool
 from designer.storage.kinds.storage_replica import StorageReplica
 from designer.storage.lookup import kind_of
 
@@ -30,13 +31,19 @@ class VolumeLook:
     closed_copy: ClassVar[Message | None] = None
     """The state of the copy that is not writable, if the arrays' access states do not apply."""
 
+    sender: ClassVar[Message | None] = None
+    """Who sends the writes, unless the stores do."""
+
+    without_link: ClassVar[Message | None] = msg("no link")
+    """The warning if no replication link joins the copies; None if they need none."""
+
     reversal: ClassVar[Message] = msg("reversing replication")
 
     def __init__(self, design: Design, lun: LunPair) -> None:
         self._design, self._lun = design, lun
 
     @property
-    def replicator(self) -> str:
+    def replicator(self) -> Message | str:
         """The name of what replicates the volume."""
         return product_of(self._design, self._lun).label
 
@@ -49,6 +56,15 @@ class VolumeLook:
     def has_standby(self) -> bool:
         """Whether one store's paths only stand by, so that its hosts write through the other."""
         return False
+
+    @property
+    def is_protected(self) -> bool:
+        return self._lun.r2 is not None
+
+    @property
+    def has_equal_copies(self) -> bool:
+        """Whether neither copy is a source or preferred."""
+        return self._lun.r2 is not None and lacks_preference(self._lun)
 
     def written_at(self, pair: PairLook) -> frozenset[str | None]:
         """Return the stores to draw as writable; None stands for neither."""
@@ -68,6 +84,7 @@ class _ClusterEnablerLook(VolumeLook):
 
 class _StorageReplicaLook(VolumeLook):
     is_between_hosts = True
+    sender = msg("by the nodes")
     closed_copy = msg("not mounted")
 
     @property
@@ -95,10 +112,18 @@ class _ActiveActiveLook(VolumeLook):
         return pair.writable or pair.source
 
 
+class _PoolLook(VolumeLook):
+    sender = msg("by the nodes")
+    without_link = None
+    replicator = msg("Mirror between racks")
+    is_protected = has_equal_copies = True
+
+
 _LOOKS: dict[type[StorageKind], type[VolumeLook]] = {
     ClusterEnabler: _ClusterEnablerLook,
     StorageReplica: _StorageReplicaLook,
     ActiveActive: _ActiveActiveLook,
+    CampusPool: _PoolLook,
 }
 
 

@@ -204,9 +204,8 @@ class _StorageView:
 
     def _tile(self, volumes: VolumeSet, shelf: _Shelf, rect: Rect) -> SceneItem:
         lettering, store_id = self.frame.lettering, shelf.store.id
-        is_protected = volumes.first.r2 is not None or volumes.spans_racks
         box, room = Rect(0, 0, rect.width, rect.height), rect.width - 2 * _INSET
-        if not is_protected and self.frame.design.is_stretched:
+        if not volumes.look.is_protected and self.frame.design.is_stretched:
             role, face = Role.DIM, card(box, 5, Role.PANEL, Stroke(Role.DIM, 0.8, (3.0, 2.0)))
         elif volumes.is_written_at(store_id):
             role, face = Role.REPLICATION, card(box, 5, Role.REPLICATION_TINT, Stroke(Role.REPLICATION, 1.2))
@@ -269,18 +268,17 @@ class _StorageView:
     def _heading(self, volumes: VolumeSet, foot: Point) -> SceneItem:
         """Name what replicates, and over which link, in lines that end at ``foot``."""
         lettering, link, room = self.frame.lettering, self._link_of(volumes), self._gap - 10
-        name = msg("Mirror between racks") if volumes.spans_racks else volumes.look.replicator
-        block = lettering.block(name, Point(0, 0), _HEADING, room=room, leading=_LEADING, lines=3)
+        block = lettering.block(volumes.look.replicator, Point(0, 0), _HEADING, room=room, leading=_LEADING, lines=3)
         lines: list[tuple[Message | str, Style]] = [(text.text, _HEADING) for text in block]
-        if volumes.look.is_between_hosts or volumes.spans_racks:
-            lines.append((msg("by the nodes"), DIM))
+        if volumes.look.sender is not None:
+            lines.append((volumes.look.sender, DIM))
         if link is not None:
             lines.append(
                 (msg("{name} · {facts}", name=link.protocol.value.upper(), facts=rate_text(link.rate_mbit)), DIM)
             )
             lines += [(text, DIM) for text in self._carrier_text(link)]
-        elif not volumes.spans_racks:
-            lines.append((msg("no link"), replace(DIM, role=Role.FAILED)))
+        elif volumes.look.without_link is not None:
+            lines.append((volumes.look.without_link, replace(DIM, role=Role.FAILED)))
         marks = tuple(
             lettering.line(text, Point(foot.x, foot.y - at * _LEADING), style, anchor="middle", room=room)
             for at, (text, style) in enumerate(reversed(lines))
@@ -301,7 +299,7 @@ class _StorageView:
     ) -> Iterator[SceneItem]:
         lettering, link, y = self.frame.lettering, self._link_of(volumes), tiles[0].centre.y
         element_id = volumes.first.r1.array if link is None else link.id
-        is_replicating = volumes.spans_racks or (link is not None and volumes.pair.is_replicating)
+        is_replicating = volumes.look.without_link is None if link is None else volumes.pair.is_replicating
         stroke = stroke_of(LinkKind.REPLICATION, self.frame.condition.health_of(element_id), replicating=is_replicating)
         forward, backward = (volumes.is_written_at(shelf.store.id) for shelf in shelves)
         points = Point(tiles[0].right, y), Point(tiles[1].x, y)

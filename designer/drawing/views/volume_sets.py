@@ -13,10 +13,9 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.classes import Grouping
 from designer.model.products import words_of
 from designer.model.workload import VirtualMachine
-from designer.storage.arbitration import lacks_preference
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.lookup import kind_of
-from designer.storage.volumes import owner_site, planned_owners
+from designer.storage.volumes import planned_owners
 
 _MOST_ROWS = 6
 _GIB_PER_TIB = 1024
@@ -50,10 +49,6 @@ class VolumeSet:
     def pair(self) -> PairLook:
         return self.frame.condition.pair_of(self.first)
 
-    @property
-    def spans_racks(self) -> bool:
-        return kind_of(self.frame.design, self.first).spans_racks
-
     def is_written_at(self, store_id: str) -> bool:
         return self.first.r2 is None or store_id in self.look.written_at(self.pair)
 
@@ -62,7 +57,7 @@ class VolumeSet:
         design = self.frame.design
         if self.is_log:
             return msg_in("role of a volume", "Log")
-        if self.spans_racks or (self.first.r2 is not None and lacks_preference(self.first)):
+        if self.look.has_equal_copies:
             return msg_in("role of a volume", "Active")
         if self.first.r2 is None:
             return msg_in("role of a volume", "Not replicated") if design.is_stretched else ""
@@ -74,7 +69,7 @@ class VolumeSet:
         sizes = [copy.size_gib for lun in self.luns for copy in lun.copies if copy.array == store_id]
         yield _sizes_text(sizes)
         design = self.frame.design
-        home = owner_site(design, self.first) if self.first.csv else None
+        home = kind_of(design, self.first).owner_site(design, self.first) if self.first.csv else None
         is_shared = not kind_of(design, self.first).has_one_source
         if not self.vms or not (is_shared or self.is_written_at(store_id)):
             return
@@ -116,7 +111,7 @@ def volume_sets(frame: Frame) -> tuple[VolumeSet, ...]:
             users.setdefault(lun_id, []).append(vm)
 
     def signature(lun: LunPair) -> Hashable:
-        home = owner_site(design, lun) if lun.csv else None
+        home = kind_of(design, lun).owner_site(design, lun) if lun.csv else None
         return lun.make, lun.id in logs, frame.condition.pair_of(lun), home
 
     for details in (_identity, _sizes, _nothing):

@@ -40,20 +40,13 @@ from designer.planning.storage_plans import plan_for
 from designer.planning.volumes import resized
 from designer.storage.capacity.usage import volume_usage
 from designer.storage.follow_vms import with_storage_following
-from designer.storage.lookup import kind_for
-from designer.storage.racks import spans_racks
+from designer.storage.lookup import is_replicated, kind_for
 
 
 def has_storage_at_both_sites(design: Design) -> bool:
     sites = main_sites(design)
     pooled = {pool.site for pool in design.pools}
     return len(sites) == 2 and all(design.arrays_in(site.id) or pooled & {None, site.id} for site in sites)
-
-
-def is_replicated(design: Design) -> bool:
-    """Whether a pool spans the racks, or stores at different sites are linked and mirror the volumes, if any."""
-    linked = any(design.site_of(link.a) != design.site_of(link.b) for link in design.replication_links)
-    return spans_racks(design) or (linked and (not design.luns or any(lun.r2 for lun in design.luns)))
 
 
 def with_wired_storage(design: Design, words: DefaultNames) -> Design:

@@ -8,7 +8,6 @@ from designer.model.node import Node
 from designer.model.products import product_for, product_of
 from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
 from designer.storage.lookup import kind_for, pool_of
-from designer.storage.racks import spans_racks
 
 
 def is_shared(design: Design, lun: LunPair) -> bool:
@@ -34,8 +33,8 @@ def shared_volume(design: Design, site_id: str, loads: Counter[str]) -> LunPair 
 
 def fitted_lun(design: Design, lun: LunPair) -> LunPair:
     """Give a new LUN the product of the design's other LUNs; in a design with only a pool, it goes into the pool."""
-    if spans_racks(design) and (not design.arrays or pool_of(design, lun)):
-        copy = LunCopy(array=design.pools[0].id, size_gib=lun.r1.size_gib)
+    if design.pool is not None and (not design.arrays or pool_of(design, lun)):
+        copy = LunCopy(array=design.pool.id, size_gib=lun.r1.size_gib)
         return lun.evolve(r1=copy, r2=None, writable=None, technology=CAMPUS_PRODUCT.technology)
     used = {other.technology for other in design.luns if other.r2 is not None}
     if len(used) == 1:

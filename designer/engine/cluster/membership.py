@@ -21,7 +21,7 @@ from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.link_quality import arbitration_us
 from designer.engine.kernel.machines.node import NodeTrigger
-from designer.engine.kernel.queries import votes_of
+from designer.engine.kernel.queries import votes_of, writes_across_cut
 from designer.engine.kernel.stages import membership
 from designer.engine.kernel.state import CLUSTER as CLUSTER  # noqa: PLC0414 - a public name of this module
 from designer.engine.kernel.state import (
@@ -53,7 +53,7 @@ from designer.engine.narration.quorum import (
 from designer.model.workload import StartPriority
 from designer.resilience.cluster.votes import Quorum, core_group_site, has_preferred_site, settled_votes
 from designer.resilience.failover.durations import detection_us
-from designer.storage.access import is_pool_split, reaches_witness
+from designer.storage.access import reaches_witness
 from designer.topology.down import Down
 
 
@@ -205,14 +205,11 @@ def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
 
 def _backdate_outages(context: EventContext, regrouping: Procedure, members: tuple[str, ...]) -> None:
     """Count the downtime of cut-off VMs from the cut if their writes needed the drives of the other nodes."""
-    plan = context.plan
     cut_us = context.now_us - sum(stage.duration_us for stage in regrouping.stages[: regrouping.index])
     cut_off = {node for nodes in context.state.quorum.partitions if not {*members} <= {*nodes} for node in nodes}
-    split = {pool.id for pool in plan.design.pools if is_pool_split(plan.design, context.down, pool.id)}
     for vm in context.state.vms:
         is_stopped = vm.down_since_us == context.now_us and vm.node in cut_off
-        luns = plan.vms[vm.id].luns
-        if is_stopped and any(plan.kinds[lun].spans_racks or context.pair(lun).writable in split for lun in luns):
+        if is_stopped and writes_across_cut(context.plan, context.state, vm.id):
             context.put_vm(replace(vm, down_since_us=cut_us))
 
 

@@ -21,7 +21,7 @@ from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.storage_plan import moved_together
-from designer.storage.access import reachable_arrays, replication_up
+from designer.storage.access import is_pool_split, reachable_arrays, replication_up
 from designer.storage.failover_table import Request, RoleAction, RoleDecision, Situation, decide
 from designer.storage.volumes import leaves_volumes_behind
 from designer.topology.down import Down
@@ -131,6 +131,14 @@ def movement_obstacle(plan: Plan, state: ClusterState, vm_id: str, *, source: st
     if lacks_enabler(state, vm_id, source):
         return msg("the Cluster Enabler service is not running on {node}", node=plan.name(source))
     return planned_obstacle(plan, state, vm_id, target)
+
+
+def writes_across_cut(plan: Plan, state: ClusterState, vm_id: str) -> bool:
+    """Whether the writes of a VM on a node that is cut off need the drives of nodes in another partition."""
+    return any(
+        plan.kinds[lun].spans_racks or is_pool_split(plan.design, plan.down(state), state.pair(lun).writable)
+        for lun in plan.vms[vm_id].luns
+    )
 
 
 def planned_obstacle(

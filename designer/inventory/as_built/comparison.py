@@ -199,9 +199,7 @@ def _storage(design: Design, collected: CollectedCluster) -> Iterator[Check]:
             continue
         if lun.csv or lun.id in used:
             yield of.word(msg("State"), "Online", disk.text("State"))
-        yield of.flag(
-            field_label("csv"), designed=lun.csv or kind_of(design, lun).spans_racks, found=shared is not None
-        )
+        yield of.flag(field_label("csv"), designed=kind_of(design, lun).is_csv(lun), found=shared is not None)
         if shared is not None:
             left.remove(shared)
             yield of.capacity(msg("Size"), lun.r1.size_gib * 1024, shared.size_mib("Size"))

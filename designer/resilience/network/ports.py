@@ -3,8 +3,7 @@
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole, PortUse
-from designer.storage.lookup import kinds_of
-from designer.storage.racks import spans_racks
+from designer.storage.lookup import nodes_replicate
 
 PURPOSES = {
     PortUse.HEARTBEAT: msg("Cluster heartbeat"),
@@ -25,14 +24,10 @@ def needed_ports(design: Design, link: NetworkLink | None = None) -> tuple[PortU
     migration = {network.id for network in design.networks if NetworkRole.LIVE_MIGRATION in network.roles}
     if link is not None and link.networks:
         migration &= set(link.networks)
-    is_used = {PortUse.LIVE_MIGRATION: bool(migration), PortUse.WINRM: _nodes_replicate(design)}
+    is_used = {PortUse.LIVE_MIGRATION: bool(migration), PortUse.WINRM: nodes_replicate(design)}
     return tuple(use for use in PortUse if is_used.get(use, True))
 
 
 def smb_direct_note(design: Design) -> Message | None:
     """Name the port that depends on the adapters' kind of RDMA, which a design need not record (S161)."""
-    return msg("SMB Direct on iWARP adapters also needs TCP 5445.") if _nodes_replicate(design) else None
-
-
-def _nodes_replicate(design: Design) -> bool:
-    return spans_racks(design) or any(kind.replicates_by_nodes for kind in kinds_of(design))
+    return msg("SMB Direct on iWARP adapters also needs TCP 5445.") if nodes_replicate(design) else None

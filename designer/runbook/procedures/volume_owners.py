@@ -13,9 +13,10 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.steps import Step
 from designer.runbook.timing.rehearsal import Move
+from designer.storage.lookup import kind_of
 from designer.storage.racks import site_fault_domains
 from designer.storage.selection import mirrored_volumes
-from designer.storage.volumes import owner_site, spread_owners
+from designer.storage.volumes import spread_owners
 
 _SOURCES = ("S46", "S140")
 
@@ -33,7 +34,7 @@ def place_volumes(design: Design, dialect: Dialect) -> Iterator[Step]:
 
 def return_volumes(design: Design, dialect: Dialect, site: Site) -> Iterator[Step]:
     """Yield the step that moves the CSVs that belong at the site there."""
-    volumes = [lun for lun in _volumes(design) if owner_site(design, lun) == site.id]
+    volumes = [lun for lun in _volumes(design) if kind_of(design, lun).owner_site(design, lun) == site.id]
     used = {lun.id for lun in volumes}
     away = tuple(vm.name for vm in design.vms if used.intersection(vm.luns) and design.node(vm.node).site != site.id)
     yield from _step(design, dialect, volumes, site, away=away)

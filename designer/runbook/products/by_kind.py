@@ -11,8 +11,7 @@ from designer.storage.kinds.active_active import ActiveActive
 from designer.storage.kinds.pool import CampusPool
 from designer.storage.kinds.storage_replica import StorageReplica
 from designer.storage.kinds.stretched_pools import StretchedPools
-from designer.storage.lookup import kinds_of
-from designer.storage.racks import spans_racks
+from designer.storage.lookup import built_kinds
 
 _STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
     CampusPool: (CampusSteps(),),
@@ -24,6 +23,6 @@ _STEPS: dict[type[StorageKind], tuple[StorageSteps, ...]] = {
 
 
 def storage_steps(design: Design) -> tuple[StorageSteps, ...]:
-    """Return the entries of the design's kinds, in the table's order. A pool is built even if it has no volume."""
-    used = {type(kind) for kind in kinds_of(design)} | ({CampusPool} if spans_racks(design) else set())
+    """Return the entries of the design's kinds, in the table's order."""
+    used = built_kinds(design)
     return tuple(steps for kind, entry in _STEPS.items() if kind in used for steps in entry)

@@ -4,6 +4,7 @@ There is no role swap: hosts use whichever side they reach. When the arrays lose
 (:mod:`designer.storage.arbitration`). The preferred side is the pair's writable one.
 """
 
+from collections import Counter
 from dataclasses import replace
 
 from designer.base.texts import msg
@@ -34,6 +35,11 @@ class ActiveActive(Replicated):
             return pair.writable, lun.other_store(pair.writable)
         winner = arbitrate(design, down, lun, pair.writable).winner
         return () if winner is None else (winner,)
+
+    def owner_site(self, design: Design, lun: LunPair) -> str:
+        """Return the site that runs most of the volume's VMs, and in a tie that of the preferred array."""
+        vms = Counter(design.node(vm.node).site for vm in design.vms if lun.id in vm.luns)
+        return max((design.site_of(lun.writable_array), *vms), key=lambda site_id: vms[site_id])
 
     def io_pause_us(self, design: Design, lun: LunPair) -> int:
         entered_ms = design.cluster.timings.io_pause_ms

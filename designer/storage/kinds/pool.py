@@ -1,5 +1,6 @@
 """A Storage Spaces Direct pool over two racks (docs/storage/s2d-campus.md)."""
 
+from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.storage.kind import StorageKind
 from designer.storage.pair import PairCondition
@@ -12,6 +13,15 @@ class CampusPool(StorageKind):
     is_protected = True
     has_one_source = False
     spans_racks = True
+
+    def sites_with_copy(self, design: Design, lun: LunPair) -> set[str]:
+        return {node.site for node in design.nodes}
+
+    def owner_site(self, design: Design, lun: LunPair) -> None:
+        return None
+
+    def is_csv(self, lun: LunPair) -> bool:
+        return True
 
     def is_unprotected(self, design: Design, down: Down, pair: PairCondition, *, replicating: bool) -> bool:
         return is_pool_unprotected(design, down)

@@ -7,8 +7,8 @@ from designer.report.appendices import LONG_ROWS
 from designer.report.content import Align, Cell, Column, Table, Text
 from designer.runbook.steps import is_plain_host
 from designer.storage.capacity.logs import logs_by_volume
-from designer.storage.lookup import pool_of
-from designer.storage.volumes import owner_site, planned_owners
+from designer.storage.lookup import kind_of, pool_of
+from designer.storage.volumes import planned_owners
 
 _GIB_PER_UNIT_KIB = 4096
 """NTFS has at most 2³² allocation units, so each KiB of the unit allows 4 TiB."""
@@ -69,7 +69,7 @@ def _owner(design: Design, lun: LunPair, host: str | None) -> Text:
     """A cluster disk follows its VM; a CSV that the runbook does not place has any owner at its site."""
     if host is not None:
         return design.name_of(host)
-    site = owner_site(design, lun)
+    site = kind_of(design, lun).owner_site(design, lun)
     return (
         msg("any node")
         if site is None or design.is_single_site

@@ -25,7 +25,6 @@ from designer.model.pool import StoragePool
 from designer.model.products import product_of, unstretched_product, words_of
 from designer.storage.arbitration import lacks_preference
 from designer.storage.lookup import kind_for, pool_of
-from designer.storage.racks import spans_racks
 
 _PAIR_STATES = frozenset(state.value for state in PairState)
 _HEALTHY_PAIRS = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
@@ -79,10 +78,8 @@ class StorageFacts:
         pairs = [pair for pair in state.pairs if pair.target is not None]
         if state.replica is not None:
             return Figure(msg("replication"), *_REPLICA_STATES[state.replica.status])
-        if spans_racks(self.design):
-            return Figure(
-                msg("pool"), *self._pool_state(state, self.design.pools[0]), msg("Whether the pool has all its copies.")
-            )
+        if pool := self.design.pool:
+            return Figure(msg("pool"), *self._pool_state(state, pool), msg("Whether the pool has all its copies."))
         if not pairs:
             return Figure(msg("replication"), _NONE)
         worst = max(pairs, key=lambda pair: _pair_rank(pair.state))
