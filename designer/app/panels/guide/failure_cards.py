@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 _CHANNEL = "if this fails"
 _HEIGHT = 60
-_TITLES = (
+_TITLES: tuple[Message | SiteText, ...] = (
     msg("A node"),
     SiteText(msg("A site"), msg("A rack")),
     msg("A link or switch"),

@@ -12,7 +12,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.layouts import grid
 from designer.app.widgets.parts import ICON, PADDING, RADIUS, UNIT, push_button, section_head
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face
 from designer.model.design import Design
 from designer.storage.racks import SiteText, worded_for
@@ -20,7 +20,12 @@ from designer.storage.racks import SiteText, worded_for
 if TYPE_CHECKING:
     from designer.comparison.summary.key_rows import Answer
 
-_TITLES = msg("Node"), SiteText(msg("Site"), msg("Rack")), msg("Link"), SiteText(msg("Array"), msg("Drive"))
+_TITLES: tuple[Message | SiteText, ...] = (
+    msg("Node"),
+    SiteText(msg("Site"), msg("Rack")),
+    msg("Link"),
+    SiteText(msg("Array"), msg("Drive")),
+)
 _SIGN = 14
 
 
