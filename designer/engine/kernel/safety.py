@@ -78,7 +78,7 @@ class Change:
         return tuple((old[place], new[place]) for place in changed_places(old, new))
 
     @cached_property
-    def vms(self) -> tuple[VmState, ...]:
+    def vms(self) -> Sequence[VmState]:
         """The VMs that changed or whose group changed, in their new state; all VMs if any node changed."""
         if self.after.nodes is not self.before.nodes:
             return self.after.vms
